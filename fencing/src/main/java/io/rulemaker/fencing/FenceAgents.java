@@ -1,6 +1,5 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.metadata.MetadataReader;
@@ -23,7 +22,7 @@ public final class FenceAgents {
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   private final Path directory;
-  private final ProcessRunner processes;
+  private final AgentHost host;
   private final Map<String, AgentMetadata> known = new ConcurrentHashMap<>();
 
   /**
@@ -32,13 +31,18 @@ public final class FenceAgents {
    * @param directory usually {@code /usr/sbin}
    */
   public FenceAgents(Path directory, ProcessRunner processes) {
+    this(directory, AgentHost.local(processes));
+  }
+
+  /** Uses the agents in a directory of any host. */
+  public FenceAgents(Path directory, AgentHost host) {
     this.directory = directory;
-    this.processes = processes;
+    this.host = host;
   }
 
   /** Returns whether an agent is installed. */
   public boolean has(String agent) {
-    return agent.matches("[A-Za-z0-9_.-]+") && AgentSettings.isProgram(directory.resolve(agent));
+    return agent.matches("[A-Za-z0-9_.-]+") && host.isProgram(directory.resolve(agent));
   }
 
   /**
@@ -94,7 +98,7 @@ public final class FenceAgents {
             Map.of("PATH", PATH, "HOME", "/root", "LC_ALL", "C.UTF-8"),
             input(action, parameters),
             timeoutMs);
-    processes.run(spec, answer::complete);
+    host.run(spec, answer::complete);
     return answer;
   }
 

@@ -1,12 +1,17 @@
 package io.rulemaker.fencing;
 
+import io.rulemaker.engine.ClusterSnapshot;
+import io.rulemaker.engine.Scheduler;
+import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.config.Parameters;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Score;
+import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -61,6 +66,29 @@ public final class FencingConfiguration {
       }
     }
     return new FencingConfiguration(devices, levels(cluster, problems), attributes(cluster));
+  }
+
+  /**
+   * Reads the configuration of fencing from a CIB as it is stored on disk.
+   *
+   * @param cib not modified; null if the node has no configuration yet
+   * @param nowSeconds the time at which rules are evaluated, in seconds since 1970
+   * @see #of(Cluster, String, Consumer)
+   */
+  public static FencingConfiguration of(
+      Element cib, long nowSeconds, String node, Consumer<String> problems) {
+    if (cib == null) {
+      return NONE;
+    }
+    Element copy = cib.copy();
+    try {
+      SchemaUpgrade.upgrade(copy, notice -> {});
+    } catch (CibException e) {
+      problems.accept("No fence device can be used: " + e.getMessage());
+      return NONE;
+    }
+    ClusterSnapshot snapshot = new ClusterSnapshot(copy, nowSeconds);
+    return of(new Scheduler(PolicySet.builtIn()).observe(snapshot), node, problems);
   }
 
   private static void collect(Resource resource, List<Resource> found) {

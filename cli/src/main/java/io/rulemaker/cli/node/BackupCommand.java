@@ -6,6 +6,8 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.engine.store.DocumentFile;
+import io.rulemaker.engine.store.FileConfigurationStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -58,7 +60,9 @@ public final class BackupCommand implements Callable<Integer> {
     try (ArchiveWriter out = new ArchiveWriter(archive)) {
       out.add(CONFIG, file.toString());
       Optional<MemberDocument> document =
-          new FileConfigurationStore(config.data().resolve("cib"), console::error).load();
+          new FileConfigurationStore(
+                  new LocalDirectory(config.data().resolve("cib")), console::error)
+              .load();
       if (document.isPresent()) {
         out.add(DOCUMENT, new String(DocumentFile.write(document.get()), StandardCharsets.UTF_8));
       }

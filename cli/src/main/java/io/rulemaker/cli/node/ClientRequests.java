@@ -4,6 +4,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.engine.store.FileConfigurationStore;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
 import java.util.function.Consumer;

@@ -6,6 +6,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.engine.store.FileConfigurationStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +139,8 @@ log-level: info
   /** Stores the first configuration on this host. */
   static void storeFirst(Path data, MemberDocument document) throws CommandFailure {
     try {
-      FileConfigurationStore store = new FileConfigurationStore(data.resolve("cib"), text -> {});
+      FileConfigurationStore store =
+          new FileConfigurationStore(new LocalDirectory(data.resolve("cib")), text -> {});
       if (store.load().isPresent()) {
         throw new CommandFailure(
             ExitCodes.EXISTS,

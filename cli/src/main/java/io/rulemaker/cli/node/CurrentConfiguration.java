@@ -1,7 +1,6 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.alert.Alert;
 import io.rulemaker.engine.alert.AlertReader;
 import io.rulemaker.engine.cib.CibException;
@@ -14,7 +13,6 @@ import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.fencing.FencingConfiguration;
-import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -81,12 +79,7 @@ final class CurrentConfiguration {
   /** Returns the fence devices that this node may use. */
   synchronized FencingConfiguration fencing() {
     if (fencing == null) {
-      ClusterSnapshot snapshot = snapshot("No fence device can be used");
-      fencing =
-          snapshot == null
-              ? FencingConfiguration.NONE
-              : FencingConfiguration.of(
-                  new Scheduler(PolicySet.builtIn()).observe(snapshot), node, LOG::warn);
+      fencing = FencingConfiguration.of(cib, clock.nowSeconds(), node, LOG::warn);
     }
     return fencing;
   }

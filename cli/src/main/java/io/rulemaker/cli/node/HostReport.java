@@ -10,6 +10,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
+import io.rulemaker.engine.store.FileConfigurationStore;
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;

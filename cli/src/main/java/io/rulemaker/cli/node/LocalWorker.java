@@ -11,7 +11,6 @@ import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.executor.ConnectionAgent;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.engine.port.Executor;
-import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.fencing.DeviceActions;
 import io.rulemaker.fencing.DeviceExecutor;
@@ -19,6 +18,7 @@ import io.rulemaker.fencing.DeviceFencer;
 import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.FencingConfiguration;
+import io.rulemaker.fencing.LocalFencer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,10 +45,7 @@ final class LocalWorker implements AutoCloseable {
 
   private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, THREADS);
   private final LocalExecutor executor;
-  private final DeviceFencer fencer;
-  private final TaskTimer timers;
-  private final Consumer<Event> reports;
-  private volatile long newestFencingEpoch;
+  private final LocalFencer fencer;
 
   /**
    * @param started stores how resources were started
@@ -67,8 +64,7 @@ final class LocalWorker implements AutoCloseable {
       TaskTimer timers,
       Clock clock,
       Consumer<Event> reports) {
-    this.timers = timers;
-    this.reports = reports;
+
     makeStateFolder();
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions = new DeviceActions(fenceAgents, clock);
@@ -85,13 +81,14 @@ final class LocalWorker implements AutoCloseable {
           (ConnectionAgent.isFor(request.agent()) ? connections : one).perform(request, whenDone);
         };
     this.executor = new LocalExecutor(all, started, OrderMarks::marked, timers, reports::accept);
-    this.fencer =
+    DeviceFencer deviceFencer =
         new DeviceFencer(
             fencing,
             actions,
             new DeviceTargets(actions, clock),
             timers,
             () -> ThreadLocalRandom.current().nextDouble());
+    this.fencer = new LocalFencer(deviceFencer, timers, reports::accept);
   }
 
   /** Makes the folder for the state of the distributions' agents, which fail without it. */
@@ -119,30 +116,9 @@ final class LocalWorker implements AutoCloseable {
     executor.perform(order);
   }
 
-  /** Fences a node, on another thread, because reading the devices may take a while. */
+  /** Fences a node. */
   void fence(Effect.FenceNode order) {
-    if (order.epoch() < newestFencingEpoch) {
-      reports.accept(
-          new Event.FencingFinished(
-              order.key(),
-              order.request(),
-              new FencingResult(
-                  FencingResult.Outcome.FAILED,
-                  "the fencer refused: a newer leader gave orders: epoch ["
-                      + newestFencingEpoch
-                      + "]",
-                  null)));
-      return;
-    }
-    newestFencingEpoch = order.epoch();
-    timers.after(
-        0,
-        () ->
-            fencer.fence(
-                order.request(),
-                result ->
-                    reports.accept(
-                        new Event.FencingFinished(order.key(), order.request(), result))));
+    fencer.fence(order);
   }
 
   /** Drops the waiting orders of earlier epochs. */

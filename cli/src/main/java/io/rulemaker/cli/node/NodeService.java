@@ -25,6 +25,7 @@ import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.engine.store.FileConfigurationStore;
 import io.rulemaker.engine.survive.RuntimeFacts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -106,7 +107,8 @@ final class NodeService implements ClusterLink.Listener {
    */
   NodeService(NodeConfig written, Path file) throws CommandFailure {
     this.current = new CurrentConfiguration(written.node(), clock);
-    this.store = new FileConfigurationStore(written.data().resolve("cib"), LOG::warn);
+    this.store =
+        new FileConfigurationStore(new LocalDirectory(written.data().resolve("cib")), LOG::warn);
     MemberDocument document = load(store);
     Optional<Members> known = document == null ? Optional.empty() : Members.of(document.cib());
     this.config = written.with(known);

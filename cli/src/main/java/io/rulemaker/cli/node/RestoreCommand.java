@@ -4,6 +4,7 @@ import io.rulemaker.cli.archive.ArchiveReader;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.engine.store.DocumentFile;
 import io.rulemaker.transport.PrivateFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

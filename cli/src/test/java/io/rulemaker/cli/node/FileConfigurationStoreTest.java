@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.engine.store.FileConfigurationStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +36,7 @@ class FileConfigurationStoreTest {
   }
 
   private FileConfigurationStore store() {
-    return new FileConfigurationStore(folder, warnings::add);
+    return new FileConfigurationStore(new LocalDirectory(folder), warnings::add);
   }
 
   private static MemberDocument document(long promised, long epoch) {
@@ -176,7 +177,8 @@ class FileConfigurationStoreTest {
     private Writer() {}
 
     public static void main(String[] args) throws Exception {
-      FileConfigurationStore store = new FileConfigurationStore(Path.of(args[0]), w -> {});
+      FileConfigurationStore store =
+          new FileConfigurationStore(new LocalDirectory(Path.of(args[0])), w -> {});
       for (long i = Long.parseLong(args[1]); ; i++) {
         store.store(document(i, i));
         System.out.println(i);

@@ -27,7 +27,7 @@ import io.rulemaker.scenarios.replay.ReplayResult.Failure;
 import io.rulemaker.scenarios.replay.ReplayedCluster.UnsettledException;
 import io.rulemaker.scenarios.replay.StepRunner.SenselessStepException;
 import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.SimulatedFencer;
+import io.rulemaker.scenarios.virtual.SimulatedFenceDevices;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -177,7 +177,7 @@ public final class Replay implements Watcher {
     return cluster.virtual().world();
   }
 
-  private SimulatedFencer fencer() {
+  private SimulatedFenceDevices fencer() {
     return cluster.virtual().fencer();
   }
 

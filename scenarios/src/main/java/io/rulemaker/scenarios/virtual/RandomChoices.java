@@ -44,6 +44,11 @@ public class RandomChoices {
     return low + Math.round((high - low) * share * share * share);
   }
 
+  /** Returns a number from 0 inclusive to 1 exclusive. */
+  public double fraction() {
+    return random.nextDouble();
+  }
+
   /** Returns an element of a list. */
   public <T> T pick(List<T> list) {
     return list.get(random.nextInt(list.size()));
@@ -114,6 +119,11 @@ public class RandomChoices {
     @Override
     public long mostlyShort(long low, long high) {
       return low;
+    }
+
+    @Override
+    public double fraction() {
+      return 0;
     }
 
     @Override

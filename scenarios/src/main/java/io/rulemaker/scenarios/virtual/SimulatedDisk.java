@@ -1,44 +1,86 @@
 package io.rulemaker.scenarios.virtual;
 
+import io.rulemaker.engine.port.ConfigurationStore;
+import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.engine.store.FileConfigurationStore;
+import io.rulemaker.engine.store.StoreDirectory;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The disk of a machine. A document becomes durable some time after it was written; a loss of power
- * before that may lose it. Documents become durable in the order of their writing.
+ * The disk of a machine, with the production configuration store on top of it. Writes take time and
+ * complete in order; a crash loses some of those in progress.
  */
 public final class SimulatedDisk {
   private final TaskTimer time;
   private final RandomChoices chance;
   private final Deque<Write> pending = new ArrayDeque<>();
+  private final Map<String, byte[]> files = new TreeMap<>();
+  private ConfigurationStore store;
   private MemberDocument durable;
   private boolean full;
   private long slowByMs;
   private boolean busy;
 
-  /** A document that is being written; the answer is null if it is durable, else the error. */
+  /** A write in progress; {@code whenDone} receives null on success, otherwise the error. */
   private record Write(MemberDocument document, Consumer<String> whenDone) {}
 
-  public SimulatedDisk(TaskTimer time, RandomChoices chance, MemberDocument durable) {
+  /**
+   * Creates a disk.
+   *
+   * @param document its initial content; null for an empty disk
+   */
+  public SimulatedDisk(TaskTimer time, RandomChoices chance, MemberDocument document) {
     this.time = time;
     this.chance = chance;
-    this.durable = durable;
+    replace(document);
   }
 
-  /** Returns the document that survives a loss of power. */
+  /** Returns the document that was written last, for checkers; null if there is none. */
   public MemberDocument durable() {
     return durable;
   }
 
-  /** Replaces the document without a request of the member. */
-  public void replace(MemberDocument other) {
-    durable = other;
+  /** Reads the document from the files, as a starting service does; null if there is none. */
+  MemberDocument load() {
+    crash();
+    store = newStore();
+    try {
+      return store.load().orElse(null);
+    } catch (StoreException e) {
+      throw new Violation("a service cannot read its own files: " + e.getMessage(), e);
+    }
   }
 
-  /** Makes the disk refuse writes, or accept them again. */
+  private ConfigurationStore newStore() {
+    return new FileConfigurationStore(
+        new Directory(),
+        warning -> {
+          throw new Violation("a stored configuration is damaged: " + warning);
+        });
+  }
+
+  /** Erases the disk, and then writes a document unless that is null. */
+  public void replace(MemberDocument document) {
+    files.clear();
+    durable = null;
+    store = newStore();
+    if (document != null) {
+      boolean wasFull = full;
+      full = false;
+      write(document);
+      full = wasFull;
+    }
+  }
+
+  /** Makes the disk reject writes, or accept them again. */
   public void setFull(boolean full) {
     this.full = full;
   }
@@ -49,9 +91,9 @@ public final class SimulatedDisk {
   }
 
   /**
-   * Writes a document.
+   * Starts writing a document.
    *
-   * @param whenDone takes null when it is durable, otherwise the error
+   * @param whenDone receives null when the document is durable, otherwise the error
    */
   public void store(MemberDocument document, Consumer<String> whenDone) {
     pending.add(new Write(document, whenDone));
@@ -68,25 +110,62 @@ public final class SimulatedDisk {
         chance.mostlyShort(1, 30) + slowByMs,
         () -> {
           if (pending.peek() != write) {
-            return; // the machine lost power meanwhile
+            return; // the writer crashed meanwhile
           }
           pending.poll();
           busy = false;
-          if (!full) {
-            durable = write.document();
-          }
-          write.whenDone().accept(full ? "no space left on device" : null);
+          write.whenDone().accept(write(write.document()));
           next();
         });
   }
 
-  /** Ends all writes: some documents became durable in time, the others are lost. */
-  public void losePower() {
-    int made = full ? 0 : chance.between(0, pending.size());
-    for (int i = 0; i < made; i++) {
-      durable = pending.poll().document();
+  /** Returns null on success, otherwise the error. */
+  private String write(MemberDocument document) {
+    try {
+      store.store(document);
+      durable = document;
+      return null;
+    } catch (StoreException e) {
+      return e.getMessage();
+    }
+  }
+
+  /** Aborts the writes in progress: some have become durable in time, the others are lost. */
+  public void crash() {
+    for (int completed = chance.between(0, pending.size()); completed > 0; completed--) {
+      write(pending.poll().document());
     }
     pending.clear();
     busy = false;
+  }
+
+  private final class Directory implements StoreDirectory {
+    @Override
+    public List<String> list() {
+      return List.copyOf(files.keySet());
+    }
+
+    @Override
+    public byte[] read(String name) {
+      return files.get(name);
+    }
+
+    @Override
+    public void write(String name, byte[] content) throws IOException {
+      if (full) {
+        throw new IOException("no space left on device");
+      }
+      files.put(name, content);
+    }
+
+    @Override
+    public void delete(String name) {
+      files.remove(name);
+    }
+
+    @Override
+    public String toString() {
+      return "cib";
+    }
   }
 }

@@ -118,6 +118,10 @@ public final class SimulatedMachine {
             quorum.allowDownscale());
   }
 
+  RandomChoices chance() {
+    return chance;
+  }
+
   public SimulatedDisk disk() {
     return disk;
   }
@@ -251,7 +255,7 @@ public final class SimulatedMachine {
     frozen = false;
     held.clear();
     armed = false;
-    disk.losePower();
+    disk.crash();
     started.clear();
     cluster.world().powerOff(name);
     cluster.watcher().poweredOff(name);
@@ -277,8 +281,8 @@ public final class SimulatedMachine {
     start(
         settings ->
             votes
-                ? new Member(settings, cluster.policies(), disk.durable())
-                : new ExecutorNode(settings, cluster.patienceMs(), disk.durable()));
+                ? new Member(settings, cluster.policies(), disk.load())
+                : new ExecutorNode(settings, cluster.patienceMs(), disk.load()));
   }
 
   private void start(Function<MemberSettings, Participant> program) {

@@ -16,13 +16,20 @@ import io.rulemaker.engine.member.executor.ExecutorNode;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.Executor;
-import io.rulemaker.engine.port.FencingRequest;
+import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.engine.port.TaskTimer.Timer;
+import io.rulemaker.fencing.DeviceActions;
+import io.rulemaker.fencing.DeviceFencer;
+import io.rulemaker.fencing.DeviceTargets;
+import io.rulemaker.fencing.FenceAgents;
+import io.rulemaker.fencing.FencingConfiguration;
+import io.rulemaker.fencing.LocalFencer;
 import io.rulemaker.fencing.SelfFencing;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -51,6 +58,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private final Participant member;
   private final Controller.Decider decider;
   private final LocalExecutor executor;
+  private final LocalFencer fencer;
   private final ConnectionAgent connections;
   private final SimulatedNetwork.End end;
   private final Deque<Runnable> inbox = new ArrayDeque<>();
@@ -65,6 +73,9 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private Input lastInput;
   private boolean relays;
 
+  /** The newest configuration that the member has stored or is storing; null if it has none. */
+  private Element configuration;
+
   /** The input of a member's last decision. */
   public record Input(Element cib, long atSeconds) {}
 
@@ -72,6 +83,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     this.machine = machine;
     this.instance = instance;
     this.member = member;
+    MemberDocument stored = machine.disk().durable();
+    this.configuration = stored == null ? null : stored.cib();
     this.decider = machine.cluster().decider();
     this.connections = new ConnectionAgent(later());
     this.executor =
@@ -89,6 +102,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
                 take(new MemberInput.Happened(report));
               }
             });
+    this.fencer = new LocalFencer(deviceFencer(), later(), this::fenced);
     this.end = machine.cluster().network().attach(machine.name(), this);
   }
 
@@ -354,6 +368,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             answer -> take(new MemberInput.WitnessAnswered(answer)));
       }
     } else if (output instanceof MemberOutput.Store store) {
+      configuration = store.document().cib();
       machine.disk().store(store.document(), problem -> stored(store.ticket(), problem));
     } else if (output instanceof MemberOutput.Decide wish) {
       decide(wish);
@@ -413,32 +428,33 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             : new MemberInput.NotStored(ticket, problem));
   }
 
-  /**
-   * Fences a node. A paused process sends the request later; one that has reached the device is
-   * carried out, whatever becomes of this process.
-   */
+  /** Returns the production fencer, with simulated agent processes. */
+  private DeviceFencer deviceFencer() {
+    FenceAgents agents =
+        new FenceAgents(Path.of("/usr/sbin"), machine.cluster().fencer().seenFrom(this::soon));
+    DeviceActions actions = new DeviceActions(agents, machine::nowMs);
+    return new DeviceFencer(
+        () -> FencingConfiguration.of(configuration, machine.nowMs() / 1000, node(), text -> {}),
+        actions,
+        new DeviceTargets(actions, machine::nowMs),
+        later(),
+        machine.chance()::fraction);
+  }
+
   private void fence(MemberOutput.Fence fence) {
     Watcher watcher = machine.cluster().watcher();
     if (!relays) {
       watcher.sent(this, fence.order());
     }
     watcher.fencing(this, fence.order());
-    FencingRequest request = fence.order().request();
-    Runnable order =
-        () ->
-            machine
-                .cluster()
-                .fence(
-                    request,
-                    result ->
-                        take(
-                            new MemberInput.Happened(
-                                new Event.FencingFinished(fence.order().key(), request, result))));
-    if (request.delayMs() > 0) {
-      later().after(request.delayMs(), order);
-    } else {
-      order.run();
+    fencer.fence(fence.order());
+  }
+
+  private void fenced(Event.FencingFinished report) {
+    if (report.makesDown() && report.result().byWatchdog()) {
+      machine.cluster().watcher().fenced(report.request().target());
     }
+    happened(report);
   }
 
   private void setTimer(MemberOutput.SetTimer wish) {

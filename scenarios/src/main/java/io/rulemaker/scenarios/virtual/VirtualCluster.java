@@ -7,9 +7,6 @@ import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.port.FencingRequest;
-import io.rulemaker.engine.port.FencingResult;
-import io.rulemaker.engine.port.FencingResult.Outcome;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.fencing.SelfFencing;
 import io.rulemaker.rules.PolicySet;
@@ -46,7 +43,7 @@ public final class VirtualCluster {
   private final SimulatedAgents.Trouble trouble = new SimulatedAgents.Trouble();
   private final QuorumCounter.Settings quorum;
   private final SimulatedNetwork network;
-  private final SimulatedFencer fencer;
+  private final SimulatedFenceDevices fencer;
   private final boolean fences;
   private final boolean watchdogs;
   private final SimulatedWitness witness;
@@ -57,7 +54,7 @@ public final class VirtualCluster {
   private final Map<String, Integer> runs = new HashMap<>();
   private Watcher watcher = new Watcher() {};
   private Supplier<Controller.Decider> deciders = () -> new SchedulerSession(scheduler())::decide;
-  private long slowFencingMs;
+
   private long decisionMs;
   private long patienceMs;
   private long dividedAtMs;
@@ -87,8 +84,7 @@ public final class VirtualCluster {
     this.dividedAtMs = startMs;
     this.quorum = quorum;
     this.network = new SimulatedNetwork(time, chance.split(), trace);
-    this.fencer =
-        new SimulatedFencer(time, () -> chance.fencingMs() + slowFencingMs, this::powerOff);
+    this.fencer = new SimulatedFenceDevices(this, chance);
     this.fences = Configurations.fencingEnabled(cib);
     this.watchdogs =
         (!quorum.twoNode() || Configurations.property(cib, "witness") != null)
@@ -186,7 +182,7 @@ public final class VirtualCluster {
     return network;
   }
 
-  public SimulatedFencer fencer() {
+  public SimulatedFenceDevices fencer() {
     return fencer;
   }
 
@@ -195,22 +191,6 @@ public final class VirtualCluster {
     return watchdogs
         ? SelfFencing.resetsWithinMs(LEASE_MS, SimulatedMachine.WATCHDOG_TIMEOUT_MS)
         : 0;
-  }
-
-  /** Fences a node with a device, or waits until the target's watchdog has reset it. */
-  public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
-    if (!watchdogs) {
-      fencer.fence(request, whenDone);
-    } else if (request.watchdogMs() == 0) {
-      whenDone.accept(new FencingResult(Outcome.NO_DEVICE, "there is no device", null));
-    } else {
-      time.after(
-          request.watchdogMs(),
-          () -> {
-            watcher.fenced(request.target());
-            whenDone.accept(new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG));
-          });
-    }
   }
 
   /** Resets a machine whose watchdog was not fed; it boots again. */
@@ -368,11 +348,6 @@ public final class VirtualCluster {
     throw new IllegalArgumentException("there is no machine [" + name + "]");
   }
 
-  /** Delays fencings, by a time in ms. */
-  public void slowFencingBy(long ms) {
-    slowFencingMs = ms;
-  }
-
   /** Returns how long a decision takes, in ms. */
   public long decisionMs() {
     return decisionMs;
@@ -383,12 +358,14 @@ public final class VirtualCluster {
     decisionMs = ms;
   }
 
-  /** Switches a machine off for a fencing; after a reboot it boots and serves again. */
-  private void powerOff(FencingRequest request) {
-    SimulatedMachine target = machine(request.target());
-    target.powerOff("fenced, action " + request.action());
-    watcher.fenced(target.name());
-    if (request.action().equals("reboot")) {
+  /** Applies a fence device's {@code on}, {@code off} or {@code reboot} to a machine. */
+  void switchPower(String name, String action) {
+    SimulatedMachine target = machine(name);
+    if (!action.equals("on")) {
+      target.powerOff("fenced, action " + action);
+      watcher.fenced(name);
+    }
+    if (!action.equals("off") && !target.isOn()) {
       reboot(target);
     }
   }

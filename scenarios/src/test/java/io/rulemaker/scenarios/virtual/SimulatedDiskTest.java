@@ -18,9 +18,9 @@ class SimulatedDiskTest {
     SimulatedDisk disk = disk(1);
     store(disk, 1);
     pass();
-    disk.losePower();
+    disk.crash();
     assertEquals(List.of("stored"), answers);
-    assertEquals(1, disk.durable().promised());
+    assertEquals(1, disk.load().promised());
   }
 
   @Test
@@ -30,8 +30,8 @@ class SimulatedDiskTest {
       SimulatedDisk disk = disk(seed);
       store(disk, 1);
       store(disk, 2);
-      disk.losePower();
-      survived.add(disk.durable().promised());
+      disk.crash();
+      survived.add(disk.load().promised());
     }
     assertEquals(Set.of(0L, 1L, 2L), survived);
     pass();
@@ -44,12 +44,13 @@ class SimulatedDiskTest {
     disk.setFull(true);
     store(disk, 1);
     pass();
-    assertEquals(List.of("no space left on device"), answers);
-    assertEquals(0, disk.durable().promised());
+    assertEquals(
+        List.of("the configuration cannot be kept in [cib]: no space left on device"), answers);
+    assertEquals(0, disk.load().promised());
     disk.setFull(false);
     store(disk, 2);
     pass();
-    assertEquals(2, disk.durable().promised());
+    assertEquals(2, disk.load().promised());
   }
 
   private SimulatedDisk disk(long seed) {

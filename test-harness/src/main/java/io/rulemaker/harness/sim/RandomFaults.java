@@ -211,8 +211,8 @@ final class RandomFaults {
       later(chance.between(1_000, 40_000), () -> cluster.fencer().setBroken(machine.name(), false));
     } else {
       cluster.trace().tell("fencing", () -> "is slow");
-      cluster.slowFencingBy(chance.between(1_000, 20_000));
-      later(chance.between(1_000, 30_000), () -> cluster.slowFencingBy(0));
+      cluster.fencer().slowBy(chance.between(1_000, 20_000));
+      later(chance.between(1_000, 30_000), () -> cluster.fencer().slowBy(0));
     }
   }
 
@@ -393,7 +393,7 @@ final class RandomFaults {
       cluster.machines().forEach(machine -> cluster.witness().heal(machine.name()));
       cluster.witness().start();
     }
-    cluster.slowFencingBy(0);
+    cluster.fencer().slowBy(0);
     cluster.decisionsTake(usualMs);
     cluster.operatorPolicies().recover();
     cluster.world().repair(null, null);

@@ -60,6 +60,10 @@ public final class SimulatedLife {
     boolean watchdogs = fencing && new RandomChoices(seed ^ WATCHDOGS).percent(witness ? 70 : 25);
     if (watchdogs) {
       set(cib, "stonith-watchdog-timeout", "10s");
+      boolean watchdogsFence = size > 2 || witness;
+      if (watchdogsFence && new RandomChoices(~seed ^ WATCHDOGS).percent(75)) {
+        cib.child("configuration").child("resources").children().get(0).detach(); // the device
+      }
     }
     if (witness) {
       set(cib, "witness", "w");

@@ -1,4 +1,4 @@
-package io.rulemaker.cli.node;
+package io.rulemaker.engine.store;
 
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
@@ -6,11 +6,7 @@ import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.engine.port.ConfigurationStore;
 import io.rulemaker.engine.port.MemberDocument;
-import io.rulemaker.transport.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,7 +16,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Keeps a member's document in files of a folder (L-10): each version is a new file, which is
@@ -30,28 +25,26 @@ import java.util.stream.Stream;
  */
 public final class FileConfigurationStore implements ConfigurationStore {
   /** Number of versions that are kept. */
-  static final int KEPT = 100;
+  public static final int KEPT = 100;
 
   private static final int KEPT_WHEN_FULL = 10;
 
   private static final Pattern NAME = Pattern.compile("cib-(\\d{1,18})-(\\d{1,18})\\.xml");
-  private static final String UNFINISHED = "unfinished";
 
-  private final Path folder;
+  private final StoreDirectory directory;
   private final Consumer<String> warnings;
   private long newest = -1;
 
   /** A version on disk. */
-  private record Version(long number, long promised, Path file) {}
+  private record Version(long number, long promised, String file) {}
 
   /**
    * Makes a store.
    *
-   * @param folder created if it is missing, accessible to root only
    * @param warnings takes one line for each version that is damaged
    */
-  public FileConfigurationStore(Path folder, Consumer<String> warnings) {
-    this.folder = folder;
+  public FileConfigurationStore(StoreDirectory directory, Consumer<String> warnings) {
+    this.directory = directory;
     this.warnings = warnings;
   }
 
@@ -64,22 +57,22 @@ public final class FileConfigurationStore implements ConfigurationStore {
     long promised = versions.stream().mapToLong(Version::promised).max().orElseThrow();
     for (Version version : versions) {
       try {
-        MemberDocument document = DocumentFile.read(Files.readAllBytes(version.file()));
+        MemberDocument document = DocumentFile.read(directory.read(version.file()));
         if (version != versions.get(0)) {
-          warnings.accept("configuration taken from the older version [" + version.file() + "]");
+          warnings.accept("configuration taken from the older version [" + path(version) + "]");
         }
         return Optional.of(
             new MemberDocument(
                 Math.max(promised, document.promised()), document.writtenIn(), document.cib()));
       } catch (DocumentFile.Damaged | IOException e) {
-        warnings.accept("version [" + version.file() + "] is not whole: " + e.getMessage());
+        warnings.accept("version [" + path(version) + "] is not whole: " + e.getMessage());
       }
     }
     throw new StoreException(
         "none of ["
             + versions.size()
             + "] versions of the configuration in ["
-            + folder
+            + directory
             + "] is whole; if the other members are well, remove the folder and start again",
         null);
   }
@@ -89,21 +82,21 @@ public final class FileConfigurationStore implements ConfigurationStore {
     try {
       prepare();
       long number = ++newest; // never used again, even if writing fails
-      Path unfinished = folder.resolve(UNFINISHED);
-      Path file = folder.resolve("cib-" + number + "-" + document.promised() + ".xml");
+
+      String file = "cib-" + number + "-" + document.promised() + ".xml";
       byte[] content = DocumentFile.write(document);
       try {
-        PrivateFiles.write(file, unfinished, content);
+        directory.write(file, content);
       } catch (IOException e) {
         removeOld(KEPT_WHEN_FULL); // on a full disk the new version is worth more than old ones
-        PrivateFiles.write(file, unfinished, content);
+        directory.write(file, content);
       }
       if (number % 10 == 0) {
         removeOld(KEPT);
       }
     } catch (IOException e) {
       throw new StoreException(
-          "the configuration cannot be kept in [" + folder + "]: " + reason(e), e);
+          "the configuration cannot be kept in [" + directory + "]: " + reason(e), e);
     }
   }
 
@@ -113,11 +106,11 @@ public final class FileConfigurationStore implements ConfigurationStore {
    * @param wanted the version to return, with its configuration; null for a list of all
    * @throws StoreException if the folder cannot be read
    */
-  List<Reply.Past> history(String wanted) throws StoreException {
+  public List<Reply.Past> history(String wanted) throws StoreException {
     Map<String, Reply.Past> found = new LinkedHashMap<>();
     for (Version version : versions()) {
       try {
-        Element cib = DocumentFile.read(Files.readAllBytes(version.file())).cib();
+        Element cib = DocumentFile.read(directory.read(version.file())).cib();
         CibVersion number = cib == null ? null : CibVersion.of(cib);
         String name = number == null ? null : number.configuration();
         if (name != null && (wanted == null || wanted.equals(name))) {
@@ -141,19 +134,19 @@ public final class FileConfigurationStore implements ConfigurationStore {
     return List.copyOf(found.values());
   }
 
+  private String path(Version version) {
+    return directory + "/" + version.file();
+  }
+
   private static String reason(IOException e) {
     return e.getClass() == IOException.class
         ? e.getMessage()
         : e.getClass().getSimpleName() + ": " + e.getMessage();
   }
 
-  private void prepare() throws IOException, StoreException {
+  private void prepare() throws StoreException {
     if (newest >= 0) {
       return;
-    }
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder, PrivateFiles.FOLDER);
-      PrivateFiles.sync(folder.toAbsolutePath().getParent());
     }
     List<Version> versions = versions();
     newest = versions.isEmpty() ? 0 : versions.get(0).number();
@@ -162,26 +155,23 @@ public final class FileConfigurationStore implements ConfigurationStore {
   private void removeOld(int kept) throws IOException, StoreException {
     List<Version> versions = versions();
     for (Version version : versions.subList(Math.min(kept, versions.size()), versions.size())) {
-      Files.deleteIfExists(version.file());
+      directory.delete(version.file());
     }
   }
 
   /** Returns all versions, damaged or not, newest first. */
   private List<Version> versions() throws StoreException {
     List<Version> versions = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
-      files.forEach(
-          file -> {
-            Matcher name = NAME.matcher(file.getFileName().toString());
-            if (name.matches()) {
-              versions.add(
-                  new Version(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), file));
-            }
-          });
-    } catch (NoSuchFileException e) {
-      return List.of();
+    try {
+      for (String file : directory.list()) {
+        Matcher name = NAME.matcher(file);
+        if (name.matches()) {
+          versions.add(
+              new Version(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), file));
+        }
+      }
     } catch (IOException e) {
-      throw new StoreException("folder [" + folder + "] cannot be read: " + reason(e), e);
+      throw new StoreException("folder [" + directory + "] cannot be read: " + reason(e), e);
     }
     versions.sort(Comparator.comparingLong(Version::number).reversed());
     return versions;

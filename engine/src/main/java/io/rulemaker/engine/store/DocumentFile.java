@@ -1,4 +1,4 @@
-package io.rulemaker.cli.node;
+package io.rulemaker.engine.store;
 
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
@@ -18,13 +18,13 @@ import java.util.HexFormat;
  * with the promise and the epoch in which the configuration was written, and the configuration, if
  * there is one, as XML.
  */
-final class DocumentFile {
+public final class DocumentFile {
   private static final String MAGIC = "rulemaker-document 1 sha256 ";
 
   private DocumentFile() {}
 
   /** A file was changed or is incomplete. The message is one line for the operator. */
-  static final class Damaged extends Exception {
+  public static final class Damaged extends Exception {
     private static final long serialVersionUID = 1L;
 
     Damaged(String message, Throwable cause) {
@@ -32,7 +32,8 @@ final class DocumentFile {
     }
   }
 
-  static byte[] write(MemberDocument document) {
+  /** Returns the content of the file for a document. */
+  public static byte[] write(MemberDocument document) {
     String body = "promised " + document.promised() + " written-in " + document.writtenIn() + "\n";
     if (document.cib() != null) {
       body += CibWriter.write(document.cib());
@@ -45,7 +46,12 @@ final class DocumentFile {
     return file.toByteArray();
   }
 
-  static MemberDocument read(byte[] file) throws Damaged {
+  /**
+   * Parses the content of a file.
+   *
+   * @throws Damaged if it is incomplete, was modified, or has an unknown format
+   */
+  public static MemberDocument read(byte[] file) throws Damaged {
     int headEnd = lineEnd(file, 0);
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
     if (!head.startsWith(MAGIC)) {

@@ -1,0 +1,144 @@
+package io.rulemaker.scenarios.virtual;
+
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.agents.process.ProcessOutcome.Ending;
+import io.rulemaker.agents.process.ProcessSpec;
+import io.rulemaker.fencing.AgentHost;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * The fence agent processes of a simulated cluster, and the power switch behind them. Every agent
+ * is installed and can switch every machine. Selecting devices, delays, retries and timeouts are
+ * left to the production fencer.
+ */
+public final class SimulatedFenceDevices {
+  private static final String METADATA =
+      """
+      <resource-agent name="fence_simulated">
+        <parameters><parameter name="port"/></parameters>
+        <actions>
+          <action name="on"/><action name="off"/><action name="reboot"/>
+          <action name="status"/><action name="list"/><action name="monitor"/>
+        </actions>
+      </resource-agent>
+      """;
+  private static final int STATUS_OFF = 2;
+
+  private final VirtualCluster cluster;
+  private final RandomChoices chance;
+  private final Set<String> broken = new HashSet<>();
+  private final Set<String> fenced = new HashSet<>();
+  private long slowByMs;
+  private long confirmMs;
+
+  SimulatedFenceDevices(VirtualCluster cluster, RandomChoices chance) {
+    this.cluster = cluster;
+    this.chance = chance;
+  }
+
+  /**
+   * Returns the agents as one service process runs them.
+   *
+   * @param process runs a callback in that process: late if it is paused, never if it has exited
+   */
+  AgentHost seenFrom(Consumer<Runnable> process) {
+    return new AgentHost() {
+      @Override
+      public boolean isProgram(Path path) {
+        return true;
+      }
+
+      @Override
+      public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
+        runAgent(spec, outcome -> process.accept(() -> whenDone.accept(outcome)));
+      }
+    };
+  }
+
+  private void runAgent(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
+    Map<String, String> input = new HashMap<>();
+    spec.input().lines().map(line -> line.split("=", 2)).forEach(kv -> input.put(kv[0], kv[1]));
+    String action = input.get("action");
+    String target = input.get("nodename");
+    switch (action) {
+      case "metadata" -> whenDone.accept(exited(0, METADATA));
+      case "list" -> whenDone.accept(exited(0, machineNames()));
+      case "status" -> whenDone.accept(exited(cluster.machine(target).isOn() ? 0 : STATUS_OFF, ""));
+      case "on", "off", "reboot" -> switchPower(action, target, spec.timeoutMs(), whenDone);
+      default -> whenDone.accept(exited(0, ""));
+    }
+  }
+
+  private String machineNames() {
+    return cluster.all().stream().map(SimulatedMachine::name).collect(Collectors.joining("\n"));
+  }
+
+  /** A request that has reached the switch takes effect even if the agent is killed meanwhile. */
+  private void switchPower(
+      String action, String target, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
+    long switchMs = chance.fencingMs() + slowByMs;
+    long replyMs = confirmMs;
+    boolean timesOut = switchMs + replyMs > timeoutMs;
+    if (timesOut) {
+      ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", timeoutMs);
+      cluster.time().after(timeoutMs, () -> whenDone.accept(killed));
+    }
+    cluster
+        .time()
+        .after(
+            switchMs,
+            () -> {
+              ProcessOutcome outcome = apply(action, target);
+              if (!timesOut) {
+                cluster.time().after(replyMs, () -> whenDone.accept(outcome));
+              }
+            });
+  }
+
+  private ProcessOutcome apply(String action, String target) {
+    if (broken.contains(target)) {
+      return new ProcessOutcome(Ending.EXITED, 1, "", "the fence device does not answer", 0);
+    }
+    if (!action.equals("on")) {
+      fenced.add(target);
+    }
+    cluster.switchPower(target, action);
+    return exited(0, "");
+  }
+
+  private static ProcessOutcome exited(int exitCode, String output) {
+    return new ProcessOutcome(Ending.EXITED, exitCode, output, "", 0);
+  }
+
+  /** Delays switching, by a time in ms. */
+  public void slowBy(long ms) {
+    slowByMs = ms;
+  }
+
+  /** Delays the agent's exit after it has switched the power, by a time in ms. */
+  public void confirmAfter(long ms) {
+    confirmMs = ms;
+  }
+
+  /** Breaks or repairs the device of a node. */
+  public void setBroken(String node, boolean isBroken) {
+    if (isBroken) {
+      broken.add(node);
+    } else {
+      broken.remove(node);
+    }
+  }
+
+  /** Returns the nodes that a device switched off since the last call. */
+  public Set<String> takeFenced() {
+    Set<String> taken = Set.copyOf(fenced);
+    fenced.clear();
+    return taken;
+  }
+}
