@@ -33,6 +33,9 @@ public final class SimulatedLife {
   /** Makes changes of members independent of other random choices. */
   private static final long MEMBERS = 0x3e3be5;
 
+  /** Makes ticket changes independent of other random choices. */
+  private static final long TICKETS = 0x71c4e7;
+
   private final long seed;
   private final List<String> nodes;
   private final boolean fencing;
@@ -154,6 +157,8 @@ public final class SimulatedLife {
     }
     spoilDecisions(new RandomChoices(seed ^ DECISIONS));
     randomFaults.plan(faults, mayhemMs);
+    TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKETS));
+    tickets.plan(mayhemMs);
     changeMembers(new RandomChoices(~seed ^ MEMBERS));
     cluster.pass(mayhemMs);
     randomFaults.end();
@@ -161,6 +166,7 @@ public final class SimulatedLife {
     cluster.pass(5_000);
     operator.bringBackAll();
     settle("after the faults ended");
+    tickets.check();
   }
 
   /** Changes members in every other cluster, unless both of two may write their own copies. */

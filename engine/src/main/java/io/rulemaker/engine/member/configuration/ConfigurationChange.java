@@ -2,6 +2,7 @@ package io.rulemaker.engine.member.configuration;
 
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.member.Command;
@@ -39,6 +40,9 @@ final class ConfigurationChange {
 
   /** Changes the members list once this is in force; null if it stays. */
   UnaryOperator<Members> members;
+
+  /** The ticket change that is committed with this document; null for none. */
+  Event.TicketChanged ticket;
 
   /** The version that this change replaces, and that some disks may have; null for none. */
   CibVersion insteadOf;

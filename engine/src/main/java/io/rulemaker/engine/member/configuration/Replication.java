@@ -2,9 +2,11 @@ package io.rulemaker.engine.member.configuration;
 
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.ConfigurationChanged;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.PolicyRecord;
+import io.rulemaker.engine.control.TicketRecord;
 import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.member.Command;
@@ -46,6 +48,9 @@ public final class Replication {
   private ConfigurationChange underWay;
   private MemberDocument inForce;
 
+  /** The tickets of the committed document, without the grants that expired before this term. */
+  private TicketRecord tickets;
+
   /** Whether the leader's own entries may be missing, and could not be written yet. */
   private boolean unsettled;
 
@@ -53,13 +58,20 @@ public final class Replication {
    * Begins with the newest document among the followers.
    *
    * @param document has no status; the caller does not change it any more
+   * @param tickets the tickets of that document that are still valid
    */
   public Replication(
-      WritingLeader leader, Core core, long epoch, Followers followers, MemberDocument document) {
+      WritingLeader leader,
+      Core core,
+      long epoch,
+      Followers followers,
+      MemberDocument document,
+      TicketRecord tickets) {
     this.leader = leader;
     this.core = core;
     this.epoch = epoch;
     this.followers = followers;
+    this.tickets = tickets;
     this.builder = new DocumentBuilder(core, leader);
     this.agreement = new PolicyAgreement(core, epoch, followers);
     this.quorum = new WriteQuorum(leader, core, epoch, followers);
@@ -116,6 +128,30 @@ public final class Replication {
             null, null, "a change was confirmed", ConfigurationChange.LEADER, client);
     change.undoAfterMs = Command.ChangeConfiguration.TAKES_BACK;
     request(change);
+  }
+
+  /** Changes a ticket; the client is answered when a quorum has stored the change. */
+  public void changeTicket(Event.TicketChanged ticket, Consumer<Reply> client) {
+    ConfigurationChange change =
+        new ConfigurationChange(
+            null,
+            null,
+            "a ticket changed",
+            ConfigurationChange.LEADER,
+            reply -> client.accept(reply instanceof Reply.Done ? new Reply.Done("") : reply));
+    change.ticket = ticket;
+    request(change);
+  }
+
+  /** Whether an instance holds ticket grants that this leader has treated as expired. */
+  public boolean holdsExpiredGrants(String instance) {
+    return tickets.holders().isEmpty()
+        && TicketRecord.of(inForce.cib()).holders().containsValue(instance);
+  }
+
+  private TicketRecord ticketsAfter(Event.TicketChanged change) {
+    TicketRecord after = change == null ? tickets : tickets.with(change, core.nowMs() / 1000);
+    return after.heldBy(followers.instances());
   }
 
   private void request(ConfigurationChange change) {
@@ -180,11 +216,15 @@ public final class Replication {
     request(change);
   }
 
-  /** Writes which nodes may run something, and the record of policies, if one of them changed. */
+  /**
+   * Writes the nodes that may run something, the policy record and the ticket holders, if one of
+   * them changed.
+   */
   public void writeNodes() {
     if (idle()
         && isSoleWriter()
         && !(leader.nodesToName().equals(named())
+            && ticketsAfter(null).equals(TicketRecord.of(inForce.cib()))
             && leader.policyRecord().equals(PolicyRecord.of(inForce.cib())))) {
       add(new ConfigurationChange(null, "nodes came up or went down"));
     }
@@ -267,6 +307,7 @@ public final class Replication {
       }
       return false;
     }
+    ticketsAfter(change.ticket).writeTo(change.cib);
     return change.client == null || change.configuration == null || isAgreed(change);
   }
 
@@ -310,6 +351,10 @@ public final class Replication {
     ConfigurationChange change = underWay;
     use(new MemberDocument(0, epoch, change.cib));
     core.adopt(change.cib, order());
+    tickets = TicketRecord.of(change.cib);
+    if (change.ticket != null) {
+      leader.take(change.ticket);
+    }
     if (change.configuration != null) {
       leader.take(
           new ConfigurationChanged(

@@ -3,6 +3,7 @@ package io.rulemaker.engine.member.election;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.control.TicketRecord;
 import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Grant;
@@ -281,7 +282,15 @@ public final class Takeover {
     if (newest.tickets() != null) {
       status.add(newest.tickets().copy());
     }
+    tickets().applyTo(status); // the newest status may come from a leader without quorum
     return cib;
+  }
+
+  /** The committed tickets; grants have expired if all their holders were restarted or lost. */
+  public TicketRecord tickets() {
+    Set<String> instances = new HashSet<>(Set.of(core.settings.instance()));
+    grants.values().forEach(grant -> instances.add(grant.instance()));
+    return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
   }
 
   /** The event that tells the controller which nodes joined, are lost, or left. */

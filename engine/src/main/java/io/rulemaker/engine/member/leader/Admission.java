@@ -57,7 +57,7 @@ public final class Admission {
       partition.sees(node, grant.instance());
       return;
     }
-    if (joining.needsNewEpoch()) {
+    if (joining.needsNewEpoch() || replication.holdsExpiredGrants(grant.instance())) {
       partition.claimAgain().run();
       return;
     }

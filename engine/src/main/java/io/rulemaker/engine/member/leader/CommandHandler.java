@@ -119,6 +119,10 @@ public record CommandHandler(Core core, Leadership leader) {
       }
       return;
     }
+    if (event instanceof Event.TicketChanged ticket) {
+      leader.replication().changeTicket(ticket, client);
+      return;
+    }
     if (event instanceof Event.HistoryCleared cleared && cleared.ofAll()) {
       leader.policies().tryAgain();
     }

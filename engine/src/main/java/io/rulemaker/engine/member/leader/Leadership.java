@@ -76,7 +76,8 @@ public final class Leadership implements WritingLeader {
     this.core = core;
     this.fencings = new Fencings(core, start.before().fencings());
     this.term = new Term(core, epoch, fencings::targets, this::run, this::publish, this::order);
-    this.replication = new Replication(this, core, epoch, term.followers(), start.document());
+    this.replication =
+        new Replication(this, core, epoch, term.followers(), start.document(), start.tickets());
     Set<String> alive = new HashSet<>(Set.of(core.settings.instance()));
     grants.values().forEach(grant -> alive.add(grant.instance()));
     this.policies = new PolicyChoice(core, start.document().cib(), alive);

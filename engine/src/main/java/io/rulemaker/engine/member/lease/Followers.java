@@ -66,6 +66,13 @@ public final class Followers {
     return follower == null ? null : follower.instance;
   }
 
+  /** The instances of all followers, the leader included, by node name. */
+  public Map<String, String> instances() {
+    Map<String, String> instances = new TreeMap<>();
+    all.forEach((node, follower) -> instances.put(node, follower.instance));
+    return instances;
+  }
+
   /** Notes that the controller was told of a follower. */
   public void introduce(String node) {
     all.get(node).introduced = true;

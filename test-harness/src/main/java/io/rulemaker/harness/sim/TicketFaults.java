@@ -1,0 +1,134 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.Violation;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Changes tickets while members are isolated, and checks that no acknowledged change is undone.
+ * Each ticket is changed twice. No resource depends on these tickets.
+ */
+final class TicketFaults {
+  private final VirtualCluster cluster;
+  private final RandomChoices chance;
+
+  /** The last change of each ticket, if it was acknowledged; otherwise any state is valid. */
+  private final Map<String, Acknowledged> acknowledged = new TreeMap<>();
+
+  private int tickets;
+
+  /**
+   * An acknowledged change.
+   *
+   * @param attribute {@code granted} or {@code standby}
+   * @param instances the member processes that were running when the change was requested
+   */
+  private record Acknowledged(String attribute, boolean value, Set<String> instances) {}
+
+  TicketFaults(VirtualCluster cluster, RandomChoices chance) {
+    this.cluster = cluster;
+    this.chance = chance;
+  }
+
+  /** Schedules ticket changes within a period, in ms. */
+  void plan(long withinMs) {
+    if (cluster.quorum().twoNode() && !cluster.fences()) {
+      return; // both members accept changes during a partition, and one copy wins
+    }
+    for (int i = chance.between(0, 2); i > 0; i--) {
+      cluster.time().after(chance.between(0, (int) withinMs / 2), this::changeTwice);
+    }
+  }
+
+  private void changeTwice() {
+    String ticket = "ticket-" + ++tickets;
+    String attribute = chance.percent(75) ? "granted" : "standby";
+    boolean first = chance.percent(70);
+    change(
+        ticket,
+        attribute,
+        first,
+        () -> {
+          if (chance.percent(50)) {
+            Isolation.isolate(
+                cluster, chance.pick(cluster.machines()), chance.between(3_000, 15_000));
+          }
+          cluster
+              .time()
+              .after(chance.between(0, 8_000), () -> change(ticket, attribute, !first, () -> {}));
+        });
+  }
+
+  private void change(String ticket, String attribute, boolean value, Runnable whenAcknowledged) {
+    List<SimulatedMachine> running = running();
+    if (running.isEmpty()) {
+      return;
+    }
+    Acknowledged change = new Acknowledged(attribute, value, instances());
+    Event event =
+        attribute.equals("granted")
+            ? new Event.TicketChanged(ticket, value, null)
+            : new Event.TicketChanged(ticket, null, value);
+    acknowledged.remove(ticket);
+    chance
+        .pick(running)
+        .service()
+        .ask(
+            new Command.Happen(event),
+            reply -> {
+              cluster.trace().tell("operator", () -> event + ": " + reply);
+              if (reply instanceof Reply.Done) {
+                acknowledged.put(ticket, change);
+                whenAcknowledged.run();
+              }
+            });
+  }
+
+  private List<SimulatedMachine> running() {
+    return cluster.machines().stream().filter(SimulatedMachine::serves).toList();
+  }
+
+  private Set<String> instances() {
+    return running().stream().map(each -> each.service().instance()).collect(Collectors.toSet());
+  }
+
+  /**
+   * Checks the tickets that each member of a converged cluster reports. A grant may have expired if
+   * a member process has terminated since; no other change may ever be undone.
+   *
+   * @throws Violation if an acknowledged change was undone
+   */
+  void check() {
+    acknowledged.forEach(
+        (ticket, change) -> {
+          boolean mayExpire =
+              change.attribute().equals("granted")
+                  && change.value()
+                  && !instances().containsAll(change.instances());
+          for (SimulatedMachine member : running()) {
+            boolean actual = read(member.state().cib(), ticket, change.attribute());
+            if (actual != change.value() && !mayExpire) {
+              throw new Violation(
+                  "%s=%s was acknowledged for %s, but %s reports %s"
+                      .formatted(
+                          change.attribute(), change.value(), ticket, member.name(), actual));
+            }
+          }
+        });
+  }
+
+  private static boolean read(Element cib, String ticket, String attribute) {
+    return cib.childOrNew("status").childOrNew("tickets").children().stream()
+        .anyMatch(state -> ticket.equals(state.id()) && "true".equals(state.get(attribute)));
+  }
+}
