@@ -37,6 +37,7 @@ cp -a %{tree}/. %{buildroot}
 /usr/bin/rulemaker
 /usr/lib/rulemaker
 /lib/systemd/system/rulemaker.service
+/lib/systemd/system/rulemaker-sbd.service
 /lib/systemd/system/rulemaker-witness.service
 /usr/share/bash-completion/completions/rulemaker
 /usr/share/man/man8/*

@@ -18,9 +18,18 @@ public final class DeviceActions {
 
   private final FenceAgents agents;
   private final Clock clock;
+  private final FencingPrecondition precondition;
   private final DeviceSlots slots = new DeviceSlots();
 
   public DeviceActions(FenceAgents agents, Clock clock) {
+    this(agents, clock, FencingPrecondition.NONE);
+  }
+
+  /**
+   * @param precondition checked before each action on a target, except {@code on}
+   */
+  public DeviceActions(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
+    this.precondition = precondition;
     this.agents = agents;
     this.clock = clock;
   }
@@ -49,6 +58,20 @@ public final class DeviceActions {
    * @param timeoutMs time limit in ms, unless the device has one of its own
    */
   public CompletableFuture<Result> perform(
+      FenceDevice device, String action, String target, long timeoutMs) {
+    if (target == null || action.equals("on")) {
+      return callAgent(device, action, target, timeoutMs);
+    }
+    return precondition
+        .violation(device, target)
+        .thenCompose(
+            violation ->
+                violation.isPresent()
+                    ? CompletableFuture.completedFuture(new Result(false, violation.get(), "", -1))
+                    : callAgent(device, action, target, timeoutMs));
+  }
+
+  private CompletableFuture<Result> callAgent(
       FenceDevice device, String action, String target, long timeoutMs) {
     if (!agents.has(device.agent())) {
       return CompletableFuture.completedFuture(

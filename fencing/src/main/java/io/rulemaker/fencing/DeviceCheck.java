@@ -13,7 +13,11 @@ public final class DeviceCheck {
   private final DeviceTargets targets;
 
   public DeviceCheck(FenceAgents agents, Clock clock) {
-    this.actions = new DeviceActions(agents, clock);
+    this(agents, clock, FencingPrecondition.NONE);
+  }
+
+  public DeviceCheck(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
+    this.actions = new DeviceActions(agents, clock, precondition);
     this.targets = new DeviceTargets(actions, clock);
   }
 

@@ -12,10 +12,12 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.fencing.DeviceCheck;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.FencingConfiguration;
+import io.rulemaker.fencing.sbd.SbdPrecondition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -155,9 +157,15 @@ final class FenceCommand {
     DeviceReach reach = new DeviceReach(cluster);
     boolean proven = true;
     try (ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1)) {
+      SbdPrecondition sbd =
+          new SbdPrecondition(
+              processes,
+              () ->
+                  CompletableFuture.completedFuture(
+                      new SbdPrecondition.ClusterState(state.cib(), cluster)));
       DeviceCheck check =
           new DeviceCheck(
-              new FenceAgents(Path.of("/usr/sbin"), processes), System::currentTimeMillis);
+              new FenceAgents(Path.of("/usr/sbin"), processes), System::currentTimeMillis, sbd);
       for (Node node : cluster.nodes) {
         if (!node.isGuest()) {
           List<DeviceCheck.Answer> answers = check.ask(devices, node.name);
@@ -180,7 +188,9 @@ final class FenceCommand {
         }
       }
     }
-    return proven ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
+    warnings.forEach(warning -> session.line("WARNING: " + warning.message()));
+    return proven && warnings.isEmpty() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
   }
 
   private static String line(Node node, DeviceCheck.Answer answer) {

@@ -3,6 +3,7 @@ package io.rulemaker.cli.live;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
+import io.rulemaker.fencing.sbd.SbdProblems;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -34,6 +35,8 @@ public final class FenceProofs {
             fencing.target(), (node, at) -> Math.max(at, fencing.atMs() / 1000));
       }
     }
+    // Whatever worked earlier is no evidence while the node cannot be fenced.
+    SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> proofs.replace(node, 0L));
     return proofs;
   }
 

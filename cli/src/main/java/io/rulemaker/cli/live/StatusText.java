@@ -51,6 +51,11 @@ record StatusText(
 
   void write(Consumer<String> lines) {
     Outline out = new Outline(lines);
+    List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
+    if (!warnings.isEmpty()) {
+      warnings.forEach(warning -> lines.accept("WARNING: " + warning.message()));
+      lines.accept("");
+    }
     out.begin("Cluster Summary");
     summary(out);
     out.end();

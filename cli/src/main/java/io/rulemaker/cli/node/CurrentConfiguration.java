@@ -1,6 +1,7 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.engine.ClusterSnapshot;
+import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.alert.Alert;
 import io.rulemaker.engine.alert.AlertReader;
 import io.rulemaker.engine.cib.CibException;
@@ -11,8 +12,11 @@ import io.rulemaker.engine.control.PolicyRecord;
 import io.rulemaker.engine.control.UnconfirmedChange;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.integration.Integration;
+import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.fencing.FencingConfiguration;
+import io.rulemaker.fencing.sbd.SbdDevice;
+import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +34,7 @@ final class CurrentConfiguration {
   private final Clock clock;
   private Element cib;
   private FencingConfiguration fencing;
+  private Sbd sbd;
   private List<Alert> alerts;
   private List<Integration> integrations;
   private Optional<String> witness;
@@ -44,6 +49,7 @@ final class CurrentConfiguration {
     if (newest != cib) {
       cib = newest;
       fencing = null;
+      sbd = null;
       alerts = null;
       integrations = null;
       witness = null;
@@ -82,6 +88,29 @@ final class CurrentConfiguration {
       fencing = FencingConfiguration.of(cib, clock.nowSeconds(), node, LOG::warn);
     }
     return fencing;
+  }
+
+  /**
+   * The SBD devices that target this node.
+   *
+   * @param required whether there are any, and fencing is enabled
+   */
+  record Sbd(List<SbdDevice> devices, boolean required) {}
+
+  /** Returns the SBD devices that target this node. */
+  synchronized Sbd sbd() {
+    if (sbd == null) {
+      ClusterSnapshot snapshot =
+          cib != null && SbdDevice.isConfigured(cib) ? snapshot("Cannot read SBD devices") : null;
+      if (snapshot == null) {
+        sbd = new Sbd(List.of(), false);
+      } else {
+        Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
+        List<SbdDevice> devices = SbdDevice.targeting(cluster, node);
+        sbd = new Sbd(devices, !devices.isEmpty() && cluster.options().fencingEnabled);
+      }
+    }
+    return sbd;
   }
 
   /** Returns the configured alerts. */

@@ -19,10 +19,12 @@ import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.FencingConfiguration;
 import io.rulemaker.fencing.LocalFencer;
+import io.rulemaker.fencing.sbd.SbdPrecondition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,6 +55,7 @@ final class LocalWorker implements AutoCloseable {
    * @param agentLogs the folder for the output of agents
    * @param connections replaces the agent for connections to executors
    * @param fencing returns the configuration of fencing, for each request
+   * @param state returns the state of the cluster, for each action of an SBD device
    * @param reports takes results, on any thread
    */
   LocalWorker(
@@ -61,13 +64,16 @@ final class LocalWorker implements AutoCloseable {
       Path agentLogs,
       ConnectionAgent connections,
       Supplier<FencingConfiguration> fencing,
+      SbdGuard sbd,
+      Supplier<CompletableFuture<SbdPrecondition.ClusterState>> state,
       TaskTimer timers,
       Clock clock,
       Consumer<Event> reports) {
 
     makeStateFolder();
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
-    DeviceActions actions = new DeviceActions(fenceAgents, clock);
+    DeviceActions actions =
+        new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, state));
     Executor devices = new DeviceExecutor(fenceAgents, actions);
     Executor agents =
         new AgentLog(
@@ -75,9 +81,10 @@ final class LocalWorker implements AutoCloseable {
                 AgentSettings.standard().withEnvironment(environment), processes, timers),
             agentLogs,
             java.time.Clock.systemDefaultZone());
+    Executor guarded = sbd.guarding(agents);
     Executor all =
         (request, whenDone) -> {
-          Executor one = request.agent().standard().equals("stonith") ? devices : agents;
+          Executor one = request.agent().standard().equals("stonith") ? devices : guarded;
           (ConnectionAgent.isFor(request.agent()) ? connections : one).perform(request, whenDone);
         };
     this.executor = new LocalExecutor(all, started, OrderMarks::marked, timers, reports::accept);

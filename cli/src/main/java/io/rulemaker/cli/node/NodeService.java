@@ -10,10 +10,12 @@ import io.rulemaker.cli.integration.Integrations;
 import io.rulemaker.cli.integration.Reasons;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
+import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.MemberSettings;
 import io.rulemaker.engine.member.Participant;
+import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.executor.ConnectionAgent;
 import io.rulemaker.engine.member.executor.ExecutorNode;
 import io.rulemaker.engine.member.voter.Member;
@@ -27,6 +29,8 @@ import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.PeerLink;
 import io.rulemaker.engine.store.FileConfigurationStore;
 import io.rulemaker.engine.survive.RuntimeFacts;
+import io.rulemaker.fencing.sbd.SbdPrecondition;
+import io.rulemaker.fencing.sbd.SbdReport;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
@@ -39,6 +43,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +76,7 @@ final class NodeService implements ClusterLink.Listener {
   private final PolicyWatch policies;
   private final Decisions decisions;
   private final LocalWorker worker;
+  private final SbdGuard sbd;
   private final OwnOrders orders;
   private final FileConfigurationStore store;
   private final DiskWriter disk;
@@ -120,6 +126,7 @@ final class NodeService implements ClusterLink.Listener {
             config.policies(),
             config.data().resolve("policies"),
             ConfiguredPolicies.of(document == null ? null : document.cib()));
+    SbdGuard.requireSeparateWatchdog(config.watchdog());
     this.heartbeat = new Heartbeat(config, manager, clock);
     this.end = new ServiceShutdown(manager, heartbeat);
     Participant member = participant(document);
@@ -209,6 +216,11 @@ final class NodeService implements ClusterLink.Listener {
             : new HttpsService(
                 config.http(), config.node(), gate::ask, this::proven, timers, config.hosts());
     heartbeat.arm();
+    this.sbd =
+        new SbdGuard(
+            current,
+            new AttributePublisher(config.node(), SbdReport.ATTRIBUTE, loop),
+            besideSocket("sbd"));
     this.worker =
         new LocalWorker(
             started,
@@ -216,6 +228,8 @@ final class NodeService implements ClusterLink.Listener {
             config.agentLogs(),
             connections,
             current::fencing,
+            sbd,
+            this::clusterState,
             timers,
             clock,
             this::happened);
@@ -240,6 +254,15 @@ final class NodeService implements ClusterLink.Listener {
     return config.role().isExecutor()
         ? new ExecutorNode(settings, config.role().withoutLeaderMs(), document)
         : new Member(settings, PolicySet.builtIn(), document);
+  }
+
+  private CompletableFuture<SbdPrecondition.ClusterState> clusterState() {
+    CompletableFuture<Reply> reply = new CompletableFuture<>();
+    loop.ask(new Command.Query(), reply::complete);
+    return reply
+        .thenApply(Reply.State.class::cast)
+        .thenApplyAsync(
+            state -> new SbdPrecondition.ClusterState(state.cib(), ResourceTool.observe(state)));
   }
 
   private PolicySet proven() {
@@ -288,6 +311,7 @@ final class NodeService implements ClusterLink.Listener {
     loop.start();
     server.start();
     tools.start();
+    sbd.start(timers);
     worker.lookForStarted(instance);
     if (!config.role().isExecutor()) {
       timelineRecorder.start();
@@ -397,6 +421,9 @@ final class NodeService implements ClusterLink.Listener {
     } else if (output instanceof MemberOutput.Leave leave) {
       eventLogger.leaving(leave.clean(), leave.why());
       worker.refuse("this node left the cluster");
+      if (leave.clean()) {
+        sbd.release();
+      }
       end(leave.clean() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER);
     } else {
       throw new IllegalStateException("no code for output " + output);
@@ -434,6 +461,7 @@ final class NodeService implements ClusterLink.Listener {
             disk,
             timers,
             worker,
+            sbd,
             alerts));
     end.begin(exitCode, parts);
   }

@@ -1,0 +1,65 @@
+package io.rulemaker.cli.node;
+
+import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.control.PrivateAttributes;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.engine.member.Reply;
+import java.util.Objects;
+
+/** Keeps a private attribute of this node up to date on all members. Thread-safe. */
+final class AttributePublisher {
+  /** Interval at which {@link #reconcile} should be called, in ms. */
+  static final long RECONCILE_MS = 3_000;
+
+  private final String node;
+  private final String name;
+  private final MemberLoop loop;
+  private String value;
+
+  /** Whether the status is known not to contain a value, such as that of an earlier run. */
+  private boolean knownAbsent;
+
+  AttributePublisher(String node, String name, MemberLoop loop) {
+    this.node = node;
+    this.name = name;
+    this.loop = loop;
+  }
+
+  /**
+   * Publishes a value, ahead of all operation results that are reported after this call.
+   *
+   * @param newValue null to remove the attribute
+   * @return whether the value changed
+   */
+  synchronized boolean set(String newValue) {
+    if (Objects.equals(value, newValue)) {
+      return false;
+    }
+    value = newValue;
+    knownAbsent = false;
+    publish();
+    return true;
+  }
+
+  /** Publishes the value again if the status lost it, as it does when this node rejoins. */
+  synchronized void reconcile() {
+    if (!knownAbsent) {
+      loop.ask(new Command.Query(), this::compare);
+    }
+  }
+
+  private synchronized void compare(Reply reply) {
+    if (reply instanceof Reply.State state && state.leader() != null && state.cib() != null) {
+      if (Objects.equals(value, PrivateAttributes.byNode(state.cib(), name).get(node))) {
+        knownAbsent = value == null && state.settled();
+      } else {
+        publish();
+      }
+    }
+  }
+
+  private void publish() {
+    loop.offer(new MemberInput.Happened(new Event.AttributeChanged(node, name, value, true)));
+  }
+}

@@ -1,0 +1,15 @@
+package io.rulemaker.fencing;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Detects that a fence agent would report success without affecting its target. */
+@FunctionalInterface
+public interface FencingPrecondition {
+  /** Trusts every agent. */
+  FencingPrecondition NONE =
+      (device, target) -> CompletableFuture.completedFuture(Optional.empty());
+
+  /** Returns why a device cannot fence a node; empty if its agent can be trusted. */
+  CompletableFuture<Optional<String>> violation(FenceDevice device, String target);
+}

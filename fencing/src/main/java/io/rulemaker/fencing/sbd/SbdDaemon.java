@@ -1,0 +1,93 @@
+package io.rulemaker.fencing.sbd;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The sbd daemon of this host, as {@code /proc} shows it.
+ *
+ * @param process the main process, which feeds the watchdog
+ * @param watchdog the watchdog device that it has open; null if it has none
+ * @param slots the number of the slot that it watches, by UUID of the disk
+ */
+public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Integer> slots) {
+  private static final Path PROC = Path.of("/proc");
+  private static final String MAIN_TITLE = "sbd: inquisitor";
+  private static final Pattern WATCHER_TITLE =
+      Pattern.compile("sbd: watcher: .* - slot: (\\d{1,3}) - uuid: ([0-9a-f-]{36})");
+
+  /** Returns the running daemon; empty if there is none. */
+  public static Optional<SbdDaemon> find() {
+    return ProcessHandle.allProcesses()
+        .filter(process -> title(process).equals(MAIN_TITLE))
+        .findFirst()
+        .map(process -> new SbdDaemon(process, watchdog(process), slots(process)));
+  }
+
+  /** Returns whether this same daemon is still running. */
+  public boolean isRunning() {
+    return process.isAlive() && title(process).equals(MAIN_TITLE); // A zombie has no title.
+  }
+
+  /** Returns whether a device is the daemon's watchdog; the first watchdog has two names. */
+  public boolean usesWatchdog(Path device) {
+    return watchdog != null && canonical(watchdog).equals(canonical(device));
+  }
+
+  private static String canonical(Path device) {
+    return device.toString().replaceFirst("/watchdog$", "/watchdog0");
+  }
+
+  private static Map<String, Integer> slots(ProcessHandle main) {
+    Map<String, Integer> slots = new HashMap<>();
+    for (ProcessHandle child : main.children().toList()) {
+      Matcher watcher = WATCHER_TITLE.matcher(title(child));
+      if (watcher.matches()) {
+        slots.put(watcher.group(2), Integer.valueOf(watcher.group(1)));
+      }
+    }
+    return slots;
+  }
+
+  private static Path watchdog(ProcessHandle main) {
+    try (Stream<Path> listing = Files.list(PROC.resolve(main.pid() + "/fd"))) {
+      List<Path> descriptors = listing.toList();
+      for (Path descriptor : descriptors) {
+        Path file = Files.readSymbolicLink(descriptor);
+        if (file.toString().matches("/dev/watchdog\\d*")) {
+          return file;
+        }
+      }
+      return null;
+    } catch (IOException | UncheckedIOException e) {
+      return null; // The process has exited.
+    }
+  }
+
+  /** Returns the title of a root process, otherwise "": any user can imitate a title. */
+  private static String title(ProcessHandle process) {
+    Path directory = PROC.resolve(Long.toString(process.pid()));
+    try {
+      // Reading the command line of an unrelated process can block on that process's memory.
+      byte[] name = Files.readAllBytes(directory.resolve("comm"));
+      if (!new String(name, StandardCharsets.UTF_8).strip().equals("sbd")
+          || !Files.getAttribute(directory, "unix:uid").equals(0)) {
+        return "";
+      }
+      byte[] title = Files.readAllBytes(directory.resolve("cmdline"));
+      return new String(title, StandardCharsets.UTF_8).split("\0", 2)[0].strip();
+    } catch (IOException e) {
+      return ""; // The process has exited.
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.rulemaker.fencing.sbd;
+
+import io.rulemaker.agents.process.ProcessRunner;
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.model.Node;
+import io.rulemaker.fencing.FenceDevice;
+import io.rulemaker.fencing.FencingPrecondition;
+import io.rulemaker.fencing.sbd.SbdReport.Unprotected;
+import io.rulemaker.fencing.sbd.SbdReport.Watching;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Allows a poison pill only if the target's last report shows that the pill will reset it. */
+public final class SbdPrecondition implements FencingPrecondition {
+  private final SbdDiskReader reader;
+  private final Supplier<CompletableFuture<ClusterState>> state;
+
+  /**
+   * The state of the cluster as this node knows it.
+   *
+   * @param cib with the status section
+   * @param cluster observed from that CIB
+   */
+  public record ClusterState(Element cib, Cluster cluster) {}
+
+  /**
+   * @param state returns the current state; called for each action of an SBD device
+   */
+  public SbdPrecondition(ProcessRunner processes, Supplier<CompletableFuture<ClusterState>> state) {
+    this.reader = new SbdDiskReader(processes);
+    this.state = state;
+  }
+
+  @Override
+  public CompletableFuture<Optional<String>> violation(FenceDevice device, String target) {
+    if (!SbdDevice.isSbdAgent(device.agent())) {
+      return NONE.violation(device, target);
+    }
+    return state
+        .get()
+        .thenCompose(now -> violation(now, device.id(), target))
+        .thenApply(reason -> reason.map(text -> "SBD cannot fence " + target + ": " + text));
+  }
+
+  private CompletableFuture<Optional<String>> violation(
+      ClusterState now, String id, String target) {
+    SbdReport report = SbdReport.of(now.cib(), target).orElse(null);
+    if (report instanceof Unprotected unprotected) {
+      return rejected(unprotected.reason());
+    }
+    if (report instanceof Watching watching) {
+      for (SbdDevice device : SbdDevice.targeting(now.cluster(), target)) {
+        if (device.id().equals(id)) {
+          List<String> paths = device.disks();
+          return reader.read(paths).thenApply(disks -> mismatch(watching, device, paths, disks));
+        }
+      }
+      return rejected("device '" + id + "' is not configured for it");
+    }
+    // A node that was not seen since the cluster started has no report. It must be fenced before
+    // anything can start, and it cannot have started resources without its daemon.
+    Node node = now.cluster().nodes.named(target);
+    return node != null && (node.online() || !node.active.isEmpty())
+        ? rejected("it has not reported a running sbd daemon")
+        : CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /**
+   * A path may name another disk on this host, and the device may have changed since the report.
+   */
+  private static Optional<String> mismatch(
+      Watching report, SbdDevice device, List<String> paths, List<SbdDisk> readable) {
+    if (!report.slot().equals(device.slot())) {
+      return Optional.of(
+          "its sbd daemon watches slot '%s', not '%s'".formatted(report.slot(), device.slot()));
+    }
+    boolean shared = readable.stream().anyMatch(disk -> report.uuids().contains(disk.uuid()));
+    return shared && paths.size() >= report.uuids().size()
+        ? Optional.empty()
+        : Optional.of(
+            "the disks that its sbd daemon watches, %s, are not readable as %s on this host"
+                .formatted(report.uuids(), paths));
+  }
+
+  private static CompletableFuture<Optional<String>> rejected(String reason) {
+    return CompletableFuture.completedFuture(Optional.of(reason));
+  }
+}
