@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * Runs actions of fence devices: calls the agent with the parameters for device and target, and
@@ -15,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 public final class DeviceActions {
   /** Exit code of an agent for {@code status} if the target is off. */
   private static final int STATUS_OFF = 2;
+
+  private static final List<String> PLUG = List.of("plug", "port");
 
   private final FenceAgents agents;
   private final Clock clock;
@@ -112,26 +115,34 @@ public final class DeviceActions {
         : status.exitCode() == STATUS_OFF ? Power.OFF : Power.UNKNOWN;
   }
 
-  /** Returns the targets that a device's agent lists; empty if it lists none. */
-  public CompletableFuture<List<String>> list(FenceDevice device, long timeoutMs) {
-    return perform(device, "list", null, timeoutMs)
-        .thenApply(result -> result.succeeded() ? names(result.output()) : List.of());
-  }
-
-  /** Reads lines of {@code PORT,ALIAS}; only the port is used. */
-  private static List<String> names(String output) {
-    return output
-        .lines()
-        .map(line -> line.split("[,;\\s]+", 2)[0])
-        .filter(name -> !name.isEmpty())
-        .toList();
-  }
-
   /** Returns whether a device's agent offers an action; true if its meta-data does not tell. */
   public CompletableFuture<Boolean> offers(FenceDevice device, String action) {
     return agents
         .metadata(device.agent())
         .handle((metadata, problem) -> problem != null || metadata.offers(action));
+  }
+
+  /** Returns whether the agent requires an action to run on the node that it acts on. */
+  CompletableFuture<Boolean> runsOnTarget(FenceDevice device, String action) {
+    return declares(device, device.actionName(action), AgentMetadata.Operation::onTarget);
+  }
+
+  /** Returns whether a device unfences nodes that join, by its configuration or by its agent. */
+  CompletableFuture<Boolean> unfences(FenceDevice device) {
+    return device.providesUnfencing()
+        ? CompletableFuture.completedFuture(true)
+        : declares(device, "on", AgentMetadata.Operation::automatic);
+  }
+
+  private CompletableFuture<Boolean> declares(
+      FenceDevice device, String action, Predicate<AgentMetadata.Operation> flag) {
+    return agents
+        .metadata(device.agent())
+        .handle(
+            (metadata, problem) ->
+                problem == null
+                    && metadata.actions().stream()
+                        .anyMatch(offered -> offered.name().equals(action) && flag.test(offered)));
   }
 
   private CompletableFuture<Map<String, String>> parameters(FenceDevice device, String target) {
@@ -152,10 +163,17 @@ public final class DeviceActions {
     if (argument == null) {
       argument = usualArgument(metadata);
     }
-    if (!argument.equals("none")) {
-      parameters.putIfAbsent(argument, device.portOf(target));
+    if (!argument.equals("none") && !isConfigured(parameters, argument)) {
+      parameters.put(argument, device.portOf(target));
     }
     return parameters;
+  }
+
+  /** Agents take {@code plug} and {@code port} as two names of one parameter. */
+  private static boolean isConfigured(Map<String, String> parameters, String argument) {
+    return PLUG.contains(argument)
+        ? PLUG.stream().anyMatch(parameters::containsKey)
+        : parameters.containsKey(argument);
   }
 
   private static String usualArgument(AgentMetadata metadata) {

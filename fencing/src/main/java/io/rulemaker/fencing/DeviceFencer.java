@@ -22,6 +22,7 @@ public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;
   private final DeviceTargets targets;
   private final DeviceTurn turn;
+  private final Unfencer unfencer;
   private final TaskTimer timers;
   private final Map<String, List<Consumer<FencingResult>>> underWay = new HashMap<>();
 
@@ -40,6 +41,7 @@ public final class DeviceFencer {
     this.configuration = configuration;
     this.targets = targets;
     this.turn = new DeviceTurn(actions, timers, chance);
+    this.unfencer = new Unfencer(actions, targets);
     this.timers = timers;
   }
 
@@ -49,7 +51,7 @@ public final class DeviceFencer {
    * @param whenDone takes the result exactly once, on any thread, perhaps before this call returns
    */
   public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
-    String key = request.action() + " " + request.target();
+    String key = request.action() + " " + request.target() + " " + request.devices();
     synchronized (underWay) {
       List<Consumer<FencingResult>> others = underWay.get(key);
       if (others != null) {
@@ -77,103 +79,118 @@ public final class DeviceFencer {
 
   private CompletableFuture<FencingResult> fence(
       FencingConfiguration configured, FencingRequest request) {
-    List<FencingLevel> levels = configured.levels(request.target());
-    CompletableFuture<List<Turn>> turns =
-        levels.isEmpty()
-            ? reaching(configured.devices(), request.target()).thenApply(DeviceFencer::oneByOne)
-            : turns(configured, levels, request.target());
-    return turns
-        .thenCompose(possible -> tryNext(possible, 0, request, null))
+    if (request.unfences()) {
+      return unfencer
+          .required(configured, request)
+          .thenCompose(required -> switchOn(configured, required, request));
+    }
+    return firstThatWorks(configured, List.of(), request)
         .thenCompose(result -> orWatchdog(request, result));
   }
 
   /**
-   * Devices that must all succeed.
+   * Unfences. The first fencer also switches on the other devices of the target's levels; if there
+   * are unfencing devices, only they decide the result, so that a broken power device does not lock
+   * a node out.
+   */
+  private CompletableFuture<FencingResult> switchOn(
+      FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
+    boolean hasLevels = !configured.levels(request.target()).isEmpty();
+    if (!request.devices().isEmpty() || (!required.isEmpty() && !hasLevels)) {
+      return unfencer.unfence(configured, required, request);
+    }
+    return firstThatWorks(configured, required, request)
+        .thenCompose(
+            power ->
+                required.isEmpty()
+                    ? CompletableFuture.completedFuture(power)
+                    : unfencer.unfence(configured, required, request));
+  }
+
+  /**
+   * Tries the target's levels, or else each device that reaches it, without the skipped devices.
+   */
+  private CompletableFuture<FencingResult> firstThatWorks(
+      FencingConfiguration configured, List<FenceDevice> skipped, FencingRequest request) {
+    List<FencingLevel> levels = configured.levels(request.target());
+    List<CompletableFuture<Turn>> turns = new ArrayList<>();
+    if (levels.isEmpty()) {
+      for (FenceDevice device : configured.devices()) {
+        if (!skipped.contains(device)) {
+          turns.add(turn(device, request));
+        }
+      }
+    } else {
+      levels.forEach(level -> turns.add(turn(configured, level, skipped, request)));
+    }
+    boolean onTarget = configured.isLocal(request.target());
+    CompletableFuture<FencingResult> result = CompletableFuture.completedFuture(noDevice(request));
+    for (CompletableFuture<Turn> next : turns) {
+      result =
+          result.thenCompose(
+              before ->
+                  before.succeeded()
+                      ? CompletableFuture.completedFuture(before)
+                      : next.thenCompose(ready -> attempt(ready, before, request, onTarget)));
+    }
+    return result;
+  }
+
+  /**
+   * Devices that must all succeed; none if there is nothing to try.
    *
-   * @param problem why they cannot be used; null if they can
+   * @param problem why there are none; empty if that is no error
    */
   private record Turn(List<FenceDevice> devices, String problem) {}
 
-  private static List<Turn> oneByOne(List<FenceDevice> usable) {
-    return usable.stream().map(device -> new Turn(List.of(device), null)).toList();
-  }
-
-  private CompletableFuture<List<FenceDevice>> reaching(
-      List<FenceDevice> candidates, String target) {
-    CompletableFuture<List<FenceDevice>> found =
-        CompletableFuture.completedFuture(new ArrayList<>());
-    for (FenceDevice device : candidates) {
-      found =
-          found.thenCombine(
-              targets.reaches(device, target),
-              (list, reaches) -> {
-                if (reaches) {
-                  list.add(device);
-                }
-                return list;
-              });
-    }
-    return found;
-  }
-
-  private CompletableFuture<List<Turn>> turns(
-      FencingConfiguration configured, List<FencingLevel> levels, String target) {
-    CompletableFuture<List<Turn>> turns = CompletableFuture.completedFuture(new ArrayList<>());
-    for (FencingLevel level : levels) {
-      turns =
-          turns.thenCombine(
-              turn(configured, level, target),
-              (list, next) -> {
-                list.add(next);
-                return list;
-              });
-    }
-    return turns;
+  private CompletableFuture<Turn> turn(FenceDevice device, FencingRequest request) {
+    return targets
+        .reach(device, request.target())
+        .thenApply(
+            reach -> new Turn(reach.reaches() ? List.of(device) : List.of(), reach.problem()));
   }
 
   private CompletableFuture<Turn> turn(
-      FencingConfiguration configured, FencingLevel level, String target) {
+      FencingConfiguration configured,
+      FencingLevel level,
+      List<FenceDevice> skipped,
+      FencingRequest request) {
     List<FenceDevice> devices = new ArrayList<>();
     for (String id : level.devices()) {
       FenceDevice device = configured.device(id);
       if (device == null) {
-        return CompletableFuture.completedFuture(
-            new Turn(
-                List.of(),
-                "level [" + level.index() + "] names [" + id + "], which this node may not use"));
+        String problem =
+            "level [" + level.index() + "] names [" + id + "], which this node may not use";
+        return CompletableFuture.completedFuture(new Turn(List.of(), problem));
+      } else if (!skipped.contains(device)) {
+        devices.add(device);
       }
-      devices.add(device);
     }
-    return reaching(devices, target)
+    String problem =
+        "not every device of level [" + level.index() + "] reaches [" + request.target() + "]";
+    return Futures.filter(devices, device -> targets.reaches(device, request.target()))
         .thenApply(
             usable ->
-                usable.size() == devices.size()
-                    ? new Turn(devices, null)
-                    : new Turn(
-                        List.of(),
-                        "not every device of level ["
-                            + level.index()
-                            + "] reaches ["
-                            + target
-                            + "]"));
+                usable.equals(devices) ? new Turn(devices, "") : new Turn(List.of(), problem));
   }
 
-  private CompletableFuture<FencingResult> tryNext(
-      List<Turn> turns, int index, FencingRequest request, FencingResult failure) {
-    if (index >= turns.size()) {
-      return CompletableFuture.completedFuture(failure != null ? failure : noDevice(request));
+  private CompletableFuture<FencingResult> attempt(
+      Turn next, FencingResult before, FencingRequest request, boolean onTarget) {
+    if (!next.devices().isEmpty()) {
+      return turn.fence(next.devices(), request, onTarget)
+          .thenApply(result -> after(before, result));
     }
-    Turn next = turns.get(index);
-    if (next.problem() != null) {
-      FencingResult problem = new FencingResult(Outcome.FAILED, next.problem(), null);
-      return tryNext(turns, index + 1, request, problem);
-    }
-    return turn.fence(next.devices(), request)
-        .thenCompose(
-            result ->
-                result.succeeded()
-                    ? CompletableFuture.completedFuture(result)
-                    : tryNext(turns, index + 1, request, result));
+    // The error of an agent that ran explains more than a device that could not be tried.
+    boolean keep = next.problem().isEmpty() || before.device() != null;
+    return CompletableFuture.completedFuture(
+        keep ? before : after(before, new FencingResult(Outcome.FAILED, next.problem(), null)));
+  }
+
+  /** Returns a result, with the devices that an earlier attempt left to the target. */
+  private static FencingResult after(FencingResult before, FencingResult result) {
+    return result.succeeded() || before.remaining().isEmpty()
+        ? result
+        : new FencingResult(result.outcome(), result.reason(), result.device(), before.remaining());
   }
 
   private static FencingResult noDevice(FencingRequest request) {
@@ -190,7 +207,7 @@ public final class DeviceFencer {
    */
   private CompletableFuture<FencingResult> orWatchdog(
       FencingRequest request, FencingResult result) {
-    if (result.succeeded() || request.watchdogMs() == 0 || request.action().equals("on")) {
+    if (result.succeeded() || request.watchdogMs() == 0) {
       return CompletableFuture.completedFuture(result);
     }
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();

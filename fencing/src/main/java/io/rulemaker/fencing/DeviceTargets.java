@@ -20,41 +20,88 @@ public final class DeviceTargets {
     this.clock = clock;
   }
 
-  private record Listed(List<String> names, long untilMs) {}
+  /** The answer of an agent, valid for the device as it was configured then. */
+  private record Listed(FenceDevice device, List<String> names, long untilMs) {}
 
-  /** Returns whether a device can fence a node. */
+  /**
+   * Whether a device can fence a node.
+   *
+   * @param problem why the device could not be asked; empty if the answer is known
+   */
+  record Reach(boolean reaches, String problem) {
+    static Reach known(boolean reaches) {
+      return new Reach(reaches, "");
+    }
+  }
+
+  /** Returns whether a device can fence a node; false if that is unknown. */
   public CompletableFuture<Boolean> reaches(FenceDevice device, String node) {
+    return reach(device, node).thenApply(Reach::reaches);
+  }
+
+  /** Returns whether a device can fence a node; true if that is unknown. */
+  CompletableFuture<Boolean> mayReach(FenceDevice device, String node) {
+    return reach(device, node).thenApply(reach -> reach.reaches() || !reach.problem().isEmpty());
+  }
+
+  CompletableFuture<Reach> reach(FenceDevice device, String node) {
     return actions
-        .offers(device, "list")
+        .offers(device, device.actionName("list"))
         .thenCompose(
             lists ->
                 switch (device.hostCheck(lists)) {
-                  case STATIC_LIST -> CompletableFuture.completedFuture(device.lists(node));
-                  case DYNAMIC_LIST ->
-                      names(device).thenApply(names -> names.contains(device.portOf(node)));
-                  case STATUS ->
-                      actions
-                          .status(device, node, ASK_TIMEOUT_MS)
-                          .thenApply(power -> power != DeviceActions.Power.UNKNOWN);
-                  case NONE -> CompletableFuture.completedFuture(true);
+                  case STATIC_LIST ->
+                      CompletableFuture.completedFuture(Reach.known(device.lists(node)));
+                  case DYNAMIC_LIST -> byList(device, node);
+                  case STATUS -> byStatus(device, node);
+                  case NONE -> CompletableFuture.completedFuture(Reach.known(true));
                 });
   }
 
-  private CompletableFuture<List<String>> names(FenceDevice device) {
+  private CompletableFuture<Reach> byStatus(FenceDevice device, String node) {
+    return actions
+        .perform(device, "status", node, ASK_TIMEOUT_MS)
+        .thenApply(
+            status ->
+                DeviceActions.power(status) == DeviceActions.Power.UNKNOWN
+                    ? new Reach(false, status.reason())
+                    : Reach.known(true));
+  }
+
+  private CompletableFuture<Reach> byList(FenceDevice device, String node) {
     synchronized (listed) {
       Listed known = listed.get(device.id());
-      if (known != null && clock.nowMs() < known.untilMs()) {
-        return CompletableFuture.completedFuture(known.names());
+      if (known != null
+          && known.device().isConfiguredLike(device)
+          && clock.nowMs() < known.untilMs()) {
+        return CompletableFuture.completedFuture(among(known.names(), device, node));
       }
     }
     return actions
-        .list(device, ASK_TIMEOUT_MS)
+        .perform(device, "list", null, ASK_TIMEOUT_MS)
         .thenApply(
-            names -> {
-              synchronized (listed) {
-                listed.put(device.id(), new Listed(names, clock.nowMs() + CACHE_MS));
+            list -> {
+              if (!list.succeeded()) {
+                return new Reach(false, list.reason());
               }
-              return names;
+              List<String> names = names(list.output());
+              synchronized (listed) {
+                listed.put(device.id(), new Listed(device, names, clock.nowMs() + CACHE_MS));
+              }
+              return among(names, device, node);
             });
+  }
+
+  private static Reach among(List<String> names, FenceDevice device, String node) {
+    return Reach.known(FenceDevice.containsIgnoringCase(names, device.portOf(node)));
+  }
+
+  /** Reads lines of {@code PORT,ALIAS}; only the port is used. */
+  private static List<String> names(String output) {
+    return output
+        .lines()
+        .map(line -> line.strip().split("[,;\\s]+", 2)[0])
+        .filter(name -> !name.isEmpty())
+        .toList();
   }
 }

@@ -9,10 +9,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 
 /**
- * Fences a node with devices that must all succeed, one after the other (L-31). If there are
- * several devices, or one without the action {@code reboot}, a reboot switches the target off with
- * all of them and then on. A failure to switch it on does not matter: the target runs nothing by
- * then.
+ * Fences a node with devices that must all succeed, one after the other (L-31).
+ *
+ * <p>A reboot by one device without the action {@code reboot} is {@code off} alone. A reboot by
+ * several devices is {@code off} on all of them and then {@code on}, except for devices that
+ * unfence: they would give a node that still runs its storage back. A failure of {@code on} does
+ * not matter, because the target runs nothing by then.
  */
 final class DeviceTurn {
   private final DeviceActions actions;
@@ -25,32 +27,57 @@ final class DeviceTurn {
     this.chance = chance;
   }
 
-  /** Fences the target; succeeds only if every device succeeded. */
-  CompletableFuture<FencingResult> fence(List<FenceDevice> devices, FencingRequest request) {
-    if (!request.action().equals("reboot")) {
-      return all(devices, 0, request, request.action());
-    }
-    return canReboot(devices)
+  /**
+   * Fences the target; succeeds only if every device succeeded.
+   *
+   * @param onTarget whether this node is the target
+   */
+  CompletableFuture<FencingResult> fence(
+      List<FenceDevice> devices, FencingRequest request, boolean onTarget) {
+    return action(devices, request.action())
         .thenCompose(
-            reboots ->
-                reboots
-                    ? all(devices, 0, request, "reboot")
-                    : all(devices, 0, request, "off")
-                        .thenCompose(
-                            off -> off.succeeded() ? thenOn(devices, request, off) : done(off)));
+            action ->
+                Futures.filter(devices, device -> actions.runsOnTarget(device, action))
+                    .thenCompose(
+                        bound ->
+                            bound.isEmpty() || onTarget
+                                ? run(devices, request, action)
+                                : done(leftToTarget(bound, action, request.target()))));
   }
 
-  private CompletableFuture<Boolean> canReboot(List<FenceDevice> devices) {
-    FenceDevice only = devices.get(0);
+  /** Returns the failure of a node that is not the target, for devices that run only there. */
+  static FencingResult leftToTarget(List<FenceDevice> devices, String action, String target) {
+    return new FencingResult(
+        Outcome.NO_DEVICE,
+        "[%s] of device [%s] must run on [%s] itself, which is not an online member"
+            .formatted(action, names(devices), target),
+        null,
+        devices.stream().map(FenceDevice::id).toList());
+  }
+
+  private CompletableFuture<String> action(List<FenceDevice> devices, String requested) {
+    if (!requested.equals("reboot")) {
+      return CompletableFuture.completedFuture(requested);
+    }
+    FenceDevice first = devices.get(0);
     return devices.size() > 1
-        ? CompletableFuture.completedFuture(false)
-        : actions.offers(only, only.actionName("reboot"));
+        ? CompletableFuture.completedFuture("off")
+        : actions
+            .offers(first, first.actionName("reboot"))
+            .thenApply(can -> can ? "reboot" : "off");
+  }
+
+  private CompletableFuture<FencingResult> run(
+      List<FenceDevice> devices, FencingRequest request, String action) {
+    boolean cycles = request.action().equals("reboot") && devices.size() > 1;
+    return all(devices, 0, request, action)
+        .thenCompose(off -> cycles && off.succeeded() ? thenOn(devices, request, off) : done(off));
   }
 
   private CompletableFuture<FencingResult> all(
       List<FenceDevice> devices, int index, FencingRequest request, String action) {
     FenceDevice device = devices.get(index);
-    return delay(device, request)
+    return delay(device, request, index == 0)
         .thenCompose(now -> actions.perform(device, action, request.target(), request.timeoutMs()))
         .thenCompose(
             result -> {
@@ -63,8 +90,13 @@ final class DeviceTurn {
             });
   }
 
-  private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request) {
-    long delayMs = device.delayMs(request.target(), request.delayMs(), chance.getAsDouble());
+  /** Waits for the device's delay; before the first device for that of the request, too. */
+  private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request, boolean first) {
+    long requestedMs = first ? request.delayMs() : Math.min(0, request.delayMs());
+    long delayMs =
+        request.unfences()
+            ? 0
+            : device.delayMs(request.target(), requestedMs, chance.getAsDouble());
     if (delayMs == 0) {
       return CompletableFuture.completedFuture(null);
     }
@@ -75,20 +107,29 @@ final class DeviceTurn {
 
   private CompletableFuture<FencingResult> thenOn(
       List<FenceDevice> devices, FencingRequest request, FencingResult off) {
-    CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-    for (FenceDevice device : devices) {
-      last =
-          last.thenCompose(
-              before -> actions.perform(device, "on", request.target(), request.timeoutMs()));
+    return Futures.filter(devices, this::restoresPower)
+        .thenCompose(
+            power ->
+                Futures.inSequence(
+                    power,
+                    device -> actions.perform(device, "on", request.target(), request.timeoutMs())))
+        .thenApply(on -> off);
+  }
+
+  private CompletableFuture<Boolean> restoresPower(FenceDevice device) {
+    if (device.actionName("reboot").equals("off")) {
+      return CompletableFuture.completedFuture(false); // the operator wants the node to stay off
     }
-    return last.thenApply(on -> off);
+    return actions
+        .unfences(device)
+        .thenCombine(actions.runsOnTarget(device, "on"), (unfences, bound) -> !unfences && !bound);
   }
 
   private static CompletableFuture<FencingResult> done(FencingResult result) {
     return CompletableFuture.completedFuture(result);
   }
 
-  private static String names(List<FenceDevice> devices) {
+  static String names(List<FenceDevice> devices) {
     return String.join("+", devices.stream().map(FenceDevice::id).toList());
   }
 }

@@ -19,6 +19,7 @@ public final class FenceDevice {
   private final Map<String, String> parameters;
   private final HostMap map;
   private final List<String> hosts;
+  private final boolean providesUnfencing;
 
   /** How the cluster finds out whether a device can fence a node ({@code pcmk_host_check}). */
   public enum HostCheck {
@@ -33,6 +34,7 @@ public final class FenceDevice {
   }
 
   private FenceDevice(String id, String agent, Map<String, String> configured) {
+    this.providesUnfencing = "unfencing".equalsIgnoreCase(configured.get("provides"));
     this.id = id;
     this.agent = agent;
     this.settings = new TreeMap<>();
@@ -67,6 +69,18 @@ public final class FenceDevice {
     return agent;
   }
 
+  /** Returns whether the configuration requires this device to unfence a node that joins. */
+  boolean providesUnfencing() {
+    return providesUnfencing;
+  }
+
+  /** Returns whether another device has the same agent and parameters. */
+  boolean isConfiguredLike(FenceDevice other) {
+    return agent.equals(other.agent)
+        && parameters.equals(other.parameters)
+        && settings.equals(other.settings);
+  }
+
   /** Returns the parameters for the agent. */
   Map<String, String> parameters() {
     return parameters;
@@ -97,7 +111,7 @@ public final class FenceDevice {
     return containsIgnoringCase(hosts, node) || containsIgnoringCase(map.ports().keySet(), node);
   }
 
-  private static boolean containsIgnoringCase(Iterable<String> names, String node) {
+  static boolean containsIgnoringCase(Iterable<String> names, String node) {
     for (String name : names) {
       if (name.equalsIgnoreCase(node)) {
         return true;

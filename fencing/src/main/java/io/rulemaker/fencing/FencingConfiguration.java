@@ -6,11 +6,10 @@ import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.config.Parameters;
+import io.rulemaker.engine.fence.DeviceResources;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
-import io.rulemaker.engine.model.Resource;
-import io.rulemaker.engine.model.Role;
-import io.rulemaker.engine.value.Score;
+import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,50 +21,63 @@ import java.util.function.Consumer;
 /** The devices and topology levels that one node may use (L-28, L-31, L-32). Immutable. */
 public final class FencingConfiguration {
   /** A configuration without devices: no target can be fenced. */
-  public static final FencingConfiguration NONE =
-      new FencingConfiguration(List.of(), List.of(), Map.of());
+  public static final FencingConfiguration NONE = ofDevices(List.of());
 
+  private final String node;
   private final List<FenceDevice> devices;
+  private final List<FenceDevice> foreignDevices;
   private final List<FencingLevel> levels;
   private final Map<String, Map<String, String>> attributes;
 
   private FencingConfiguration(
+      String node,
       List<FenceDevice> devices,
+      List<FenceDevice> foreignDevices,
       List<FencingLevel> levels,
       Map<String, Map<String, String>> attributes) {
+    this.node = node;
     this.devices = List.copyOf(devices);
+    this.foreignDevices = List.copyOf(foreignDevices);
     this.levels = List.copyOf(levels);
     this.attributes = Map.copyOf(attributes);
   }
 
   /** Makes a configuration of devices in order of preference, without topology. */
   public static FencingConfiguration ofDevices(List<FenceDevice> devices) {
-    return new FencingConfiguration(devices, List.of(), Map.of());
+    return new FencingConfiguration("", devices, List.of(), List.of(), Map.of());
   }
 
   /**
    * Reads the configuration of fencing from an observed cluster. A device is not used if its
    * target-role is Stopped, or by a node for which a constraint gives it a negative score (L-28).
+   * The instances of a cloned device are one device, with the id of the primitive.
    *
    * @param node the node that will use the devices
    * @param problems takes one line for each device that cannot be used as it is written
    */
   public static FencingConfiguration of(Cluster cluster, String node, Consumer<String> problems) {
-    List<Resource> resources = new ArrayList<>();
-    cluster.resources.forEach(resource -> collect(resource, resources));
-    resources.removeIf(resource -> !usable(cluster, resource, node));
-    resources.sort(Comparator.comparingInt((Resource r) -> r.config.priority()).reversed());
-    List<FenceDevice> devices = new ArrayList<>();
-    for (Resource resource : resources) {
+    List<FenceDevice> usable = new ArrayList<>();
+    List<FenceDevice> foreign = new ArrayList<>();
+    for (Primitive resource : DeviceResources.enabled(cluster)) {
+      String id = DeviceResources.id(resource);
       try {
         Map<String, String> parameters =
-            Parameters.of(cluster, resource, cluster.nodes.named(node));
-        devices.add(FenceDevice.of(resource.id, resource.config.agent().type(), parameters));
+            new HashMap<>(Parameters.of(cluster, resource, cluster.nodes.named(node)));
+        if (DeviceResources.providesUnfencing(resource)) {
+          parameters.put("provides", "unfencing");
+        }
+        FenceDevice device = FenceDevice.of(id, resource.config.agent().type(), parameters);
+        if (DeviceResources.isUsableBy(cluster, resource, node)) {
+          usable.add(device);
+        } else if (!DeviceResources.users(cluster, resource).isEmpty()) {
+          foreign.add(device);
+        }
       } catch (IllegalArgumentException e) {
-        problems.accept("fence device [" + resource.id + "] is not used: " + e.getMessage());
+        problems.accept("fence device [" + id + "] is not used: " + e.getMessage());
       }
     }
-    return new FencingConfiguration(devices, levels(cluster, problems), attributes(cluster));
+    return new FencingConfiguration(
+        node, usable, foreign, levels(cluster, problems), attributes(cluster));
   }
 
   /**
@@ -89,31 +101,6 @@ public final class FencingConfiguration {
     }
     ClusterSnapshot snapshot = new ClusterSnapshot(copy, nowSeconds);
     return of(new Scheduler(PolicySet.builtIn()).observe(snapshot), node, problems);
-  }
-
-  private static void collect(Resource resource, List<Resource> found) {
-    if (resource.config.fenceDevice() && found.stream().noneMatch(r -> r.id.equals(resource.id))) {
-      found.add(resource);
-    }
-    resource.children().forEach(child -> collect(child, found));
-  }
-
-  private static boolean usable(Cluster cluster, Resource device, String node) {
-    if (device.config.requestedRole() == Role.STOPPED) {
-      return false;
-    }
-    Element constraints = cluster.document.configuration("constraints");
-    if (constraints == null) {
-      return true;
-    }
-    for (Element location : constraints.children("rsc_location")) {
-      if (device.id.equals(location.get("rsc"))
-          && node.equalsIgnoreCase(location.get("node", ""))
-          && Score.parse(location.get("score")).orElse(0) < 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static List<FencingLevel> levels(Cluster cluster, Consumer<String> problems) {
@@ -143,6 +130,16 @@ public final class FencingConfiguration {
   /** Returns all devices that this node may use, in order of preference. */
   public List<FenceDevice> devices() {
     return devices;
+  }
+
+  /** Returns the devices that only other nodes may use. */
+  List<FenceDevice> foreignDevices() {
+    return foreignDevices;
+  }
+
+  /** Returns whether a name is that of the node that uses this configuration. */
+  boolean isLocal(String target) {
+    return node.equalsIgnoreCase(target);
   }
 
   /** Returns the device with an id; null if this node may not use it. */

@@ -64,9 +64,29 @@ public record AgentMetadata(
    * @param interval as written; null if it is missing
    * @param startDelay as written; null if it is missing
    * @param depth of a monitor, given to the agent as {@code OCF_CHECK_LEVEL}; null if it is missing
+   * @param onTarget of a fence agent: the action must run on the node that it acts on
+   * @param automatic of a fence agent's {@code on}: a node must be unfenced when it joins
    */
   public record Operation(
-      String name, String role, String timeout, String interval, String startDelay, String depth) {}
+      String name,
+      String role,
+      String timeout,
+      String interval,
+      String startDelay,
+      String depth,
+      boolean onTarget,
+      boolean automatic) {
+    /** Creates an action of a resource agent. */
+    public Operation(
+        String name,
+        String role,
+        String timeout,
+        String interval,
+        String startDelay,
+        String depth) {
+      this(name, role, timeout, interval, startDelay, depth, false, false);
+    }
+  }
 
   /** Returns the parameter with a name. */
   public Optional<Parameter> parameter(String parameterName) {

@@ -154,7 +154,9 @@ public final class MetadataReader {
         attribute("timeout", null),
         attribute("interval", null),
         attribute("start-delay", null),
-        attribute("depth", null));
+        attribute("depth", null),
+        flag("on_target"),
+        flag("automatic") || flag("required"));
   }
 
   /** Returns the text up to the end of the current element. */

@@ -30,7 +30,7 @@ public final class FenceProofs {
       }
     }
     for (Reply.Fencing fencing : state.fencings()) {
-      if (fencing.outcome().equals("done")) {
+      if (fencing.outcome().equals("done") && !fencing.action().equals("on")) {
         proofs.computeIfPresent(
             fencing.target(), (node, at) -> Math.max(at, fencing.atMs() / 1000));
       }

@@ -67,12 +67,19 @@ public final class SimulatedFenceDevices {
     String action = input.get("action");
     String target = input.get("nodename");
     switch (action) {
-      case "metadata" -> whenDone.accept(exited(0, METADATA));
+      case "metadata" -> whenDone.accept(exited(0, metadata(spec)));
       case "list" -> whenDone.accept(exited(0, machineNames()));
       case "status" -> whenDone.accept(exited(cluster.machine(target).isOn() ? 0 : STATUS_OFF, ""));
       case "on", "off", "reboot" -> switchPower(action, target, spec.timeoutMs(), whenDone);
       default -> whenDone.accept(exited(0, ""));
     }
+  }
+
+  /** Like the real agents for SCSI reservations, these unfence only the node that runs them. */
+  private static String metadata(ProcessSpec spec) {
+    return spec.command().get(0).matches(".*/fence_(scsi|mpath)")
+        ? METADATA.replace("name=\"on\"", "name=\"on\" on_target=\"1\" automatic=\"1\"")
+        : METADATA;
   }
 
   private String machineNames() {

@@ -94,7 +94,9 @@ public final class FencingHistory {
     int rounds = 0;
     Fencing last = null;
     for (Fencing one : fencings) {
-      if (!one.target().equals(target) || one.outcome().equals("failed")) {
+      if (!one.target().equals(target)
+          || one.outcome().equals("failed")
+          || one.action().equals("on")) {
         continue;
       }
       if (!one.origin().equals(CLUSTER) && !one.origin().equals(EARLIER_LEADER)) {

@@ -42,6 +42,12 @@ public final class Fencings {
     private boolean forOneOnly;
     private boolean outlived;
 
+    /** The request as the current fencer got it. */
+    private FencingRequest sent;
+
+    /** The devices that the previous fencers left to other nodes. */
+    private List<String> remaining = List.of();
+
     /** Later orders that this fencing fulfils, too. */
     private final List<FenceNode> joined = new ArrayList<>();
 
@@ -56,6 +62,16 @@ public final class Fencings {
       this.origin = origin;
       this.targetInstance = targetInstance;
       this.client = client;
+    }
+
+    /** Records a fencer's failure. An agent's error explains more than a missing device. */
+    private void failed(FencingResult result) {
+      if (worst == null || worst.outcome() == Outcome.NO_DEVICE) {
+        worst = result;
+      }
+      if (!result.remaining().isEmpty()) {
+        remaining = result.remaining();
+      }
     }
 
     /** The client that asked for this fencing; null if the controller did. */
@@ -123,10 +139,21 @@ public final class Fencings {
         }
       }
     }
+    if (!order.request().unfences()) {
+      stopUnfencing(order.request().target());
+    }
     Running one = new Running(order, origin, targetInstance, client);
     running.add(one);
     history.changed();
     next(one, able);
+  }
+
+  /** Passes no unfencing of a node on to another fencer, which could undo a later fencing. */
+  private void stopUnfencing(String target) {
+    for (Running one : running) {
+      FencingRequest request = one.order.request();
+      one.forOneOnly |= request.unfences() && request.target().equals(target);
+    }
   }
 
   /** Has the next node try: this one first, the target itself last. Returns whether one is left. */
@@ -140,8 +167,11 @@ public final class Fencings {
       candidates.add(core.node());
     }
     able.stream().filter(name -> !name.equals(core.node())).forEach(candidates::add);
-    if (candidates.remove(target) && candidates.isEmpty()) {
-      candidates.add(target); // only a sole member may fence itself
+    boolean unfences = one.order.request().unfences();
+    // A node fences itself only as the sole member, or if the agent requires it.
+    if (candidates.remove(target)
+        && (candidates.isEmpty() || unfences || !one.remaining.isEmpty())) {
+      candidates.add(target);
     }
     candidates.removeAll(one.tried);
     if (candidates.isEmpty()) {
@@ -149,10 +179,12 @@ public final class Fencings {
     }
     one.fencer = candidates.get(0);
     one.tried.add(one.fencer);
+    one.sent = unfences ? one.order.request().limitedTo(one.remaining) : one.order.request();
+    FenceNode order = new FenceNode(one.order.key(), one.order.epoch(), one.sent);
     if (one.fencer.equals(core.node())) {
-      core.fence(one.order);
+      core.fence(order);
     } else {
-      core.out.send(one.fencer, one.order);
+      core.out.send(one.fencer, order);
     }
     return true;
   }
@@ -190,8 +222,7 @@ public final class Fencings {
       return null;
     }
     if (!event.result().succeeded()) {
-      boolean worse = one.worst == null || one.worst.outcome() == Outcome.NO_DEVICE;
-      one.worst = worse ? event.result() : one.worst;
+      one.failed(event.result());
       if (next(one, able)) {
         return null;
       }
@@ -260,7 +291,7 @@ public final class Fencings {
     for (Running one : running) {
       boolean same =
           one.order.key() == null
-              ? event.key() == null && one.order.request().equals(event.request())
+              ? event.key() == null && event.request().equals(one.sent)
               : one.order.key().equals(event.key());
       if (same && fencer.equals(one.fencer)) {
         return one;

@@ -1,0 +1,47 @@
+package io.rulemaker.fencing;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** List operations whose steps complete later. */
+final class Futures {
+  private Futures() {}
+
+  /** Returns the items that pass a test, in their order. All tests start at once. */
+  static <T> CompletableFuture<List<T>> filter(
+      List<T> items, Function<T, CompletableFuture<Boolean>> test) {
+    CompletableFuture<List<T>> passed = CompletableFuture.completedFuture(new ArrayList<>());
+    for (T item : items) {
+      passed =
+          passed.thenCombine(
+              test.apply(item),
+              (list, passes) -> {
+                if (passes) {
+                  list.add(item);
+                }
+                return list;
+              });
+    }
+    return passed;
+  }
+
+  /** Runs a step for one item after the other, and returns the results in that order. */
+  static <T, R> CompletableFuture<List<R>> inSequence(
+      List<T> items, Function<T, CompletableFuture<R>> step) {
+    CompletableFuture<List<R>> results = CompletableFuture.completedFuture(new ArrayList<>());
+    for (T item : items) {
+      results =
+          results.thenCompose(
+              list ->
+                  step.apply(item)
+                      .thenApply(
+                          result -> {
+                            list.add(result);
+                            return list;
+                          }));
+    }
+    return results;
+  }
+}

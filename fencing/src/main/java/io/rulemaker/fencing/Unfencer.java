@@ -1,0 +1,95 @@
+package io.rulemaker.fencing;
+
+import io.rulemaker.engine.port.FencingRequest;
+import io.rulemaker.engine.port.FencingResult;
+import io.rulemaker.engine.port.FencingResult.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Runs {@code on} with the devices that unfence a node; all of them must succeed (L-31). No single
+ * node may be able to run them all: an agent can require {@code on} to run on the target, and a
+ * constraint can ban a node from a device. The result names the devices that remain, and the leader
+ * passes them to the next node.
+ */
+final class Unfencer {
+  private final DeviceActions actions;
+  private final DeviceTargets targets;
+
+  Unfencer(DeviceActions actions, DeviceTargets targets) {
+    this.actions = actions;
+    this.targets = targets;
+  }
+
+  /** Returns the devices that must unfence the target, including those of other nodes. */
+  CompletableFuture<List<FenceDevice>> required(
+      FencingConfiguration configured, FencingRequest request) {
+    List<FenceDevice> all = new ArrayList<>(configured.devices());
+    all.addAll(configured.foreignDevices());
+    if (!request.devices().isEmpty()) {
+      all.removeIf(device -> !request.devices().contains(device.id()));
+    }
+    return Futures.filter(all, actions::unfences)
+        .thenCompose(
+            unfencing ->
+                Futures.filter(
+                    unfencing, device -> mayReach(configured, device, request.target())));
+  }
+
+  /** A device that cannot be asked is required: skipping it would leave the node locked out. */
+  private CompletableFuture<Boolean> mayReach(
+      FencingConfiguration configured, FenceDevice device, String target) {
+    if (configured.devices().contains(device)) {
+      return targets.mayReach(device, target);
+    }
+    return CompletableFuture.completedFuture(
+        device.hostCheck(false) != FenceDevice.HostCheck.STATIC_LIST || device.lists(target));
+  }
+
+  /** Runs those of the required devices that this node can run. */
+  CompletableFuture<FencingResult> unfence(
+      FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
+    return Futures.inSequence(required, device -> unfence(configured, device, request))
+        .thenApply(results -> summary(required, results));
+  }
+
+  private CompletableFuture<FencingResult> unfence(
+      FencingConfiguration configured, FenceDevice device, FencingRequest request) {
+    String target = request.target();
+    if (!configured.devices().contains(device)) {
+      String reason = "no online member that may use device [" + device.id() + "] could run it";
+      return CompletableFuture.completedFuture(new FencingResult(Outcome.NO_DEVICE, reason, null));
+    }
+    return actions
+        .runsOnTarget(device, "on")
+        .thenCompose(
+            bound ->
+                bound && !configured.isLocal(target)
+                    ? CompletableFuture.completedFuture(
+                        DeviceTurn.leftToTarget(List.of(device), "on", target))
+                    : actions
+                        .perform(device, "on", target, request.timeoutMs())
+                        .thenApply(
+                            on ->
+                                new FencingResult(
+                                    on.succeeded() ? Outcome.DONE : Outcome.FAILED,
+                                    on.reason(),
+                                    device.id())));
+  }
+
+  private static FencingResult summary(List<FenceDevice> devices, List<FencingResult> results) {
+    List<String> remaining = new ArrayList<>();
+    FencingResult failure = null;
+    for (int i = 0; i < devices.size(); i++) {
+      FencingResult result = results.get(i);
+      if (!result.succeeded()) {
+        remaining.add(devices.get(i).id());
+        failure = failure == null || failure.outcome() == Outcome.NO_DEVICE ? result : failure;
+      }
+    }
+    return failure == null
+        ? new FencingResult(Outcome.DONE, "", DeviceTurn.names(devices))
+        : new FencingResult(failure.outcome(), failure.reason(), failure.device(), remaining);
+  }
+}
