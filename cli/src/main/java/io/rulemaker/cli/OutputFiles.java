@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.cli.console.OutputFile;
 import io.rulemaker.engine.Decision;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
@@ -9,7 +10,6 @@ import io.rulemaker.engine.transition.GraphXml;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -48,7 +48,7 @@ record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements Sim
 
   private static void write(Path file, String text) {
     try {
-      Files.writeString(file, text);
+      OutputFile.write(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write [" + file + "]: " + why(e), e);
     }

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -27,6 +28,7 @@ import io.rulemaker.engine.model.Placement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,35 @@ class ArchitectureTest {
   /** The modules in the order of the drawing; each has its classes in one package of this name. */
   private static final List<String> MODULES =
       List.of("rules", "engine", "transport", "agents", "fencing", "scenarios", "cli", "harness");
+
+  /** The classes that may write files themselves. */
+  private static final Set<String> DIRECT_WRITERS =
+      Set.of(
+          // Durable writes. PolicyStore commits whole directories, in the innermost module.
+          "DurableFile",
+          "ArchiveWriter",
+          "OutputFile",
+          "PolicyStore",
+          // Devices, pipes, and files in /run, which a reboot must remove.
+          "AgentTools",
+          "Console",
+          "SbdGuard",
+          "StartedFiles",
+          "Watchdog",
+          // Logs and diagnostics, which must not compete with the configuration for the disk.
+          "AgentLog",
+          "InputSeries",
+          "RecordingWriter",
+          // Temporary and generated files.
+          "Editor",
+          "HostReport",
+          "HostReports",
+          "LocalBroker",
+          "ManPagesCommand",
+          "ReportCommand",
+          "TextDifference",
+          "UploadedFiles",
+          "WarmUpCommand");
 
   private static JavaClasses product;
 
@@ -170,6 +201,32 @@ class ArchitectureTest {
             whose.test(call.getTargetOwner())
                 && call.getTarget().getRawReturnType().isEquivalentTo(void.class)
                 && !call.getName().equals("forEach"));
+  }
+
+  @Test
+  void persistentFilesAreWrittenDurably() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.rulemaker.harness..")
+        .and(DescribedPredicate.describe("are not exempt", ArchitectureTest::mustWriteDurably))
+        .should()
+        .callCodeUnitWhere(DescribedPredicate.describe("writes a file", ArchitectureTest::writes))
+        .because("a file that must survive a power failure is written with DurableFile")
+        .check(product);
+  }
+
+  private static boolean mustWriteDurably(JavaClass one) {
+    String topLevel = one.getName().replaceFirst("\\$.*", "").replaceFirst(".*\\.", "");
+    return !DIRECT_WRITERS.contains(topLevel);
+  }
+
+  private static boolean writes(JavaCall<?> call) {
+    String member = call.getTargetOwner().getName() + "." + call.getName();
+    return member.matches(
+        "java.nio.file.Files.(write|writeString|copy|move|createLink"
+            + "|newOutputStream|newBufferedWriter|newByteChannel)"
+            + "|java.nio.channels.FileChannel.open"
+            + "|java.io.(FileOutputStream|FileWriter|RandomAccessFile).<init>");
   }
 
   @Test

@@ -1,14 +1,14 @@
 package io.rulemaker.transport;
 
 import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.transport.DurableFile.Access;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -82,8 +82,7 @@ public final class ClusterKey {
       Path made = workshop.file("key.p12");
       Keytool.makeKey(
           made, new String(PASSWORD), ALIAS, "CN=rulemaker cluster", VALID_DAYS, List.of());
-      Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-------"));
-      Files.createLink(target, made); // unlike a move, a link never replaces an existing key
+      DurableFile.create(target, Files.readAllBytes(made), Access.PRIVATE);
     } catch (IOException e) {
       throw new LinkException("cluster key [" + file + "] cannot be written: " + text(e), e);
     }
@@ -112,10 +111,9 @@ public final class ClusterKey {
       own.setKeyEntry(NODE, own.getKey(NODE, PASSWORD), PASSWORD, chain);
       own.setKeyEntry(SECRET, new SecretKeySpec(secretOf(node), "AES"), PASSWORD, null);
       own.setKeyEntry(COMMON, new SecretKeySpec(common(), "AES"), PASSWORD, null);
-      Files.createFile(target, PrivateFiles.FILE);
-      try (OutputStream out = Files.newOutputStream(target)) {
-        own.store(out, PASSWORD);
-      }
+      ByteArrayOutputStream content = new ByteArrayOutputStream();
+      own.store(content, PASSWORD);
+      DurableFile.create(target, content.toByteArray(), Access.PRIVATE);
     } catch (IOException | GeneralSecurityException e) {
       throw new LinkException("a key for [" + node + "] cannot be made: " + text(e), e);
     }

@@ -1,6 +1,7 @@
 package io.rulemaker.cli.archive;
 
-import io.rulemaker.transport.PrivateFiles;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,11 +16,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
  * Writes a {@code .tar.gz} that only its owner may read. It has its name when it is {@link
- * #complete}; until then its name ends with {@code .incomplete}, and {@link #close} removes it.
+ * #complete}; until then it has a temporary name, and {@link #close} removes it.
  */
 public final class ArchiveWriter implements AutoCloseable {
-  private final Path file;
-  private final Path incomplete;
+  private final DurableFile durable;
   private final OutputStream out;
   private final TarArchiveOutputStream tar;
 
@@ -32,14 +32,8 @@ public final class ArchiveWriter implements AutoCloseable {
     if (Files.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
-    this.file = file;
-    incomplete =
-        Files.createTempFile(
-            file.toAbsolutePath().getParent(),
-            file.getFileName() + ".",
-            ".incomplete",
-            PrivateFiles.FILE);
-    out = new BufferedOutputStream(Files.newOutputStream(incomplete));
+    durable = DurableFile.begin(file, Access.PRIVATE);
+    out = new BufferedOutputStream(Files.newOutputStream(durable.temporary()));
     tar = new TarArchiveOutputStream(new GZIPOutputStream(out), StandardCharsets.UTF_8.name());
     tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
@@ -94,7 +88,7 @@ public final class ArchiveWriter implements AutoCloseable {
   /** Ends it: all is in it. */
   public void complete() throws IOException {
     tar.close();
-    Files.move(incomplete, file);
+    durable.commitNew();
   }
 
   @Override
@@ -102,7 +96,7 @@ public final class ArchiveWriter implements AutoCloseable {
     try {
       out.close(); // a full disk refuses the rest
     } finally {
-      Files.deleteIfExists(incomplete);
+      durable.close();
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.cli.https;
 
-import io.rulemaker.transport.PrivateFiles;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
 import java.nio.charset.StandardCharsets;
@@ -57,12 +58,8 @@ public final class SecretFile {
   public static void write(Path file, String text) throws IOException {
     Path target = file.toAbsolutePath();
     try {
-      Files.createDirectories(target.getParent());
-      // Two commands may write at once, each into a file of its own.
-      Path part =
-          Files.createTempFile(
-              target.getParent(), "." + target.getFileName(), ".part", PrivateFiles.FILE);
-      PrivateFiles.write(target, part, text.getBytes(StandardCharsets.UTF_8));
+      DurableFile.createDirectories(target.getParent());
+      DurableFile.write(target, text.getBytes(StandardCharsets.UTF_8), Access.PRIVATE);
     } catch (IOException e) {
       throw new IOException("[" + file + "] cannot be written: " + e.getMessage(), e);
     }

@@ -2,10 +2,10 @@ package io.rulemaker.cli.https;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.cli.console.OutputFile;
 import io.rulemaker.engine.history.Timeline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class TimelinePage {
           "data:text/javascript;base64,"
               + Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
     }
-    Files.writeString(
+    OutputFile.write(
         file,
         PAGE.formatted(
             title.replace("&", "&amp;").replace("<", "&lt;"),

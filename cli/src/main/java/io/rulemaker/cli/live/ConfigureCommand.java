@@ -2,6 +2,7 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.OutputFile;
 import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.admin.ConfigurationTree;
 import io.rulemaker.engine.admin.EditException;
@@ -20,7 +21,6 @@ import io.rulemaker.engine.model.Problem.Severity;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.engine.verify.Verification;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -311,7 +311,7 @@ final class ConfigureCommand extends ChangingCommand {
       return;
     }
     try {
-      Files.writeString(Path.of(file), text);
+      OutputFile.write(Path.of(file), text);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.CANNOT_WRITE, "[" + file + "] cannot be written: " + e.getMessage(), e);

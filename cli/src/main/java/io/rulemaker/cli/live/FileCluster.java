@@ -5,13 +5,11 @@ import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.text.ClusterReader;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /**
  * A CIB in a file, for {@code -f FILE} and the variable {@code CIB_file}. Texts of crmsh and pcs
@@ -38,7 +36,6 @@ public final class FileCluster extends DocumentCluster {
 
   @Override
   void store() throws CommandFailure {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
     try {
       if (ClusterReader.isText(file)) {
         throw new CommandFailure(
@@ -49,12 +46,8 @@ public final class FileCluster extends DocumentCluster {
                 + file
                 + " configure save xml CIB.xml'");
       }
-      Files.deleteIfExists(fresh);
-      Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
-      Files.createFile(fresh, PosixFilePermissions.asFileAttribute(permissions));
-      Files.setPosixFilePermissions(fresh, permissions); // whatever the umask says
-      Files.writeString(fresh, CibWriter.write(cib));
-      Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
+      DurableFile.write(
+          file, CibWriter.write(cib).getBytes(StandardCharsets.UTF_8), Access.PRESERVED);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.CANNOT_WRITE, "[" + file + "] cannot be written: " + e.getMessage(), e);

@@ -7,15 +7,16 @@ import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.store.FileConfigurationStore;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -173,12 +174,9 @@ log-level: info
       throw exists(file);
     }
     try {
-      Files.createDirectories(file.toAbsolutePath().getParent());
-      Set<PosixFilePermission> mode =
-          PosixFilePermissions.fromString(secret ? "rw-------" : "rw-r--r--");
-      Files.createFile(file, PosixFilePermissions.asFileAttribute(mode));
-      Files.setPosixFilePermissions(file, mode); // independent of the umask
-      Files.writeString(file, text);
+      DurableFile.createDirectories(file.toAbsolutePath().getParent());
+      DurableFile.create(
+          file, text.getBytes(StandardCharsets.UTF_8), secret ? Access.PRIVATE : Access.PUBLIC);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.CANNOT_WRITE, "[" + file + "] cannot be written: " + e.getMessage(), e);

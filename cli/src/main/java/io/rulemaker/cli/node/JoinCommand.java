@@ -8,6 +8,8 @@ import io.rulemaker.cli.https.UsersFile;
 import io.rulemaker.cli.node.NodeConfig.ConfigException;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import io.rulemaker.transport.PrivateFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,8 +18,6 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,8 +146,7 @@ public final class JoinCommand implements Callable<Integer> {
       try {
         for (Map.Entry<String, byte[]> file : welcome.files().entrySet()) {
           Path target = from.resolve(Path.of(file.getKey()).getFileName());
-          Files.createFile(target, PrivateFiles.FILE);
-          Files.write(target, file.getValue());
+          DurableFile.create(target, file.getValue(), Access.PRIVATE);
         }
         join();
       } finally {
@@ -211,13 +210,13 @@ public final class JoinCommand implements Callable<Integer> {
     ClusterFiles.write(cluster.file(), text.replaceFirst("(?m)^node:.*$", lines), secret);
     try {
       Path key = cluster.beside(ClusterCommand.KEY);
-      Files.copy(from.resolve(ClusterCommand.KEY), key);
-      Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+      DurableFile.create(key, Files.readAllBytes(from.resolve(ClusterCommand.KEY)), Access.PRIVATE);
       ClusterKey shared = ClusterKey.read(key);
       if (executor && shared.isOfMember()) { // an executor keeps only a key of its own
         Path own = cluster.beside(ClusterCommand.KEY + ".own");
         shared.issue(self, own);
-        Files.move(own, key, StandardCopyOption.REPLACE_EXISTING);
+        DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
+        Files.delete(own);
       }
       copyUsers(cluster.config());
     } catch (IOException e) {

@@ -1,6 +1,8 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.engine.store.StoreDirectory;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import io.rulemaker.transport.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,11 +29,10 @@ record LocalDirectory(Path path) implements StoreDirectory {
 
   @Override
   public void write(String name, byte[] content) throws IOException {
-    if (!Files.isDirectory(path)) {
-      Files.createDirectories(path, PrivateFiles.FOLDER);
-      PrivateFiles.sync(path.toAbsolutePath().getParent());
+    DurableFile.createDirectories(path, PrivateFiles.FOLDER);
+    try (DurableFile file = DurableFile.begin(path.resolve(name), "unfinished", Access.PRIVATE)) {
+      file.write(content).commit();
     }
-    PrivateFiles.write(path.resolve(name), path.resolve("unfinished"), content);
   }
 
   @Override

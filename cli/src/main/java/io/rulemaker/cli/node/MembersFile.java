@@ -2,10 +2,12 @@ package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.node.NodeConfig.ConfigException;
 import io.rulemaker.engine.control.Members;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,7 +36,6 @@ record MembersFile(Path file, NodeConfig config) {
     if (!config.role().isExecutor() && !members.names().contains(config.node())) {
       return; // the present file may help to add this host again
     }
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
     try {
       String text = Files.readString(file);
       boolean twoNode = members.twoNode() && members.names().size() == 2;
@@ -42,27 +43,18 @@ record MembersFile(Path file, NodeConfig config) {
       if (updated.equals(text)) {
         return;
       }
-      Files.copy(
-          file, fresh, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-      Files.writeString(fresh, updated);
-      NodeConfigReader.read(fresh);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      LOG.info("{} names the members of now: {}", file, members.names());
+      try (DurableFile durable = DurableFile.begin(file, Access.PRESERVED)) {
+        durable.write(updated.getBytes(StandardCharsets.UTF_8));
+        NodeConfigReader.read(durable.temporary());
+        durable.commit();
+      }
+      LOG.info("Updated the member list in {}: {}", file, members.names());
     } catch (IOException | ConfigException e) {
       LOG.warn(
           "{} does not name the members of now {}; write them there, for a start without data: {}",
           file,
           members.names(),
           e.getMessage());
-      delete(fresh);
-    }
-  }
-
-  private static void delete(Path fresh) {
-    try {
-      Files.deleteIfExists(fresh);
-    } catch (IOException e) {
-      LOG.debug("{} stays: {}", fresh, e.getMessage());
     }
   }
 

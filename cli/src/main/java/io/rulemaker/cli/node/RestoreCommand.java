@@ -5,7 +5,8 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.store.DocumentFile;
-import io.rulemaker.transport.PrivateFiles;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -105,9 +106,7 @@ public final class RestoreCommand implements Callable<Integer> {
     if (!file.normalize().equals(file)) {
       throw new IOException("[" + file + "] is no plain path");
     }
-    Files.createDirectories(file.getParent());
-    Files.deleteIfExists(file);
-    Files.createFile(file, PrivateFiles.FILE);
-    Files.write(file, content);
+    DurableFile.createDirectories(file.getParent());
+    DurableFile.write(file, content, Access.PRIVATE);
   }
 }

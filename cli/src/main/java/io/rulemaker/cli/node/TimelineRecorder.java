@@ -18,10 +18,11 @@ import io.rulemaker.engine.survive.Forecast;
 import io.rulemaker.engine.survive.RuntimeFacts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.DaemonThread;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -258,11 +259,11 @@ final class TimelineRecorder implements AutoCloseable {
   }
 
   private void keep(Reply.Account account) throws IOException {
-    Files.createDirectories(folder);
+    DurableFile.createDirectories(folder);
     Path file = folder.resolve(account.incidents().get(0).id() + ".json");
-    Path unfinished = folder.resolve("unfinished");
-    Files.write(unfinished, json.writeValueAsBytes(account));
-    Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
+      durable.write(json.writeValueAsBytes(account)).commit();
+    }
     List<Path> all = files();
     for (Path old : all.subList(Math.min(MOST_INCIDENTS, all.size()), all.size())) {
       Files.delete(old);

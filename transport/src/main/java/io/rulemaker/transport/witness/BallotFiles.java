@@ -3,7 +3,8 @@ package io.rulemaker.transport.witness;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.engine.member.voter.Witness.Ballot;
-import io.rulemaker.transport.PrivateFiles;
+import io.rulemaker.transport.DurableFile;
+import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ public final class BallotFiles {
    * @throws IOException if that fails; the message is one line for the operator
    */
   public BallotFiles(Path folder) throws IOException {
-    this.folder = Files.createDirectories(folder);
+    this.folder = DurableFile.createDirectories(folder);
   }
 
   Ballot read(String cluster) throws IOException {
@@ -43,8 +44,8 @@ public final class BallotFiles {
   /** Writes a ballot; when this returns, it survives a loss of power. */
   void write(String cluster, Ballot ballot) {
     Path file = file(cluster);
-    try {
-      PrivateFiles.write(file, folder.resolve(cluster + ".part"), json.writeValueAsBytes(ballot));
+    try (DurableFile durable = DurableFile.begin(file, cluster + ".part", Access.PRIVATE)) {
+      durable.write(json.writeValueAsBytes(ballot)).commit();
     } catch (IOException e) {
       throw new UncheckedIOException(
           new IOException("[" + file + "] cannot be written: " + e.getMessage(), e));
