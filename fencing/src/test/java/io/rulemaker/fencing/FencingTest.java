@@ -412,12 +412,13 @@ class FencingTest {
   void aNodeThatRunsSomethingAndHasNoLeaderFeedsItsWatchdogForThreeSecondsOnly() {
     SelfFencing duty = new SelfFencing();
     assertFalse(
-        duty.feeds(1_000, Standing.ALONE, false), "an earlier service left something running");
-    assertTrue(duty.feeds(2_000, Standing.COUNTED_ON, false));
-    assertTrue(duty.feeds(5_000, Standing.ALONE, false));
-    assertFalse(duty.feeds(5_001, Standing.ALONE, false));
-    assertTrue(duty.feeds(6_000, Standing.ALONE, true), "all was stopped");
-    assertFalse(duty.feeds(9_001, Standing.FENCED, true), "it is fenced, whatever runs");
+        duty.feeds(1_000, Standing.ALONE, false, 3_000),
+        "an earlier service left something running");
+    assertTrue(duty.feeds(2_000, Standing.COUNTED_ON, false, 3_000));
+    assertTrue(duty.feeds(5_000, Standing.ALONE, false, 3_000));
+    assertFalse(duty.feeds(5_001, Standing.ALONE, false, 3_000));
+    assertTrue(duty.feeds(6_000, Standing.ALONE, true, 3_000), "all was stopped");
+    assertFalse(duty.feeds(9_001, Standing.FENCED, true, 3_000), "it is fenced, whatever runs");
   }
 
   @Test

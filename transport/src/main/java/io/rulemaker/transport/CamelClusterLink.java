@@ -86,6 +86,11 @@ public final class CamelClusterLink implements ClusterLink {
   }
 
   @Override
+  public void setFailureTimeout(int ms) {
+    channel.setFailureTimeout(ms);
+  }
+
+  @Override
   public void lead(boolean leads) {
     if (isOpen()) {
       channel.lead(leads);

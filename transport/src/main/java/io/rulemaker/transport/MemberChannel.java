@@ -52,6 +52,9 @@ public interface MemberChannel extends AutoCloseable {
   /** Replaces the list of members; see {@link ClusterLink#know}. */
   default void know(Map<String, List<String>> members) {}
 
+  /** Changes the timeout of the failure detector; see {@link ClusterLink#setFailureTimeout}. */
+  default void setFailureTimeout(int ms) {}
+
   /** Says whether this member leads from now on; see {@link ClusterLink#lead}. */
   default void lead(boolean leads) {}
 

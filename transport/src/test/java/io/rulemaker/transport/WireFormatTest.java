@@ -137,7 +137,8 @@ class WireFormatTest {
             false,
             new DocumentOrder(0, 129, 7, 3),
             41,
-            List.of("web3")),
+            List.of("web3"),
+            1_000),
         new MemberMessage.Alive(
             129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact"),
         new MemberMessage.Resign(129, "it leaves"),

@@ -52,9 +52,7 @@ node: %s
 cluster: %s
 %skey: cluster.key
 data: %s
-%s# How long a member may be silent before the others believe it lost.
-loss-detection: %dms
-# Folders of your own policies (.drl), the same on every member.
+%s# Folders of your own policies (.drl), the same on every member.
 policies: []
 log-level: info
 # Status page, metrics and remote commands, after 'rulemaker cluster certificate make' and
@@ -64,7 +62,7 @@ log-level: info
 #   certificate: https.pem
 #   users: users
 """
-        .formatted(node, cluster, where, data, quorum, bus.lossDetectionMs());
+        .formatted(node, cluster, where, data, quorum);
   }
 
   private static String addresses(String divided) {

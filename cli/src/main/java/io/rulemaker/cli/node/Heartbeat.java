@@ -2,6 +2,7 @@ package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.member.Participant.Standing;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.fencing.SelfFencing;
@@ -58,14 +59,9 @@ final class Heartbeat {
     }
   }
 
-  /**
-   * Returns the time within which the machine is reset after a quorate leader last counted on it,
-   * in ms; 0 if the watchdog is not reliable.
-   */
-  long resetsWithinMs(long lossDetectionMs) {
-    return device == null || timeoutMs == 0
-        ? 0
-        : SelfFencing.resetsWithinMs(lossDetectionMs, timeoutMs);
+  /** Returns the timeout of the watchdog, in ms; 0 if it is unknown or there is no watchdog. */
+  long timeoutMs() {
+    return device == null ? 0 : timeoutMs;
   }
 
   /**
@@ -75,16 +71,20 @@ final class Heartbeat {
    */
   void start(NodeTimers timers, MemberLoop loop, BooleanSupplier idle) {
     if (watchdog != null) {
-      timers.every(SelfFencing.FEED_MS, () -> loop.later(() -> feed(loop.standing(), idle)));
+      timers.every(
+          FailureTimeout.WATCHDOG_FEED_MS,
+          () -> loop.later(() -> feed(loop.standing(), loop.failureTimeout(), idle)));
     }
     if (manager.watchdogMs() > 0) {
       timers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
   }
 
-  private void feed(Standing standing, BooleanSupplier idle) {
+  private void feed(Standing standing, FailureTimeout timeout, BooleanSupplier idle) {
     boolean before = starving;
-    starving = !duty.feeds(clock.nowMs(), standing, idle.getAsBoolean());
+    starving =
+        !duty.feeds(
+            clock.nowMs(), standing, idle.getAsBoolean(), timeout.selfFencingGraceMs(timeoutMs));
     if (starving) {
       if (!before) {
         LOG.error(

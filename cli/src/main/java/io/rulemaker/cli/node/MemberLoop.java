@@ -1,5 +1,6 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
@@ -98,6 +99,11 @@ final class MemberLoop implements AutoCloseable {
   /** Returns on what terms the watchdog may be fed; to be called on this loop's thread. */
   Standing standing() {
     return member.standing(clock.nowMs());
+  }
+
+  /** Returns the member's failure timeout; to be called on this loop's thread. */
+  FailureTimeout failureTimeout() {
+    return member.failureTimeout();
   }
 
   /** Runs a task on this loop's thread after all present inputs. */

@@ -8,6 +8,7 @@ import io.rulemaker.cli.console.Version;
 import io.rulemaker.cli.https.HttpsService;
 import io.rulemaker.cli.integration.Integrations;
 import io.rulemaker.cli.integration.Reasons;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.member.Command;
@@ -104,6 +105,7 @@ final class NodeService implements ClusterLink.Listener {
   private final Heartbeat heartbeat;
   private final ServiceShutdown end;
   private volatile boolean leads;
+  private volatile FailureTimeout failureTimeout;
 
   /**
    * Prepares the node without starting it.
@@ -130,6 +132,7 @@ final class NodeService implements ClusterLink.Listener {
     this.heartbeat = new Heartbeat(config, manager, clock);
     this.end = new ServiceShutdown(manager, heartbeat);
     Participant member = participant(document);
+    this.failureTimeout = member.failureTimeout();
     this.loop = new MemberLoop(member, clock, timers, this::carryOut, this::leads, this::broke);
     this.decisions = new Decisions(policies::get, config.decisionTimeoutMs(), timers, loop::offer);
     this.disk = new DiskWriter(store, loop::offer);
@@ -138,8 +141,9 @@ final class NodeService implements ClusterLink.Listener {
         new SurvivalRunner(
             idle,
             timers,
-            new RuntimeFacts(
-                config.links(), config.lossDetectionMs(), RuntimeFacts.UNKNOWN.fencingMs()),
+            () ->
+                new RuntimeFacts(
+                    config.links(), failureTimeout.ms(), RuntimeFacts.UNKNOWN.fencingMs()),
             loop::ask,
             this::ownPolicies,
             loop::offer);
@@ -249,7 +253,8 @@ final class NodeService implements ClusterLink.Listener {
             config.quorum(),
             config.members(),
             config.lossDetectionMs(),
-            heartbeat.resetsWithinMs(config.lossDetectionMs()),
+            config.bus().leastLossDetectionMs(),
+            heartbeat.timeoutMs(),
             instance);
     return config.role().isExecutor()
         ? new ExecutorNode(settings, config.role().withoutLeaderMs(), document)
@@ -306,6 +311,7 @@ final class NodeService implements ClusterLink.Listener {
               config.node(), clock, current::unconfirmed, store::history, loop::ask);
       timers.every(LOOK_FOR_UNCONFIRMED_MS, unconfirmed::look);
     }
+    useFailureTimeout(failureTimeout);
     ThreadPriority.raise();
     disk.start();
     loop.start();
@@ -326,9 +332,31 @@ final class NodeService implements ClusterLink.Listener {
       end(ExitCodes.UNAVAILABLE);
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
-    timers.every(config.lossDetectionMs() / PULSES_PER_LEASE, loop::heartbeatDuringStep);
+    pulse();
     heartbeat.start(timers, loop, worker::isIdle);
     manager.ready();
+  }
+
+  private void pulse() {
+    // Capped, so that the next pulse is in time after the timeout was reduced.
+    long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
+    timers.after(leaseMs / PULSES_PER_LEASE, this::pulse);
+    loop.heartbeatDuringStep();
+  }
+
+  private void useFailureTimeout(FailureTimeout timeout) {
+    LOG.info("The failure timeout ({}) is {}", FailureTimeout.PROPERTY, timeout);
+    int own = config.lossDetectionMs();
+    if (own != timeout.ms() && own != config.bus().lossDetectionMs()) {
+      LOG.warn(
+          "Ignoring 'loss-detection: {}' in node.yaml: the cluster-wide value takes precedence."
+              + " Remove the line, and use 'rulemaker property set loss-detection=...'",
+          new FailureTimeout(own));
+    }
+    failureTimeout = timeout;
+    link.setFailureTimeout((int) timeout.ms());
+    witness.setSilence(WITNESS_SILENCE * timeout.ms());
+    timelineRecorder.setDetection(timeout.ms());
   }
 
   /** Waits until the node has left, and returns the exit code. */
@@ -398,6 +426,8 @@ final class NodeService implements ClusterLink.Listener {
       members = news.members().names();
       link.know(news.members().addresses());
       timers.after(0, () -> membersFile.write(news.members()));
+    } else if (output instanceof MemberOutput.SetFailureTimeout change) {
+      useFailureTimeout(change.timeout());
     } else if (output instanceof MemberOutput.Tell tell) {
       eventLogger.told(tell.effect());
     } else if (output instanceof MemberOutput.Alert alert) {

@@ -35,7 +35,7 @@ final class SurvivalRunner {
 
   private final IdleProcesses processes;
   private final TaskTimer timers;
-  private final RuntimeFacts surroundings;
+  private final Supplier<RuntimeFacts> surroundings;
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final Supplier<List<PolicySource>> inForce;
   private final Consumer<MemberInput> answers;
@@ -56,7 +56,7 @@ final class SurvivalRunner {
   SurvivalRunner(
       IdleProcesses processes,
       TaskTimer timers,
-      RuntimeFacts surroundings,
+      Supplier<RuntimeFacts> surroundings,
       BiConsumer<Command, Consumer<Reply>> member,
       Supplier<List<PolicySource>> inForce,
       Consumer<MemberInput> answers) {
@@ -103,7 +103,7 @@ final class SurvivalRunner {
         reply -> {
           long fencingMs =
               reply instanceof Reply.State state ? Reply.Fencing.averageMs(state.fencings()) : 0;
-          play(file, surroundings.with(fencingMs));
+          play(file, surroundings.get().with(fencingMs));
         });
   }
 

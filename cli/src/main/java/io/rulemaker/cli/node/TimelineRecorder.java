@@ -337,4 +337,9 @@ final class TimelineRecorder implements AutoCloseable {
   public void close() {
     thread.interrupt();
   }
+
+  /** Changes how long a node is silent before the others notice, in ms. */
+  void setDetection(long ms) {
+    timeline.setDetection(ms);
+  }
 }

@@ -99,7 +99,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
                 new SurvivalRunner(
                         idle,
                         soon,
-                        RuntimeFacts.UNKNOWN,
+                        () -> RuntimeFacts.UNKNOWN,
                         (command, answer) -> answer.accept(new Reply.Done("")),
                         () -> inForce,
                         answers::add)

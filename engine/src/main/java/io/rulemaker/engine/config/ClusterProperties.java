@@ -42,6 +42,11 @@ public final class ClusterProperties {
     return Optional.ofNullable(texts.get(name));
   }
 
+  /** Returns the value as it is written, or null if it is not set. */
+  public String value(String name) {
+    return texts.get(name);
+  }
+
   /** A boolean; a default if it is absent or invalid. */
   public boolean flag(String name, boolean otherwise) {
     return Booleans.parse(texts.get(name)).orElse(otherwise);

@@ -19,6 +19,7 @@ import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -142,13 +143,9 @@ public final class Controller {
     return cib.element();
   }
 
-  /**
-   * Within what time a node's watchdog resets it after a leader counted on it last, as it promised.
-   *
-   * @return in ms; 0 if it promised nothing
-   */
-  public long promisedMs(String node) {
-    return WatchdogFencing.promisedMs(cib.status().find(node));
+  /** Returns a node's promise to fence itself, if it has made one. */
+  public Optional<WatchdogPromise> watchdogPromise(String node) {
+    return WatchdogPromise.of(cib.status().find(node));
   }
 
   /**
@@ -157,8 +154,7 @@ public final class Controller {
    * @return in ms; 0 if that cannot be relied on
    */
   public long watchdogMs(String node) {
-    long promisedMs = promisedMs(node);
-    return promisedMs == 0 ? 0 : Math.max(promisedMs, settings.watchdogMs());
+    return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
   /** The last decision; null before the first. */

@@ -1,5 +1,7 @@
 package io.rulemaker.engine.control;
 
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.config.WatchdogOptions;
 import io.rulemaker.engine.model.Options;
 import io.rulemaker.engine.transition.Limits;
 import io.rulemaker.engine.value.Durations;
@@ -38,9 +40,13 @@ final class Settings {
     return Durations.interval(options.texts.get("cluster-recheck-interval")).orElse(RECHECK_MS);
   }
 
-  /** How long to wait at least until a node's own watchdog has reset it, in ms. */
-  long watchdogMs() {
-    return WatchdogFencing.leastMs(options.texts::get);
+  /** Returns how long to wait for a node's watchdog, in ms; 0 if watchdog fencing is inactive. */
+  long watchdogWaitMs(WatchdogPromise promise) {
+    WatchdogOptions watchdog = new WatchdogOptions(options.texts::get);
+    // The node may have learned of a longer timeout from the previous leader.
+    long leaseMs = FailureTimeout.configured(options.texts::get).map(FailureTimeout::ms).orElse(0L);
+    long waitMs = Math.max(promise.covering(leaseMs).waitMs(), watchdog.minWaitMs());
+    return watchdog.isActive() ? waitMs : 0;
   }
 
   int maxFencingAttempts() {

@@ -32,7 +32,7 @@ public final class TimelineBuilder {
   static final String NO_QUORUM = "no quorum";
   private static final String QUORUM = "there is a quorum again";
 
-  private final long detectionMs;
+  private volatile long detectionMs;
   private final List<Happening> happenings = new ArrayList<>();
   private final List<Act> acts = new ArrayList<>();
   private final List<Stay> over = new ArrayList<>();
@@ -351,5 +351,10 @@ public final class TimelineBuilder {
     List<Stay> stays = new ArrayList<>(over);
     stays.addAll(running.values());
     return new Timeline(fromMs, toMs, happenings, acts, stays);
+  }
+
+  /** Changes how long the loss of a node goes unnoticed, in ms, for the steps that follow. */
+  public void setDetection(long ms) {
+    detectionMs = ms;
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.Require;
@@ -110,6 +111,7 @@ public sealed interface MemberMessage extends Message {
    * @param document the version of the configuration in force
    * @param status number of the last {@link StatusUpdate} in this epoch; 0 if none was sent yet
    * @param fenced the nodes that are being fenced: they stop to feed their watchdogs
+   * @param leaseMs the cluster-wide failure timeout, which the receivers adopt
    */
   record Heartbeat(
       long epoch,
@@ -119,9 +121,13 @@ public sealed interface MemberMessage extends Message {
       boolean sawAll,
       DocumentOrder document,
       long status,
-      List<String> fenced)
+      List<String> fenced,
+      long leaseMs)
       implements MemberMessage {
     public Heartbeat {
+      if (!FailureTimeout.isValid(leaseMs)) {
+        throw new Require.NotMet("leaseMs [" + leaseMs + "] is not a valid failure timeout");
+      }
       Require.epoch(epoch, "epoch");
       followers = Require.all(followers, "followers");
       fenced = Require.allOrNone(fenced, "fenced");
@@ -132,8 +138,8 @@ public sealed interface MemberMessage extends Message {
   /**
    * A follower's answer to a {@link Heartbeat}.
    *
-   * @param watchdogMs within what time its watchdog resets it after the last quorate leader counted
-   *     on it, in ms; 0 if it promises nothing
+   * @param watchdogMs the timeout of its armed watchdog, in ms; 0 if it does not promise to fence
+   *     itself
    * @param policyProblem why it cannot use the policies of its configuration; null if it can
    */
   record Alive(long epoch, long sentMs, String instance, long watchdogMs, String policyProblem)

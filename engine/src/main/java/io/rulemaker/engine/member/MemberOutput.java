@@ -3,6 +3,7 @@ package io.rulemaker.engine.member;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.alert.AlertEvent;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
@@ -144,4 +145,7 @@ public sealed interface MemberOutput {
 
   /** Passes on that members, or their addresses, have changed, so that messages reach them. */
   record KnowMembers(Members members) implements MemberOutput {}
+
+  /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */
+  record SetFailureTimeout(FailureTimeout timeout) implements MemberOutput {}
 }

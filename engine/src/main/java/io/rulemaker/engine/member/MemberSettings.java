@@ -1,5 +1,6 @@
 package io.rulemaker.engine.member;
 
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.QuorumCounter;
 import java.util.List;
@@ -12,9 +13,10 @@ import java.util.Map;
  * @param cluster the name of the cluster
  * @param quorum how votes are counted, and which nodes are members until a configuration says so
  * @param addresses the addresses of these members, by name; empty if the bus needs none
- * @param leaseMs how long a leader may be silent before its followers look for another one, in ms
- * @param watchdogMs within what time this machine is reset by its watchdog after {@link
- *     Participant#standing} was {@code COUNTED_ON} last, in ms; 0 if there is no watchdog
+ * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
+ *     It applies only while the configuration sets none.
+ * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
+ * @param watchdogMs the timeout of this machine's watchdog device, in ms; 0 if it has none
  * @param instance tells this run of the service from earlier ones; a UUID in a live cluster
  */
 public record MemberSettings(
@@ -23,6 +25,7 @@ public record MemberSettings(
     QuorumCounter.Settings quorum,
     Map<String, List<String>> addresses,
     long leaseMs,
+    long minLeaseMs,
     long watchdogMs,
     String instance) {
 
@@ -34,7 +37,7 @@ public record MemberSettings(
       long leaseMs,
       long watchdogMs,
       String instance) {
-    this(node, cluster, quorum, Map.of(), leaseMs, watchdogMs, instance);
+    this(node, cluster, quorum, Map.of(), leaseMs, FailureTimeout.MIN_MS, watchdogMs, instance);
   }
 
   /** The members by the node's own file. */

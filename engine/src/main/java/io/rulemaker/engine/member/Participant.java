@@ -1,5 +1,6 @@
 package io.rulemaker.engine.member;
 
+import io.rulemaker.engine.config.FailureTimeout;
 import java.util.List;
 
 /** A member or an executor, as a pure state machine. Not thread-safe: one step at a time. */
@@ -30,6 +31,11 @@ public interface Participant {
    */
   default Standing standing(long nowMs) {
     return Standing.COUNTED_ON;
+  }
+
+  /** Returns the failure timeout that this node currently uses. */
+  default FailureTimeout failureTimeout() {
+    return FailureTimeout.DEFAULT;
   }
 
   /** Whether this node leads the cluster; a member that is cut off leads only itself. */

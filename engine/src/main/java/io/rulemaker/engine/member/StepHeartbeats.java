@@ -62,6 +62,7 @@ public final class StepHeartbeats {
         last.sawAll(),
         last.document(),
         last.status(),
-        last.fenced());
+        last.fenced(),
+        last.leaseMs());
   }
 }

@@ -44,6 +44,9 @@ public interface ClusterLink extends AutoCloseable {
    */
   default void know(Map<String, List<String>> members) {}
 
+  /** Sets how long a node may be silent before it leaves the view, in ms. Does not block. */
+  default void setFailureTimeout(int ms) {}
+
   /** Sets whether this member leads. Some buses refuse an earlier leader from then on. */
   default void lead(boolean leads) {}
 

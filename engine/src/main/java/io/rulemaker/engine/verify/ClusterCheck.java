@@ -1,6 +1,8 @@
 package io.rulemaker.engine.verify;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.config.TimeoutCheck;
 import io.rulemaker.engine.fence.DeviceReach;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Options.QuorumPolicy;
@@ -35,6 +37,7 @@ final class ClusterCheck {
           "join-integration-timeout",
           "last-lrm-refresh",
           "load-threshold",
+          "loss-detection",
           "maintenance-mode",
           "migration-limit",
           "no-quorum-policy",
@@ -88,6 +91,7 @@ final class ClusterCheck {
     }
     version();
     fencing(section);
+    TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
   }
 
   /** A version that is no number counts as 0: any other copy would replace this one. */

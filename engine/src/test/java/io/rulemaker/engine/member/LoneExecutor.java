@@ -65,7 +65,7 @@ final class LoneExecutor {
     step(new MemberInput.Viewed(new ClusterView(++views, List.of("a", "x"))));
     MemberMessage.Heartbeat beat =
         new MemberMessage.Heartbeat(
-            epoch, 0, List.of("a"), true, true, new DocumentOrder(0, 0, 0, 0), 0, List.of());
+            epoch, 0, List.of("a"), true, true, new DocumentOrder(0, 0, 0, 0), 0, List.of(), 1_000);
     hears(beat);
     hears(beat);
   }

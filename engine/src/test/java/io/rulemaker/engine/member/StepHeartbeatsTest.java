@@ -20,7 +20,8 @@ class StepHeartbeatsTest {
         true,
         new DocumentOrder(0, epoch, 1, 0),
         7,
-        List.of("d"));
+        List.of("d"),
+        1_000);
   }
 
   @Test
@@ -50,7 +51,8 @@ class StepHeartbeatsTest {
             true,
             new DocumentOrder(0, 64, 1, 0),
             7,
-            List.of());
+            List.of(),
+            1_000);
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
     stepHeartbeats.began(1_200);
     assertEquals(

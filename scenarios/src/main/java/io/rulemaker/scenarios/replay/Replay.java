@@ -3,6 +3,8 @@ package io.rulemaker.scenarios.replay;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.config.TimeoutCheck;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.QuorumCounter;
@@ -357,6 +359,10 @@ public final class Replay implements Watcher {
     try {
       Element document = source.read();
       SchemaUpgrade.upgrade(document, notice -> {});
+      List<String> errors = TimeoutCheck.errors(document, FailureTimeout.MIN_MS);
+      if (!errors.isEmpty()) {
+        throw new ScenarioException(name + ": " + errors.get(0), null);
+      }
       return document;
     } catch (CibException e) {
       String message = e.getMessage();

@@ -1,5 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
+import io.rulemaker.engine.config.FailureTimeout;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -74,9 +75,9 @@ public class RandomChoices {
     return between(2_000, 12_000);
   }
 
-  /** Returns after which time a member notices the silence of another one, in ms. */
-  public long lossMs() {
-    return between(400, 1_600);
+  /** Returns after how many ms a member with this failure timeout notices another's silence. */
+  public long lossMs(long timeoutMs) {
+    return timeoutMs * between(40, 95) / 100;
   }
 
   /** Returns how long a message between two members takes, in ms. */
@@ -142,8 +143,9 @@ public class RandomChoices {
     }
 
     @Override
-    public long lossMs() {
-      return timing.lossMs();
+    public long lossMs(long timeoutMs) {
+      boolean raised = timeoutMs > FailureTimeout.DEFAULT.ms();
+      return raised ? Math.max(timing.lossMs(), timeoutMs) : timing.lossMs();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.virtual;
 
 import io.rulemaker.agents.StartedStore;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
@@ -16,7 +17,6 @@ import io.rulemaker.engine.member.voter.Member;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.TaskTimer;
-import io.rulemaker.fencing.SelfFencing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +50,7 @@ public final class SimulatedMachine {
   private boolean broken;
   private boolean armed;
   private long fedMs;
+  private long ownTimeoutMs = FailureTimeout.DEFAULT.ms();
 
   /** Makes a machine whose service is a member, with a document on its disk. */
   public SimulatedMachine(
@@ -120,6 +121,11 @@ public final class SimulatedMachine {
 
   RandomChoices chance() {
     return chance;
+  }
+
+  /** Sets {@code loss-detection} in this machine's own file, in ms, for the next start. */
+  public void setOwnFailureTimeout(long ms) {
+    ownTimeoutMs = ms;
   }
 
   public SimulatedDisk disk() {
@@ -293,12 +299,7 @@ public final class SimulatedMachine {
     cluster.trace().tell(name, () -> "the service starts as " + instance);
     MemberSettings settings =
         new MemberSettings(
-            name,
-            VirtualCluster.NAME,
-            quorum,
-            VirtualCluster.LEASE_MS,
-            cluster.watchdogMs(),
-            instance);
+            name, VirtualCluster.NAME, quorum, ownTimeoutMs, cluster.watchdogMs(), instance);
     service = new SimulatedService(this, instance, program.apply(settings));
     if (votes) {
       service.policiesLoaded();
@@ -317,7 +318,7 @@ public final class SimulatedMachine {
   private void feed(SimulatedService fed) {
     if (fed.alive()) {
       fed.feed(() -> fedMs = cluster.time().nowMs());
-      power().after(SelfFencing.FEED_MS, () -> feed(fed));
+      power().after(FailureTimeout.WATCHDOG_FEED_MS, () -> feed(fed));
     }
   }
 

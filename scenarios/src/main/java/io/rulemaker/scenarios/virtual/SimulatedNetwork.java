@@ -53,6 +53,9 @@ public final class SimulatedNetwork {
 
     /** Returns whether the service answers: a paused process does not. */
     boolean responds();
+
+    /** Returns how long this service lets another one be silent, in ms. */
+    long failureTimeoutMs();
   }
 
   /** The connection of one service, from its joining to its end. */
@@ -288,7 +291,9 @@ public final class SimulatedNetwork {
         if (other == end || (!known && !other.sees.contains(other))) {
           continue;
         }
-        end.notice(other, known ? chance.lossMs() : chance.between(50, 900));
+        end.notice(
+            other,
+            known ? chance.lossMs(end.receiver.failureTimeoutMs()) : chance.between(50, 900));
       }
     }
   }

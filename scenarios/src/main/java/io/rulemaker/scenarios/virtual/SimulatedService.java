@@ -111,7 +111,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     soon(
         () -> {
           long nowMs = machine.nowMs();
-          if (duty.feeds(nowMs, member.standing(nowMs), executor.isIdle())) {
+          long graceMs = member.failureTimeout().selfFencingGraceMs(machine.cluster().watchdogMs());
+          if (duty.feeds(nowMs, member.standing(nowMs), executor.isIdle(), graceMs)) {
             watchdog.run();
           }
         });
@@ -164,6 +165,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Returns the input of the member's last decision; null if it made none. */
   public Input lastInput() {
     return lastInput;
+  }
+
+  @Override
+  public long failureTimeoutMs() {
+    return member.failureTimeout().ms();
   }
 
   @Override

@@ -3,12 +3,12 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.SchedulerSession;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.port.MemberDocument;
-import io.rulemaker.fencing.SelfFencing;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +24,6 @@ import java.util.function.Supplier;
 public final class VirtualCluster {
   /** The name of all these clusters. */
   public static final String NAME = "simulated";
-
-  /** How long a leader may be silent, in ms. */
-  public static final long LEASE_MS = 2_000;
 
   /** Time without trouble after which a cluster counts as undivided, in ms. */
   private static final long CALM_MS = 20_000;
@@ -186,11 +183,18 @@ public final class VirtualCluster {
     return fencer;
   }
 
-  /** Returns after which time without quorate leader machines reset themselves, in ms; 0: never. */
+  /** Returns the timeout of the members' watchdog devices, in ms; 0 if they have none. */
   public long watchdogMs() {
-    return watchdogs
-        ? SelfFencing.resetsWithinMs(LEASE_MS, SimulatedMachine.WATCHDOG_TIMEOUT_MS)
-        : 0;
+    return watchdogs ? SimulatedMachine.WATCHDOG_TIMEOUT_MS : 0;
+  }
+
+  /** Returns the longest failure timeout that a running service uses, in ms. */
+  public long failureTimeoutMs() {
+    return all().stream()
+        .filter(SimulatedMachine::serves)
+        .mapToLong(machine -> machine.service().failureTimeoutMs())
+        .max()
+        .orElse(FailureTimeout.DEFAULT.ms());
   }
 
   /** Resets a machine whose watchdog was not fed; it boots again. */

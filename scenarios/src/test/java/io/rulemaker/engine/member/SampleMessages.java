@@ -106,6 +106,8 @@ final class SampleMessages {
         case "addresses" -> node + ":7800";
         default -> node;
       };
+    } else if (name.equals("leaseMs")) {
+      return ScriptedCluster.LEASE_MS;
     } else if (kind == long.class) {
       return name.toLowerCase(Locale.ROOT).contains("epoch") ? epoch : 1L;
     } else if (kind == int.class) {

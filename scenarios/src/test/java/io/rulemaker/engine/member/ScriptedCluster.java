@@ -3,6 +3,7 @@ package io.rulemaker.engine.member;
 import io.rulemaker.engine.alert.AlertEvent;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.QuorumCounter;
@@ -29,7 +30,7 @@ import java.util.function.BooleanSupplier;
  * short and set here. The outputs of its members are kept for the test.
  */
 final class ScriptedCluster implements Watcher {
-  static final long LEASE_MS = VirtualCluster.LEASE_MS;
+  static final long LEASE_MS = FailureTimeout.DEFAULT.ms();
   static final long ALONE_MS = 30_000;
   private static final long START_MS = 1_767_225_600_000L;
   private static final PolicySet POLICIES = PolicySet.builtIn();

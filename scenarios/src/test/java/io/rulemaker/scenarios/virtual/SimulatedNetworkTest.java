@@ -42,6 +42,11 @@ class SimulatedNetworkTest {
     }
 
     @Override
+    public long failureTimeoutMs() {
+      return 1_000;
+    }
+
+    @Override
     public boolean responds() {
       return responds;
     }

@@ -3,6 +3,7 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
@@ -92,10 +93,11 @@ final class Operator {
 
   /** Gives a random command of those that operators use. */
   void actAtRandom() {
-    switch (chance.between(0, 13)) {
+    switch (chance.between(0, 14)) {
       case 0, 1, 2 -> changeNothing();
       case 10, 11, 12 -> changeResource();
       case 13 -> deleteResource();
+      case 14 -> changeFailureTimeout();
       case 3, 4 -> moveSomething();
       case 5 -> standby();
       case 6 -> bringBackAll();
@@ -130,6 +132,16 @@ final class Operator {
           change(state, "nothing but a marker", edit -> {});
           whenAsked.run();
         });
+  }
+
+  private void changeFailureTimeout() {
+    String value = RandomTimeouts.any(chance).toString();
+    onState(
+        state ->
+            change(
+                state,
+                "failure timeout " + value,
+                edit -> edit.property(FailureTimeout.PROPERTY, value)));
   }
 
   private void moveSomething() {

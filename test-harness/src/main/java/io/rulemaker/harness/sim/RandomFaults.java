@@ -234,7 +234,7 @@ final class RandomFaults {
 
   /** Makes decisions take longer than a leader may be silent. */
   private void thinkLong() {
-    long ms = chance.between(500, 3 * (int) VirtualCluster.LEASE_MS);
+    long ms = chance.between(500, 3 * (int) cluster.failureTimeoutMs());
     cluster.trace().tell("world", () -> "decisions take " + ms + " ms");
     cluster.decisionsTake(ms);
     later(chance.mostlyShort(1_000, 20_000), () -> cluster.decisionsTake(usualMs));
@@ -339,7 +339,7 @@ final class RandomFaults {
     for (SimulatedMachine executor : cluster.executors()) {
       if (chance.percent(40)) {
         later(
-            chance.mostlyShort(0, 2 * (int) VirtualCluster.LEASE_MS),
+            chance.mostlyShort(0, 2 * (int) cluster.failureTimeoutMs()),
             () -> {
               cutBothWays(leader.name(), executor.name(), forMs);
             });

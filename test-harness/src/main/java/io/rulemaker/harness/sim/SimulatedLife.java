@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
@@ -36,6 +37,9 @@ public final class SimulatedLife {
   /** Makes ticket changes independent of other random choices. */
   private static final long TICKETS = 0x71c4e7;
 
+  /** Makes the failure timeout independent of other random choices. */
+  private static final long TIMEOUT = 0x1ea5e;
+
   private final long seed;
   private final List<String> nodes;
   private final boolean fencing;
@@ -70,6 +74,10 @@ public final class SimulatedLife {
     }
     if (witness) {
       set(cib, "witness", "w");
+    }
+    FailureTimeout timeout = RandomTimeouts.initial(new RandomChoices(seed ^ TIMEOUT));
+    if (!timeout.equals(FailureTimeout.DEFAULT)) {
+      set(cib, FailureTimeout.PROPERTY, timeout.toString());
     }
     RandomChoices luck = chance.split();
     this.cluster =

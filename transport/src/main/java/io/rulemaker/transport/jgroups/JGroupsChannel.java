@@ -50,7 +50,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   private final LinkDirectory directory = new LinkDirectory();
   private final LinkFailures failures = new LinkFailures();
   private List<InetSocketAddress> addresses = List.of();
-  private JChannel channel;
+  private volatile JChannel channel;
+  private volatile int lossDetectionMs;
   private SenderAuthentication authentication;
   private TlsSockets sockets;
 
@@ -69,6 +70,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public JGroupsChannel(LinkSettings settings) {
     this.settings = settings;
     this.peers = settings.peers();
+    this.lossDetectionMs = settings.lossDetectionMs();
   }
 
   @Override
@@ -97,7 +99,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     try {
       channel =
           JGroupsStack.channel(
-              transport(), peers, settings.peers().keySet(), sockets, settings.lossDetectionMs());
+              transport(), peers, settings.peers().keySet(), sockets, lossDetectionMs);
       channel.setName(settings.node());
       channel.addAddressGenerator(() -> NodeAddress.of(settings.node(), addresses));
       channel.setReceiver(this);
@@ -113,6 +115,14 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   @Override
   public void know(Map<String, List<String>> others) {
     channel.getProtocolStack().getTransport().getTimer().execute(() -> learn(others));
+  }
+
+  @Override
+  public void setFailureTimeout(int ms) {
+    lossDetectionMs = ms;
+    if (channel != null) {
+      JGroupsStack.setFailureTimeout(channel, ms);
+    }
   }
 
   private synchronized void learn(Map<String, List<String>> others) {
@@ -145,7 +155,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     return addresses.size() == 1
         ? JGroupsStack.transport(addresses.get(0), failures)
         : JGroupsStack.transport(
-            addresses, directory, failures, settings.lossDetectionMs(), this::tellOfLinks);
+            addresses, directory, failures, lossDetectionMs, this::tellOfLinks);
   }
 
   private synchronized void tellOfLinks(List<LinkWatch.Link> links) {
@@ -275,7 +285,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     }
     // JGroups says good-bye on each connection, which blocks if a frozen peer's buffers are full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
-    leaving.await(settings.lossDetectionMs() + LEAVE_MS);
+    leaving.await(lossDetectionMs + LEAVE_MS);
     if (leaving.isAlive()) {
       LOG.warn("The other members were left in haste: one of them does not take a farewell");
     }

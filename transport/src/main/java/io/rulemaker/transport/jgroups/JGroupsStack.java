@@ -9,13 +9,13 @@ import java.util.function.Consumer;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.BaseBundler;
 import org.jgroups.protocols.BasicTCP;
-import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.NAKACK4;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST4;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.protocols.pbcast.GMS;
+import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.SocketFactory;
 
 /**
@@ -40,9 +40,6 @@ final class JGroupsStack {
 
   /** Time after which an unfinished merge is given up and tried again. */
   private static final int MERGE_TIMEOUT_MS = 2_000;
-
-  /** Heartbeats within {@link #silenceMs}: more of them cost processor time. */
-  private static final int BEATS = 4;
 
   /** Messages under way to one member: beyond this number senders wait. */
   private static final int WINDOW = 16_384;
@@ -76,23 +73,34 @@ final class JGroupsStack {
                 new FanOut(),
                 discovery(peers),
                 new PatientMerge(MERGE_MS, MERGE_PATIENCE_MS, members),
-                new FD_ALL3()
-                    .<FD_ALL3>setTimeout(silenceMs)
-                    .<FD_ALL3>setInterval(silenceMs / BEATS),
-                new VERIFY_SUSPECT2().setTimeout(lossDetectionMs / 10),
+                new AdjustableFailureDetector(silenceMs),
+                new VERIFY_SUSPECT2(),
                 new NAKACK4().logDiscardMessages(false),
                 new UNICAST4().capacity(WINDOW),
                 new GMS()
                     .setMembershipChangePolicy(new ViewOrder())
                     .setJoinTimeout(JOIN_MS)
                     .setMergeTimeout(MERGE_TIMEOUT_MS)
-                    .setLeaveTimeout(lossDetectionMs)
-                    .setViewAckCollectionTimeout(lossDetectionMs / 4)
                     .printLocalAddress(false),
                 new FRAG4()));
     // A thread for each destination: a silent member delays no other (see FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);
+    setFailureTimeout(channel, lossDetectionMs);
     return channel;
+  }
+
+  /** Sets all times that depend on the failure timeout; the channel may be connected. */
+  static void setFailureTimeout(JChannel channel, int lossDetectionMs) {
+    ProtocolStack stack = channel.getProtocolStack();
+    AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);
+    detector.setSilence(silenceMs(lossDetectionMs));
+    VERIFY_SUSPECT2 verification = stack.findProtocol(VERIFY_SUSPECT2.class);
+    verification.setTimeout(lossDetectionMs / 10);
+    GMS membership = stack.findProtocol(GMS.class);
+    membership.setLeaveTimeout(lossDetectionMs).setViewAckCollectionTimeout(lossDetectionMs / 4);
+    if (stack.getTransport() instanceof RedundantTransport links) {
+      links.setSilence(silenceMs(lossDetectionMs));
+    }
   }
 
   /**

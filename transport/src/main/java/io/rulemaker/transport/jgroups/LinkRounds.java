@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -24,7 +25,7 @@ final class LinkRounds {
 
   private final LinkWatch watch;
   private final LinkServers servers;
-  private final long silenceMs;
+  private volatile long silenceMs;
   private final Runnable before;
   private final Consumer<List<LinkWatch.Link>> told;
 
@@ -33,6 +34,7 @@ final class LinkRounds {
 
   private List<LinkWatch.Link> latest = List.of();
   private ScheduledExecutorService timer;
+  private Future<?> rounds;
 
   /**
    * Prepares the checks.
@@ -61,8 +63,20 @@ final class LinkRounds {
   synchronized void start() {
     timer =
         Executors.newSingleThreadScheduledExecutor(task -> new DaemonThread(task, "link-rounds"));
+    schedule();
+  }
+
+  synchronized void setSilence(long ms) {
+    silenceMs = ms;
+    if (timer != null && !timer.isShutdown()) {
+      rounds.cancel(false);
+      schedule();
+    }
+  }
+
+  private void schedule() {
     long pauseMs = silenceMs / LOOKS;
-    timer.scheduleWithFixedDelay(this::round, pauseMs, pauseMs, TimeUnit.MILLISECONDS);
+    rounds = timer.scheduleWithFixedDelay(this::round, pauseMs, pauseMs, TimeUnit.MILLISECONDS);
   }
 
   synchronized void stop() {

@@ -13,7 +13,7 @@ import org.jgroups.Address;
  * judged here: failure detection does that. All times are in ms of a monotonic clock.
  */
 final class LinkWatch {
-  private final long silenceMs;
+  private volatile long silenceMs;
   private final Map<Address, State[]> members = new ConcurrentHashMap<>();
   private long lookedMs = Long.MIN_VALUE;
 
@@ -126,5 +126,9 @@ final class LinkWatch {
   /** Returns the watched members. */
   Collection<Address> watched() {
     return List.copyOf(members.keySet());
+  }
+
+  void setSilence(long ms) {
+    silenceMs = ms;
   }
 }

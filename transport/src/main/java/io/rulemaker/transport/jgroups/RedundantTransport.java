@@ -34,7 +34,7 @@ class RedundantTransport extends BasicTCP {
   private final LinkFailures failures;
   private final LinkWatch watch;
   private final LinkRounds rounds;
-  private final long silenceMs;
+  private volatile long silenceMs;
   private final LinkServers servers;
   private final Map<Address, LinkQueue[]> queues = new ConcurrentHashMap<>();
   private volatile Set<Address> latest = Set.of();
@@ -59,6 +59,13 @@ class RedundantTransport extends BasicTCP {
     this.watch = new LinkWatch(silenceMs);
     this.servers = new LinkServers(own, this::closed);
     this.rounds = new LinkRounds(watch, servers, silenceMs, this::watchMembers, told);
+  }
+
+  /** Changes after how many ms of silence a link is down. */
+  void setSilence(long ms) {
+    silenceMs = ms;
+    watch.setSilence(ms);
+    rounds.setSilence(ms);
   }
 
   @Override

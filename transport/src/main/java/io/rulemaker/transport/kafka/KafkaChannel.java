@@ -37,7 +37,7 @@ public final class KafkaChannel implements MemberChannel {
   private static final int CONNECT_PATIENCE_MS = 5_000;
   private static final long LONGEST_PAUSE_MS = 30_000;
 
-  private final KafkaSettings settings;
+  private volatile KafkaSettings settings;
   private final String instance = UUID.randomUUID().toString();
   private final Presences presences;
   private final Presences executors;
@@ -183,6 +183,7 @@ public final class KafkaChannel implements MemberChannel {
           pause();
           connect();
         }
+        applySettings();
         read();
         long now = System.nanoTime();
         ownPresence.stay(now);
@@ -222,6 +223,23 @@ public final class KafkaChannel implements MemberChannel {
       trusting = false;
     }
     return view.cutOff();
+  }
+
+  @Override
+  public void setFailureTimeout(int ms) {
+    settings = settings.withLossDetection(Math.max(ms, KafkaSettings.LEAST_LOSS_DETECTION_MS));
+  }
+
+  /** Passes a changed failure timeout to the parts that this thread owns. */
+  private void applySettings() {
+    KafkaSettings current = settings;
+    presences.setLossDetection(current.lossDetectionMs());
+    executors.setLossDetection(current.lossDetectionMs());
+    ownPresence.use(current);
+    MessageSender open = sender;
+    if (open != null) {
+      open.use(current);
+    }
   }
 
   private void read() {

@@ -106,9 +106,17 @@ public record KafkaSettings(
     return properties;
   }
 
-  /** Returns the time between two heartbeats, in ms; longer for executors, which are many. */
+  /**
+   * Returns the time between two heartbeats, in ms; longer for executors, which are many. It does
+   * not grow beyond its default: other nodes may not know yet that the timeout was raised.
+   */
   int heartbeatMs() {
-    return lossDetectionMs / (executor ? 4 : 8);
+    return Math.min(lossDetectionMs, LOSS_DETECTION_MS) / (executor ? 4 : 8);
+  }
+
+  /** Returns these settings with another failure timeout, in ms. */
+  KafkaSettings withLossDetection(int ms) {
+    return new KafkaSettings(node, cluster, brokers, client, replication, key, ms, executor);
   }
 
   /** Returns the prefix of all topics. */

@@ -49,10 +49,9 @@ final class MessageSender implements AutoCloseable {
     record Stop() implements Task {}
   }
 
-  private final KafkaSettings settings;
+  private volatile KafkaSettings settings;
   private final Consumer<String> outranked;
   private final SealedRecords records;
-  private final long staleNs;
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
   private final Producer<byte[], byte[]> ordinary;
   private final RepeatedWarnings warnings;
@@ -77,7 +76,6 @@ final class MessageSender implements AutoCloseable {
     this.settings = settings;
     this.outranked = outranked;
     this.records = records;
-    this.staleNs = TimeUnit.MILLISECONDS.toNanos(settings.lossDetectionMs());
     this.ordinary = ordinary;
     this.warnings = warnings;
     thread.start();
@@ -173,7 +171,7 @@ final class MessageSender implements AutoCloseable {
   }
 
   private boolean isStale(long atNs) {
-    return System.nanoTime() - atNs > staleNs;
+    return System.nanoTime() - atNs > TimeUnit.MILLISECONDS.toNanos(settings.lossDetectionMs());
   }
 
   private void change(boolean isLeader) {
@@ -283,5 +281,10 @@ final class MessageSender implements AutoCloseable {
     tasks.add(new Task.Stop());
     thread.await(settings.lossDetectionMs());
     thread.interrupt();
+  }
+
+  /** Takes settings with another failure timeout. Open producers keep their request timeouts. */
+  void use(KafkaSettings changed) {
+    settings = changed;
   }
 }

@@ -19,7 +19,7 @@ import org.apache.kafka.common.errors.RetriableException;
  * own records, and so notices its loss no later than the members do.
  */
 final class OwnPresence implements AutoCloseable {
-  private final KafkaSettings settings;
+  private volatile KafkaSettings settings;
   private final String instance;
   private final SealedRecords records;
   private final Presences members;
@@ -189,5 +189,10 @@ final class OwnPresence implements AutoCloseable {
   public void close() {
     closed = true;
     producer.close(Duration.ZERO);
+  }
+
+  /** Takes settings with another failure timeout. Open producers keep their request timeouts. */
+  void use(KafkaSettings changed) {
+    settings = changed;
   }
 }

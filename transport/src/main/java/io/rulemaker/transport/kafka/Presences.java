@@ -31,7 +31,7 @@ final class Presences {
 
   private record Seen(String instance, long rank, long atMs) {}
 
-  private final int lossDetectionMs;
+  private int lossDetectionMs;
   private final Map<String, Seen> seen = new HashMap<>();
   private long newestMs;
   private long uncountedMs;
@@ -39,6 +39,19 @@ final class Presences {
 
   Presences(int lossDetectionMs) {
     this.lossDetectionMs = lossDetectionMs;
+  }
+
+  /** Changes the failure timeout. A longer one does not bring back nodes that are already lost. */
+  void setLossDetection(int ms) {
+    if (ms > lossDetectionMs) {
+      long lostAtMs = newestMs - lossDetectionMs;
+      seen.replaceAll(
+          (node, last) ->
+              last.atMs() > lostAtMs
+                  ? last
+                  : new Seen(last.instance(), last.rank(), newestMs - ms));
+    }
+    lossDetectionMs = ms;
   }
 
   /**

@@ -33,7 +33,7 @@ public final class WitnessLink implements AutoCloseable {
 
   private final Path keyFile;
   private final String node;
-  private final long silenceMs;
+  private volatile long silenceMs;
   private final Consumer<VoteAnswer> answers;
   private final WireFormat wire = new WireFormat();
   private final BlockingQueue<Wish> wishes = new ArrayBlockingQueue<>(WAITING);
@@ -240,5 +240,10 @@ public final class WitnessLink implements AutoCloseable {
       last.await(2 * CLOSING_MS);
       last.interrupt();
     }
+  }
+
+  /** Changes after how many ms without an answer the member connects again. */
+  public void setSilence(long ms) {
+    silenceMs = ms;
   }
 }

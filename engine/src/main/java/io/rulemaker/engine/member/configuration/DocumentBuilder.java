@@ -2,6 +2,7 @@ package io.rulemaker.engine.member.configuration;
 
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.TimeoutCheck;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.UnconfirmedChange;
 import io.rulemaker.engine.control.UpNodes;
@@ -80,7 +81,17 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     writeConfiguration(change, version);
     return change.client == null
         ? Optional.empty()
-        : DocumentCheck.problem(change.cib).flatMap(why -> refused(Kind.INVALID, NOTHING + why));
+        : DocumentCheck.problem(change.cib)
+            .or(() -> newTimeoutError(change.cib, inForce))
+            .flatMap(why -> refused(Kind.INVALID, NOTHING + why));
+  }
+
+  /** An error that the active configuration already has must not block other repairs. */
+  private Optional<String> newTimeoutError(Element cib, Element active) {
+    long minMs = core.settings.minLeaseMs();
+    return TimeoutCheck.errors(cib, minMs).stream()
+        .filter(error -> !TimeoutCheck.errors(active, minMs).contains(error))
+        .findFirst();
   }
 
   private static Optional<Reply> refused(Kind kind, String why) {

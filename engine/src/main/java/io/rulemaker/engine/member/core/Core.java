@@ -3,6 +3,7 @@ package io.rulemaker.engine.member.core;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.config.ClusterProperties;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Members;
@@ -34,6 +35,7 @@ public final class Core {
   public final QuorumCounter votes;
   public final Outbox out = new Outbox();
   public final Disk disk;
+  public final Lease lease;
   public final StatusReplica status = new StatusReplica();
   public final Reports reports;
   public final AlertSource alerts = new AlertSource(this);
@@ -82,6 +84,7 @@ public final class Core {
     this.policies = policies;
     this.votes = new QuorumCounter(policies, settings.quorum());
     this.disk = new Disk(out, usable(document));
+    this.lease = new Lease(out, failureTimeout(disk.durable().cib()));
     this.reports = new Reports(settings.node(), settings.instance());
     this.highestEpoch = disk.promised();
     this.known = new KnownMembers(settings.members());
@@ -226,7 +229,13 @@ public final class Core {
   }
 
   public long leaseMs() {
-    return settings.leaseMs();
+    return lease.timeout().ms();
+  }
+
+  /** Returns the failure timeout of a configuration, or this node's own if it sets none. */
+  public FailureTimeout failureTimeout(Element cib) {
+    return FailureTimeout.configured(options(cib)::value)
+        .orElse(new FailureTimeout(settings.leaseMs()));
   }
 
   /** The cluster's options in a document, at the time of this step. */

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.ClusterProperties;
-import io.rulemaker.engine.control.WatchdogFencing;
+import io.rulemaker.engine.config.WatchdogOptions;
 
 /**
  * Fencing without a device (L-32). A member feeds its watchdog only while a quorate leader counts
@@ -20,7 +20,7 @@ public final class Watchdogs {
   }
 
   /**
-   * Within what time this machine is reset after a quorate leader counted on it last.
+   * Returns the timeout of the watchdog with which this member promises to fence itself.
    *
    * @return in ms; 0 for no promise: there is no watchdog, or the cluster does not use it
    */
@@ -41,7 +41,7 @@ public final class Watchdogs {
     if (cib != asked) {
       ClusterProperties options = core.options(cib);
       asked = cib;
-      reliedUpon = WatchdogFencing.isWanted(name -> options.text(name).orElse(null));
+      reliedUpon = new WatchdogOptions(options::value).isActive();
     }
     return reliedUpon;
   }

@@ -20,9 +20,6 @@ public final class WitnessVote {
   /** The cluster option that names the witness. */
   public static final String OPTION = "witness";
 
-  /** How many leases the vote is given for: the witness may be far away. */
-  private static final int LEASES = 2;
-
   private final Core core;
   private Element asked;
   private String named;
@@ -36,6 +33,9 @@ public final class WitnessVote {
 
   /** When this member sent the last question by which it got the vote, ms since the epoch. */
   private long givenMs;
+
+  /** How long the witness granted the vote, in ms; the failure timeout may have changed since. */
+  private long givenForMs;
 
   /** Answers to questions before this time do not prove the vote, ms since the epoch. */
   private long sinceMs;
@@ -74,7 +74,7 @@ public final class WitnessVote {
 
   /** How long a vote is given for, in ms. */
   public long leaseMs() {
-    return LEASES * core.leaseMs();
+    return core.lease.timeout().witnessLeaseMs();
   }
 
   /** Asks for the vote in an epoch, or prolongs it. */
@@ -109,6 +109,7 @@ public final class WitnessVote {
     if (answer.refusal() == null) {
       epoch = answer.asked();
       givenMs = answer.sentMs();
+      givenForMs = answer.heldMs();
     } else if (answer.asked() >= epoch) {
       epoch = 0;
     }
@@ -121,7 +122,7 @@ public final class WitnessVote {
 
   /** Whether this member has the vote in an epoch. */
   private boolean counts(long inEpoch) {
-    return epoch == inEpoch && core.nowMs() - givenMs <= leaseMs();
+    return epoch == inEpoch && core.nowMs() - givenMs <= givenForMs;
   }
 
   /** Whether the vote was given since it is needed. */

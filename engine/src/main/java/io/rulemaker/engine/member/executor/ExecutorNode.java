@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.executor;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event;
@@ -14,6 +15,7 @@ import io.rulemaker.engine.member.Participant;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.KnownMembers;
+import io.rulemaker.engine.member.core.Lease;
 import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.member.core.Reports;
 import io.rulemaker.engine.member.executor.LocalResources.Ending;
@@ -47,6 +49,7 @@ public final class ExecutorNode implements Participant {
   private final KnownMembers members;
   private final Outbox out = new Outbox();
   private final Disk disk;
+  private final Lease lease;
   private final LocalResources here;
 
   private final ForwardedCommands commands;
@@ -83,6 +86,7 @@ public final class ExecutorNode implements Participant {
     this.members = new KnownMembers(settings.members());
     this.commands = new ForwardedCommands(settings.node(), out);
     this.patienceMs = patienceMs;
+    this.lease = new Lease(out, new FailureTimeout(settings.leaseMs()));
     long promised = document == null ? 0 : document.promised();
     this.disk = new Disk(out, new MemberDocument(promised, 0, new Element("cib")));
     this.here = new LocalResources(settings.node(), disk, out);
@@ -101,6 +105,11 @@ public final class ExecutorNode implements Participant {
   /** The instance name by which leaders know this node at present. */
   public String instance() {
     return instance;
+  }
+
+  @Override
+  public FailureTimeout failureTimeout() {
+    return lease.timeout();
   }
 
   @Override
@@ -233,6 +242,7 @@ public final class ExecutorNode implements Participant {
       leader = sender;
       dismissed = false; // only the previous leader did that
     }
+    lease.use(new FailureTimeout(beat.leaseMs()), nowMs);
     heardMs = nowMs;
     leavesAlone = false;
     if (!dismissed) {
@@ -248,7 +258,7 @@ public final class ExecutorNode implements Participant {
     } else if (!attended) {
       attend();
     } else {
-      reports.toSend(nowMs, settings.leaseMs() / 2).forEach(each -> out.send(sender, each));
+      reports.toSend(nowMs, beat.leaseMs() / 2).forEach(each -> out.send(sender, each));
     }
   }
 

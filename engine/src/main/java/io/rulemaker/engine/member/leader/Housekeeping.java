@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.model.LocalTime;
 import java.time.ZoneId;
@@ -32,9 +33,15 @@ public final class Housekeeping {
       Core core) {
     boolean armed =
         control.hasBegun()
-            ? members.stream().anyMatch(node -> control.controller().promisedMs(node) > 0)
+            ? members.stream()
+                .anyMatch(node -> control.controller().watchdogPromise(node).isPresent())
             : core.options(control.cib()).flag("have-watchdog", false); // there is no status yet
     complete(configuration, members, armed, core.settings.cluster());
+    FailureTimeout own = new FailureTimeout(core.settings.leaseMs());
+    if (!own.equals(FailureTimeout.DEFAULT)) {
+      // Otherwise the timeout would change with the leader.
+      property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
+    }
     executors.forEach(executor -> addExecutor(configuration, executor));
   }
 

@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
@@ -127,6 +128,7 @@ public final class Leadership implements WritingLeader {
     }
     grants.values().stream().filter(Grant::sawAll).forEach(grant -> core.votes.learnSawAll());
     core.adopt(start.document().cib(), replication.order());
+    core.lease.use(core.failureTimeout(start.document().cib()), core.nowMs());
     partition.count();
     start.taken().forEach(publisher::took);
     start.takenOfExecutors().forEach(publisher::took);
@@ -180,16 +182,16 @@ public final class Leadership implements WritingLeader {
     partition.dropSilent();
     executors.remind();
     term.followers().beat(term.surelyQuorate(), replication.order());
-    watchdogs.promised(core.node(), core.watchdogs.promisedMs());
+    watchdogs.review();
     replication.copies().repeat();
-    core.out.timer(Timers.HEARTBEAT, core.leaseMs() / 3);
+    core.out.timer(Timers.HEARTBEAT, core.lease.heartbeatMs(core.nowMs()));
   }
 
   /** Takes a follower's answer to a heartbeat. */
   void alive(String node, MemberMessage.Alive message) {
     term.followers().alive(node, message);
     term.guard().answered();
-    watchdogs.promised(node, message.watchdogMs());
+    watchdogs.answered(node, message);
     policies.usableBy(node, message.policyProblem());
   }
 
@@ -364,9 +366,19 @@ public final class Leadership implements WritingLeader {
   /** Goes on after a change of the configuration came into force. */
   @Override
   public void committed() {
+    term.whenSure(this::applyFailureTimeout);
     voterChanges.consider();
     registry.consider();
     publish();
+  }
+
+  /** Runs after the controller has the new configuration, from which it derives watchdog waits. */
+  private void applyFailureTimeout() {
+    FailureTimeout timeout = core.failureTimeout(control.cib());
+    if (!timeout.equals(core.lease.timeout())) {
+      core.lease.use(timeout, core.nowMs());
+      core.out.timer(Timers.HEARTBEAT, 0);
+    }
   }
 
   @Override

@@ -123,7 +123,7 @@ final class VoterChanges {
     Set<String> all = new TreeSet<>(core.votes.established());
     all.addAll(term.followers().names());
     all.removeAll(core.votes.members().names(Members.State.REMOVED));
-    return all.stream().anyMatch(node -> control.controller().promisedMs(node) > 0);
+    return all.stream().anyMatch(node -> control.controller().watchdogPromise(node).isPresent());
   }
 
   private Set<String> leaving() {

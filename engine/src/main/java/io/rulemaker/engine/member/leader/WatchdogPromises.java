@@ -1,15 +1,18 @@
 package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.control.WatchdogFencing;
+import io.rulemaker.engine.control.WatchdogPromise;
+import io.rulemaker.engine.member.MemberMessage.Alive;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.lease.Term;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
- * Keeps within what time each member promised to be reset by its watchdog ({@link Watchdogs}). The
- * promises are in the status, where the next leader finds them.
+ * Records each member's promise to fence itself ({@link Watchdogs}) in the status, where the next
+ * leader finds it.
  */
 final class WatchdogPromises {
   private final Core core;
@@ -25,16 +28,29 @@ final class WatchdogPromises {
     this.control = control;
   }
 
-  /**
-   * Takes a member's promise.
-   *
-   * @param withinMs the promised time in ms; 0 for no promise
-   */
-  void promised(String node, long withinMs) {
+  /** Takes the promise in a follower's answer to a heartbeat. */
+  void answered(String node, Alive answer) {
+    // An answer to an older heartbeat does not show that the follower uses the current lease.
+    if (answer.sentMs() > core.lease.changedMs()) {
+      promised(node, answer.watchdogMs());
+    }
+  }
+
+  /** Takes the leader's own promise, and extends all promises to the lease that it announces. */
+  void review() {
+    promised(core.node(), core.watchdogs.promisedMs());
+    if (control.hasBegun() && !term.guard().waits()) {
+      for (String node : core.votes.members().names()) {
+        update(node, recorded -> recorded.map(promise -> promise.covering(core.leaseMs())));
+      }
+    }
+  }
+
+  private void promised(String node, long deviceMs) {
     if (!term.followers().isIntroduced(node) || term.guard().waits()) {
       return;
     }
-    if (withinMs > 0) {
+    if (deviceMs > 0) {
       without.remove(node);
     } else if (core.watchdogs.reliedUpon() && without.add(node)) {
       control.note(
@@ -46,9 +62,16 @@ final class WatchdogPromises {
                   + "] has no armed watchdog, so that stonith-watchdog-timeout does not fence it:"
                   + " set 'watchdog' in its node.yaml, or configure a fence device");
     }
-    if (control.controller().promisedMs(node) != withinMs) {
-      String value = withinMs == 0 ? null : Long.toString(withinMs);
-      control.take(new Event.AttributeChanged(node, WatchdogFencing.PROMISE, value, true));
+    WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, core.leaseMs()) : null;
+    update(node, recorded -> Optional.ofNullable(promise));
+  }
+
+  private void update(String node, UnaryOperator<Optional<WatchdogPromise>> change) {
+    Optional<WatchdogPromise> recorded = control.controller().watchdogPromise(node);
+    Optional<WatchdogPromise> wanted = change.apply(recorded);
+    if (!wanted.equals(recorded)) {
+      String value = wanted.map(WatchdogPromise::value).orElse(null);
+      control.take(new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true));
       control.complete(); // the configuration says whether there are watchdogs
     }
   }

@@ -124,11 +124,12 @@ public final class Followers {
 
   /**
    * Returns the followers that have not answered for one and a half leases. Returns none if the
-   * leader itself sent no heartbeat for a lease, because its process stood still.
+   * leader itself sent no heartbeat for a lease, because its process stood still, or if the lease
+   * has just changed: the last answers may date from a longer one.
    */
   public List<String> silent() {
     long sinceMs = core.nowMs() - core.leaseMs() * 3 / 2;
-    if (lastBeatMs < core.nowMs() - core.leaseMs()) {
+    if (lastBeatMs < core.nowMs() - core.leaseMs() || core.lease.changedMs() > sinceMs) {
       return List.of();
     }
     List<String> silent = new ArrayList<>(all.keySet());
@@ -152,7 +153,15 @@ public final class Followers {
   public Heartbeat sign(boolean quorate, DocumentOrder order) {
     long status = core.status.epoch() == epoch ? core.status.number() : 0;
     return new Heartbeat(
-        epoch, core.nowMs(), names(), quorate, core.votes.sawAll(), order, status, fenced.get());
+        epoch,
+        core.nowMs(),
+        names(),
+        quorate,
+        core.votes.sawAll(),
+        order,
+        status,
+        fenced.get(),
+        core.leaseMs());
   }
 
   /** Asks a member to follow, unless it was asked within the last quarter of a lease. */

@@ -1,5 +1,6 @@
 package io.rulemaker.engine.member.voter;
 
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.DocumentOrder;
@@ -77,6 +78,7 @@ final class Follower {
 
   /** Answers a heartbeat that counts this member among the followers. */
   void answer(String leader, MemberMessage.Heartbeat beat) {
+    core.lease.use(new FailureTimeout(beat.leaseMs()), core.nowMs());
     boolean fenced = beat.fenced().contains(core.node());
     long untilMs = core.nowMs() + core.leaseMs();
     following = new Following(leader, beat.epoch(), untilMs, beat.quorate(), fenced);

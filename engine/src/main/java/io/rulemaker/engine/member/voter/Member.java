@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.voter;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberInput;
@@ -69,6 +70,11 @@ public final class Member implements Participant {
       member.core.votes.learnSawAll();
     }
     return member;
+  }
+
+  @Override
+  public FailureTimeout failureTimeout() {
+    return core.lease.timeout();
   }
 
   @Override

@@ -23,7 +23,7 @@ public final class Witness {
    * @param witness the identity of this ballot; a witness that lost its disk makes up another one
    * @param epoch the highest epoch in which the vote was given
    * @param holder the member that had the vote last; null if none had it
-   * @param leaseMs the longest time for which the vote was given, in ms
+   * @param leaseMs the longest time for which the holder may still rely on the vote, in ms
    * @param kept the version of the configuration that came into force by this vote last
    */
   public record Ballot(
@@ -61,12 +61,15 @@ public final class Witness {
   public VoteAnswer answer(AskVote ask, long nowMs, Consumer<Ballot> disk) {
     Refusal refusal = refusal(ask, nowMs);
     if (refusal == null) {
-      Ballot next = given(ask);
+      // The holder may miss this answer and rely on an earlier, longer grant.
+      boolean shortens = ask.leaseMs() > 0 && nowMs + ask.leaseMs() < heldUntilMs;
+      boolean keepsLease = shortens || ask.leaseMs() == 0;
+      Ballot next = given(ask, keepsLease ? ballot.leaseMs() : ask.leaseMs());
       if (!next.equals(ballot)) {
         disk.accept(next);
         ballot = next;
       }
-      heldUntilMs = nowMs + ask.leaseMs();
+      heldUntilMs = shortens ? heldUntilMs : nowMs + ask.leaseMs();
     }
     return new VoteAnswer(
         ballot.witness(),
@@ -79,14 +82,10 @@ public final class Witness {
         ballot.kept());
   }
 
-  private Ballot given(AskVote ask) {
+  private Ballot given(AskVote ask, long leaseMs) {
     boolean newer = ask.keep() != null && ask.keep().compareTo(ballot.kept()) > 0;
     return new Ballot(
-        ballot.witness(),
-        ask.epoch(),
-        ask.node(),
-        Math.max(ask.leaseMs(), ballot.leaseMs()),
-        newer ? ask.keep() : ballot.kept());
+        ballot.witness(), ask.epoch(), ask.node(), leaseMs, newer ? ask.keep() : ballot.kept());
   }
 
   /** The ballot as it is on disk. */

@@ -1,0 +1,47 @@
+package io.rulemaker.engine.control;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.simulate.StatusDocument;
+import java.util.Optional;
+
+/**
+ * A member's promise to fence itself (L-32). The configuration alone proves nothing: a node is only
+ * assumed to be reset if it has reported an armed watchdog.
+ *
+ * @param deviceMs the timeout that the member's watchdog device confirmed
+ * @param leaseMs the longest failure timeout that the member may still be using; it exceeds the
+ *     configured one until the member has acknowledged a reduction
+ */
+public record WatchdogPromise(long deviceMs, long leaseMs) {
+  /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
+  public static final String ATTRIBUTE = "watchdog-ms";
+
+  /** Reads the promise from a {@code node_state} element, which may be null. */
+  static Optional<WatchdogPromise> of(Element state) {
+    String value =
+        state == null
+            ? null
+            : StatusDocument.transientAttribute(state, StatusDocument.blockOf(true), ATTRIBUTE);
+    if (value == null || !value.matches("[0-9]{1,9}/[0-9]{1,9}")) {
+      return Optional.empty();
+    }
+    String[] parts = value.split("/");
+    return Optional.of(new WatchdogPromise(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
+  }
+
+  /** Returns the promise of a member that may also be using another failure timeout, in ms. */
+  public WatchdogPromise covering(long otherLeaseMs) {
+    return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
+  }
+
+  /** Returns how long after the start of a fencing the member has been reset, in ms. */
+  long waitMs() {
+    return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs);
+  }
+
+  /** Returns the value of {@link #ATTRIBUTE}. */
+  public String value() {
+    return deviceMs + "/" + leaseMs;
+  }
+}

@@ -1,0 +1,20 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+
+/** Chooses failure timeouts as operators do: mostly the default, otherwise up to ten seconds. */
+final class RandomTimeouts {
+  private RandomTimeouts() {}
+
+  /** Returns a failure timeout for a cluster that has just been set up. */
+  static FailureTimeout initial(RandomChoices chance) {
+    return chance.percent(55) ? FailureTimeout.DEFAULT : any(chance);
+  }
+
+  /** Returns a failure timeout to which an operator changes a running cluster. */
+  static FailureTimeout any(RandomChoices chance) {
+    return new FailureTimeout(
+        chance.percent(15) ? chance.between(5, 9) * 100L : chance.between(1, 10) * 1_000L);
+  }
+}
