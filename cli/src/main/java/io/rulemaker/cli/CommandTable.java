@@ -1,6 +1,7 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.cli.live.LiveCommands;
+import io.rulemaker.cli.live.MakePatchCommand;
 import io.rulemaker.cli.node.ClusterCommand;
 import io.rulemaker.cli.node.NodeServiceCommands;
 import io.rulemaker.cli.node.ToolCommand;
@@ -29,6 +30,7 @@ final class CommandTable {
           "witness",
           "completion",
           "man-pages",
+          "make-patch",
           "tool",
           "warm-up");
 
@@ -88,6 +90,7 @@ final class CommandTable {
       case "cluster" -> List.of(ClusterCommand.class);
       case "completion" -> List.of(CompletionCommand.class);
       case "man-pages" -> List.of(ManPagesCommand.class);
+      case "make-patch" -> List.of(MakePatchCommand.class);
       case "tool" -> List.of(ToolCommand.class);
       case "warm-up" -> List.of(WarmUpCommand.class);
       case "node" -> parts(LiveCommands.classes(name), List.of(NodeServiceCommands.class));

@@ -34,6 +34,9 @@ public final class ExitCodes {
   /** No member of the cluster answers. */
   public static final int NOT_CONNECTED = 102;
 
+  /** A patch was made from a configuration that has changed since. */
+  public static final int OUTDATED = 103;
+
   /** Something that was named does not exist. */
   public static final int NO_SUCH_THING = 105;
 

@@ -259,7 +259,7 @@ final class ConfigureCommand extends ChangingCommand {
       name = "patch",
       description = {
         "Applies a difference as crm_diff writes it (<diff format=\"2\">); - is standard input.",
-        "It is refused if the configuration is not the one that the patch was made from."
+        "It is refused (exit code 103) if the configuration is not the one that the patch was made from."
       })
   static int patch(
       @Mixin ChangeSession session,
@@ -275,7 +275,8 @@ final class ConfigureCommand extends ChangingCommand {
           CibVersion version = CibVersion.of(state.cib());
           String holds = version.configuration();
           if (!anyVersion && patch.source() != null && !patch.source().equals(holds)) {
-            throw new EditException(
+            throw new CommandFailure(
+                ExitCodes.OUTDATED,
                 "the patch was made from version ["
                     + patch.source()
                     + "], but ["

@@ -5,6 +5,7 @@ import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.value.Booleans;
 import java.util.List;
 
 /**
@@ -35,8 +36,9 @@ abstract class DocumentCluster implements Live {
   @Override
   public Reply ask(Command command) throws CommandFailure {
     if (command instanceof Command.Query) {
+      boolean quorate = Booleans.parse(cib.get("have-quorum")).orElse(true);
       return new Reply.State(
-          name, null, 0, true, List.of(), true, cib.copy(), List.of(), List.of());
+          name, null, 0, quorate, List.of(), true, cib.copy(), List.of(), List.of());
     }
     if (command instanceof Command.ChangeConfiguration change && change.undoAfterMs() == 0) {
       cib = with(cib, change.configuration());

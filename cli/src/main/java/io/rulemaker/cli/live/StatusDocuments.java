@@ -9,6 +9,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.PolicyRecord;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.place.LocationBan;
 import io.rulemaker.engine.report.InstanceCounts;
 import io.rulemaker.engine.report.StatusXml;
 import io.rulemaker.engine.survive.Survival;
@@ -70,6 +71,7 @@ final class StatusDocuments {
     root.add(StatusXml.attributes(cluster));
     root.add(StatusXml.failures(cluster));
     root.add(fencings(state.fencings()));
+    root.add(bans(cluster));
     if (!state.links().isEmpty()) {
       root.add(LinkLines.xml(state));
     }
@@ -110,6 +112,20 @@ final class StatusDocuments {
         .set("maintenance-mode", Boolean.toString(cluster.options().maintenanceMode))
         .set("stop-all-resources", Boolean.toString(cluster.options().stopAllResources));
     return summary;
+  }
+
+  /** The fence handlers of DRBD read this to see whether their own node is already banned. */
+  private static Element bans(Cluster cluster) {
+    Element bans = new Element("bans");
+    for (LocationBan ban : LocationBan.of(cluster)) {
+      bans.add(new Element("ban"))
+          .set("id", ban.constraint())
+          .set("resource", ban.resource())
+          .set("node", ban.node())
+          .set("weight", Integer.toString(ban.score()))
+          .set("promoted-only", Boolean.toString(ban.promotedOnly()));
+    }
+    return bans;
   }
 
   /** The element {@code fence_history}. */

@@ -110,7 +110,7 @@ final class DocumentTools {
     if (!options.has("query")) {
       throw new UsageException("needs --query, or one of " + CHANGES + " with --xml-text");
     }
-    query.accept(state -> read(state.cib(), options), done);
+    query.accept(state -> read(MembershipWords.in(state.cib()), options), done);
   }
 
   private static Result read(Element cib, ToolOptions options) {

@@ -33,6 +33,7 @@ final class ToolCommands {
           "crm_node",
           "attrd_updater",
           "cibadmin",
+          "crmadmin",
           "crm_mon",
           "crm_resource",
           "crm_simulate");
@@ -307,6 +308,9 @@ final class ToolCommands {
     String prefix = options.has("quiet") ? "" : "Designated Controller is: ";
     query(
         state -> {
+          if (options.has("status")) {
+            return controllerStatus(state, options.get("status"), options.has("quiet"));
+          }
           if (options.has("nodes")) {
             StateView view = StateView.of(state);
             return Result.of(
@@ -319,6 +323,22 @@ final class ToolCommands {
               : Result.of(prefix + state.leader());
         },
         done);
+  }
+
+  /** Handles {@code crmadmin --status}, from the membership as this node sees it. */
+  private static Result controllerStatus(Reply.State state, String target, boolean quiet) {
+    if (!state.members().contains(target)) {
+      return new Result(ExitCodes.NOT_CONNECTED, "Node " + target + " is not connected.");
+    }
+    String name;
+    if (state.leader() == null) {
+      name = "S_ELECTION";
+    } else if (!state.leader().equals(target)) {
+      name = "S_NOT_DC";
+    } else {
+      name = state.settled() ? "S_IDLE" : "S_TRANSITION_ENGINE";
+    }
+    return Result.of(quiet ? name : "Controller on " + target + " in state " + name + ": ok");
   }
 
   private void query(Function<Reply.State, Result> view, Consumer<Result> done) {

@@ -159,7 +159,7 @@ class ConfigureCommandTest extends LiveTest {
         section("resources").startsWith("<resources>\n  <primitive id=\"db\" class=\"ocf\""));
     assertTrue(section("resources").contains("type=\"Stateful\"/>"));
     assertTrue(
-        refused(64, "configure", "patch", file(patch))
+        refused(103, "configure", "patch", file(patch))
             .contains("made from version [0.5], but [0.6]"));
     assertTrue(
         refused(108, "configure", "patch", "--any-version", file(patch))

@@ -2,6 +2,7 @@ package io.rulemaker.engine.cib;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +49,9 @@ public final class CibReader {
     if (Files.isDirectory(file)) {
       throw new CibException("Cannot read [" + file + "]: it is a directory: name a CIB file");
     }
-    try (InputStream in = Files.newInputStream(file)) {
+    // The stream of Files seeks to find out how much is available, which fails on a pipe.
+    boolean pipe = Files.isReadable(file) && !Files.isRegularFile(file);
+    try (InputStream in = pipe ? new FileInputStream(file.toFile()) : Files.newInputStream(file)) {
       return reader.read(in);
     } catch (NoSuchFileException e) {
       throw new CibException("Cannot read [" + file + "]: no such file: check the name", e);

@@ -9,6 +9,7 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Integers;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.place.LocationConstraint;
 import io.rulemaker.rules.place.NodeShutsDown;
 import io.rulemaker.rules.place.RecordedLock;
 import io.rulemaker.rules.place.SingleService;
@@ -81,6 +82,19 @@ final class PlaceFacts {
       }
     }
     return facts;
+  }
+
+  /** Returns the configured location constraints, one for each resource that they name. */
+  static List<LocationConstraint> locations(Cluster cluster) {
+    PlaceFacts facts = new PlaceFacts(cluster);
+    LocationConstraints reader =
+        new LocationConstraints(cluster, new ConstraintNames(cluster), facts);
+    for (Element element : Constraints.elements(cluster)) {
+      if (element.is("rsc_location")) {
+        reader.read(element);
+      }
+    }
+    return facts.facts.stream().map(LocationConstraint.class::cast).toList();
   }
 
   /** The position of the next part of a constraint in the document. */

@@ -1,0 +1,71 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.engine.admin.EditException;
+import io.rulemaker.engine.admin.XmlDiff;
+import io.rulemaker.engine.cib.CibWriter;
+import io.rulemaker.engine.cib.Element;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Implements {@code crm_diff}. Needs no running cluster. */
+@Command(
+    name = "make-patch",
+    hidden = true,
+    mixinStandardHelpOptions = true,
+    description = "Print the difference between two XML documents, for 'configure patch'.",
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:the documents are equal",
+      "1:the documents differ",
+      "64:wrong option or argument",
+      "65:a document cannot be read"
+    })
+public final class MakePatchCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Option(
+      names = "--original",
+      required = true,
+      paramLabel = "FILE|XML",
+      description = "The document before the change.")
+  private String original;
+
+  @Option(
+      names = "--new",
+      required = true,
+      paramLabel = "FILE|XML",
+      description = "The document after the change.")
+  private String changed;
+
+  @Option(names = "--no-version", description = "Omit the CIB versions from the patch.")
+  private boolean noVersion;
+
+  /** Called by the program's factory. */
+  public MakePatchCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws CommandFailure {
+    Element source = read(original);
+    Element patch;
+    try {
+      patch = XmlDiff.between(source, read(changed), source.is("cib") && !noVersion);
+    } catch (EditException e) {
+      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+    }
+    if (patch.child("change") == null) {
+      return ExitCodes.OK;
+    }
+    console.line(CibWriter.write(patch).stripTrailing());
+    return ExitCodes.NOT_IN_ORDER;
+  }
+
+  private static Element read(String fileOrXml) throws CommandFailure {
+    return ConfigurationSource.read(fileOrXml).requireXml("crm_diff", ExitCodes.BAD_INPUT);
+  }
+}
