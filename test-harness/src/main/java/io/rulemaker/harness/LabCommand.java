@@ -3,6 +3,7 @@ package io.rulemaker.harness;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.harness.lab.GuestImage;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
@@ -10,6 +11,7 @@ import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.LabRequirements;
 import io.rulemaker.harness.lab.trial.PacemakerStack;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +39,7 @@ import picocli.CommandLine.ScopeType;
       "1:it could not be done; 'exec' ends with the code of the command",
       "64:wrong option or argument",
       "69:this machine allows no lab: not root, or programs are missing",
-      "105:no such lab or host"
+      "105:no such lab, host or package"
     })
 final class LabCommand extends LabFaultCommands {
 
@@ -82,10 +84,34 @@ final class LabCommand extends LabFaultCommands {
                       + " ${DEFAULT-VALUE}).")
           int executors,
       @Option(names = "--bare", description = "Only hosts: no service is installed on them.")
-          boolean bare)
+          boolean bare,
+      @Option(
+              names = "--kernel",
+              paramLabel = "shared|uml",
+              defaultValue = "shared",
+              description =
+                  "Use the kernel of this machine (default), or boot User-Mode Linux on each host,"
+                      + " with Rulemaker installed from its Debian packages.")
+          String kernel,
+      @Option(
+              names = "--packages",
+              paramLabel = "DIR",
+              description =
+                  "With --kernel uml: install the .deb files in this directory (default: "
+                      + GuestImage.DEFAULT_PACKAGES
+                      + ").")
+          Path packages)
       throws CommandFailure {
     demand(false);
     LabPlan plan = plan(hosts, executors, disk, links);
+    if (kernel.equals("uml")) {
+      plan = plan.withGuests(guestImage(packages, console));
+    } else if (!kernel.equals("shared")) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "Invalid kernel '" + kernel + "': expected shared or uml.");
+    } else if (packages != null) {
+      throw new CommandFailure(ExitCodes.USAGE, "--packages requires --kernel uml.");
+    }
     Lab.removeAbandoned().forEach(name -> console.error("removed abandoned lab " + name));
     if (bare) {
       Lab.create(plan);
@@ -178,6 +204,24 @@ final class LabCommand extends LabFaultCommands {
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
     }
+  }
+
+  /**
+   * Returns the root image for guests.
+   *
+   * @param packages the directory with the packages to install; null for those of this checkout
+   */
+  static Path guestImage(Path packages, Console console) throws CommandFailure {
+    Optional<String> obstacle = GuestImage.whyNot();
+    if (obstacle.isPresent()) {
+      throw new CommandFailure(ExitCodes.UNAVAILABLE, obstacle.get());
+    }
+    console.line("Preparing the guest image; the first build takes a few minutes.");
+    console.flush();
+    return GuestImage.build(
+        packages == null
+            ? Path.of(launcher()).resolveSibling(GuestImage.DEFAULT_PACKAGES)
+            : packages);
   }
 
   /** The script that started this program: hosts start the service with it. */

@@ -20,7 +20,8 @@ record LabDemo(Consumer<String> say) {
   void start(LabPlan plan) throws LabException {
     WebCluster cluster = WebCluster.start(plan, new RulemakerStack(), ADDRESS_NUMBER);
     boolean web =
-        LabRequirements.has("apache2")
+        !plan.hasGuests()
+            && LabRequirements.has("apache2")
             && List.of("IPaddr2", "apache").stream()
                 .allMatch(agent -> Files.isExecutable(AGENTS.resolve(agent)));
     cluster.configure(
@@ -35,7 +36,7 @@ record LabDemo(Consumer<String> say) {
     if (web) {
       String client = "  ./rulemaker lab" + lab + " exec client -- ";
       say.accept(client + "curl http://" + cluster.address() + "/");
-    } else {
+    } else if (!plan.hasGuests()) {
       say.accept("No web page: apache2 or the agents IPaddr2 and apache are not installed.");
     }
     say.accept("  ./rulemaker lab" + lab + " power-off " + host);

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.harness.lab.Machine.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
  * switch, together with a client. Needs root on Linux, see {@link LabRequirements}.
  *
  * <p>A host reads the machine's files. Its own changes stay on its disk while its power is off; its
- * processes, {@code /run}, {@code /tmp}, addresses and connections are lost.
+ * processes, {@code /run}, {@code /tmp}, addresses and connections are lost. If the plan has a
+ * guest image, hosts run their own kernel and file system instead, see {@link Guests}.
  */
 public final class Lab implements AutoCloseable {
   /** The name under which commands are run on the client. */
@@ -43,7 +45,10 @@ public final class Lab implements AutoCloseable {
     try {
       lab.build();
       for (LabHost host : plan.hosts()) {
-        lab.powerOn(host.name());
+        lab.power("on", host.name());
+      }
+      for (LabHost host : plan.hosts()) {
+        lab.awaitBoot(host.name());
       }
     } catch (LabException e) {
       lab.close();
@@ -111,6 +116,9 @@ public final class Lab implements AutoCloseable {
       Machine.run("mount", "-t", "tmpfs", "-o", size, "rmlab-" + host.name(), disk);
     }
     network().build();
+    if (plan.hasGuests()) {
+      guests().build();
+    }
     Path pipes = folder.resolve("power-switch");
     Machine.run("mkfifo", pipes.resolve("requests").toString());
     for (LabHost host : plan.hosts()) {
@@ -153,6 +161,17 @@ public final class Lab implements AutoCloseable {
   /** Boots a host; does nothing if it is on. */
   public void powerOn(String host) throws LabException {
     power("on", host);
+    awaitBoot(host);
+  }
+
+  private void awaitBoot(String host) throws LabException {
+    if (plan.hasGuests()) {
+      guests().awaitBoot(host);
+    }
+  }
+
+  Guests guests() {
+    return new Guests(this);
   }
 
   /**
@@ -245,6 +264,9 @@ public final class Lab implements AutoCloseable {
     List<String> words = new ArrayList<>();
     if (host.equals(CLIENT)) {
       words.addAll(List.of("ip", "netns", "exec", plan.namespace(CLIENT)));
+    } else if (plan.hasGuests()) {
+      requireOn(host);
+      return guests().inside(host, command);
     } else {
       String init = String.valueOf(firstProcess(host));
       words.addAll(
@@ -299,13 +321,16 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** The number that the first process of a host has on this machine. */
-  long firstProcess(String host) throws LabException {
-    plan.host(host);
+  private void requireOn(String host) throws LabException {
     if (!isOn(host)) {
       throw new LabException(
           "host [" + host + "] is off, or just booting: 'rulemaker lab power-on'");
     }
+  }
+
+  /** The number that the first process of a host has on this machine. */
+  long firstProcess(String host) throws LabException {
+    requireOn(host);
     Path file = hostFolder(host).resolve("init");
     try {
       return Long.parseLong(Files.readString(file).split(" ")[0]);
@@ -314,9 +339,16 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Returns the path on this machine to a file of a host that has power. */
+  /** Returns the path on this machine to a file of a host that has power and is no guest. */
   public Path file(String host, String path) throws LabException {
     return Path.of("/proc/" + firstProcess(host) + "/root" + path);
+  }
+
+  /** Returns the path on this machine to the local socket of a host's cluster service. */
+  public Path serviceSocket(String host) throws LabException {
+    return plan.hasGuests()
+        ? guests().serviceSocket(host)
+        : file(host, LiveClient.SOCKET.toString());
   }
 
   /** Returns the folder with the output of a host's first process, which explains a failed boot. */

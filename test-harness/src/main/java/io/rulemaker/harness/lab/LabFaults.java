@@ -32,6 +32,10 @@ public record LabFaults(Lab lab) {
 
   /** Freezes all processes of a host, as in a machine that swaps, or during a snapshot. */
   public void freeze(String host) throws LabException {
+    if (lab.plan().hasGuests()) {
+      lab.guests().signalKernel(host, "STOP");
+      return;
+    }
     try {
       processes(host).stop();
     } catch (IOException e) {
@@ -41,6 +45,11 @@ public record LabFaults(Lab lab) {
 
   /** Resumes a frozen host. */
   public void thaw(String host) throws LabException {
+    if (lab.plan().hasGuests()) {
+      lab.guests().signalKernel(host, "CONT");
+      lab.attempt(host, "sh", "-c", "kill -CONT $(lab-service pid)");
+      return;
+    }
     try {
       processes(host).proceed();
     } catch (IOException e) {

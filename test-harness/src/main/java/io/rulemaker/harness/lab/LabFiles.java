@@ -17,7 +17,17 @@ import java.util.stream.Stream;
 /** Writes the folder of a lab: its scripts and their data. */
 final class LabFiles {
   private static final List<String> SCRIPTS =
-      List.of("power", "host", "power-switch.sh", "fence_lab", "faulty-agent", "lab-service");
+      List.of(
+          "power",
+          "host",
+          "power-switch.sh",
+          "fence_lab",
+          "faulty-agent",
+          "lab-service",
+          "guest/run",
+          "guest/init",
+          "guest/lab-service",
+          "guest/switch-request");
 
   private LabFiles() {}
 
@@ -25,6 +35,7 @@ final class LabFiles {
   static void write(Path folder, LabPlan plan) throws IOException {
     Files.createDirectories(folder.resolve("power-switch"));
     Files.createDirectories(folder.resolve("shared"));
+    Files.createDirectories(folder.resolve("guest"));
     for (String script : SCRIPTS) {
       try (InputStream text = LabFiles.class.getResourceAsStream(script)) {
         writeExecutable(folder.resolve(script), text.readAllBytes());
@@ -32,7 +43,7 @@ final class LabFiles {
     }
     writeExecutable(
         folder.resolve("rulemaker"), starter(plan.program()).getBytes(StandardCharsets.UTF_8));
-    Files.writeString(folder.resolve("lab.env"), "SWITCH=" + plan.namespace("switch") + "\n");
+    Files.writeString(folder.resolve("lab.env"), environment(plan));
     Files.writeString(folder.resolve("hosts-file"), hostsFile(plan));
     Files.write(folder.resolve("folders"), otherFileSystems(plan.program()));
     for (LabHost host : plan.hosts()) {
@@ -42,12 +53,23 @@ final class LabFiles {
     }
   }
 
+  private static String environment(LabPlan plan) {
+    return "SWITCH=%s\nFIRST_PROCESS=%s\nIMAGE=%s\n"
+        .formatted(
+            plan.namespace("switch"),
+            plan.hasGuests() ? "guest/run" : "host",
+            plan.hasGuests() ? quote(plan.guestImage()) : "");
+  }
+
   private static String environment(LabPlan plan, LabHost host) {
     return "NETNS="
         + plan.namespace(host.name())
         + "\n"
         + "MAC="
         + host.mac()
+        + "\n"
+        + "HOST_INDEX="
+        + plan.hosts().indexOf(host)
         + "\n"
         + "LINKS='"
         + IntStream.range(0, plan.links())
@@ -75,9 +97,14 @@ final class LabFiles {
   private static String starter(List<String> program) {
     StringBuilder text = new StringBuilder("#!/bin/sh\nexec");
     for (String word : program) {
-      text.append(" '").append(word.replace("'", "'\\''")).append('\'');
+      text.append(' ').append(quote(word));
     }
     return text.append(" \"$@\"\n").toString();
+  }
+
+  /** Quotes a word for a shell. */
+  static String quote(String word) {
+    return "'" + word.replace("'", "'\\''") + "'";
   }
 
   private static void writeExecutable(Path file, byte[] content) throws IOException {

@@ -35,6 +35,11 @@ public record LabHost(String name, String address, boolean executor) {
             .collect(Collectors.joining(":"));
   }
 
+  /** Returns the hardware address that a guest has in one of the networks, from 0. */
+  String mac(int link) {
+    return "02:0" + link + mac().substring("02:00".length());
+  }
+
   /** The first three parts of its address, with a dot at the end. */
   String network() {
     return address.substring(0, address.lastIndexOf('.') + 1);

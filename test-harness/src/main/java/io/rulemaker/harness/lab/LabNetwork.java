@@ -79,7 +79,7 @@ public final class LabNetwork {
 
   /** Drops the packets from one host to another on one link. */
   public void cutOneWay(String from, String to, int link) throws LabException {
-    neighbour(from, to, link, "replace", "lladdr", NOBODY, "nud", "permanent");
+    blackhole(from, to, link, "replace");
   }
 
   /** Drops all packets between two hosts; the client and other hosts reach both. */
@@ -107,7 +107,7 @@ public final class LabNetwork {
         for (LabHost other : plan.hosts()) {
           if (!other.equals(host)) {
             for (int link = 0; link < plan.links(); link++) {
-              neighbour(host.name(), other.name(), link, "delete");
+              blackhole(host.name(), other.name(), link, "delete");
             }
           }
         }
@@ -138,21 +138,19 @@ public final class LabNetwork {
     return Machine.attempt(command.toArray(String[]::new));
   }
 
-  private void neighbour(String from, String to, int link, String change, String... more)
-      throws LabException {
-    String[] words = {
-      "ip",
-      "-n",
-      plan.namespace(plan.host(from).name()),
-      "neighbour",
-      change,
-      plan.address(plan.host(to), link),
-      "dev",
-      LabPlan.device(link)
-    };
-    List<String> command = new ArrayList<>(List.of(words));
-    command.addAll(List.of(more));
-    Machine.Outcome outcome = Machine.attempt(command.toArray(String[]::new));
+  /** Adds ({@code replace}) or removes ({@code delete}) the entry that drops packets to a host. */
+  private void blackhole(String from, String to, int link, String change) throws LabException {
+    LabHost target = plan.host(to);
+    String namespace = plan.namespace(plan.host(from).name());
+    // A bridge drops a frame whose destination is on the port from which it came.
+    String command =
+        plan.hasGuests()
+            ? "bridge -n %s fdb %s %s dev tap%d master static sticky"
+                .formatted(namespace, change, target.mac(link), link)
+            : "ip -n %s neighbour %s %s dev %s lladdr %s nud permanent"
+                .formatted(
+                    namespace, change, plan.address(target, link), LabPlan.device(link), NOBODY);
+    Machine.Outcome outcome = Machine.attempt(command.split(" "));
     // Without a cut there is nothing to delete.
     if (!outcome.succeeded() && !change.equals("delete")) {
       throw new LabException("cannot cut [" + from + "] from [" + to + "]: " + outcome.lastLine());

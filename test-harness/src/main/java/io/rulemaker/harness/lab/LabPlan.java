@@ -1,5 +1,7 @@
 package io.rulemaker.harness.lab;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -12,6 +14,8 @@ import java.util.stream.IntStream;
  * @param program starts Rulemaker on a host: a command and its first arguments
  * @param owner number of the process with which the lab ends; 0 if it stays until it is removed
  * @param links how many networks each host is connected to; the client is in the first one only
+ * @param guestImage the root image ({@link GuestImage}) if each host runs its own kernel; null if
+ *     hosts are namespaces of this machine's kernel
  */
 public record LabPlan(
     String name,
@@ -19,7 +23,8 @@ public record LabPlan(
     int diskMegabytes,
     List<String> program,
     long owner,
-    int links) {
+    int links,
+    @JsonInclude(JsonInclude.Include.NON_NULL) String guestImage) {
   /** Default name of a lab. */
   public static final String DEFAULT_NAME = "lab";
 
@@ -33,6 +38,17 @@ public record LabPlan(
   public LabPlan(
       String name, List<LabHost> hosts, int diskMegabytes, List<String> program, long owner) {
     this(name, hosts, diskMegabytes, program, owner, 1);
+  }
+
+  /** Hosts that are namespaces. */
+  public LabPlan(
+      String name,
+      List<LabHost> hosts,
+      int diskMegabytes,
+      List<String> program,
+      long owner,
+      int links) {
+    this(name, hosts, diskMegabytes, program, owner, links, null);
   }
 
   public LabPlan {
@@ -59,6 +75,16 @@ public record LabPlan(
     if (hosts.stream().map(LabHost::network).distinct().count() > 1) {
       throw new IllegalArgumentException("hosts must be in one network: equal up to the last dot");
     }
+  }
+
+  /** Returns the same plan with hosts that boot their own kernel from a root image. */
+  public LabPlan withGuests(Path image) {
+    return new LabPlan(name, hosts, diskMegabytes, program, owner, links, image.toString());
+  }
+
+  /** Returns whether each host runs its own kernel. */
+  public boolean hasGuests() {
+    return guestImage != null;
   }
 
   /** Hosts {@code node1} to {@code nodeN}. */

@@ -11,6 +11,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.harness.lab.Guests;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
@@ -190,6 +191,9 @@ public final class RulemakerStack implements ClusterStack {
     if (members.size() == 2) {
       text.append("quorum:\n  two_node: true\n");
     }
+    if (lab.plan().hasGuests()) {
+      text.append("loss-detection: " + Guests.LOSS_DETECTION.toSeconds() + "s\n");
+    }
     if (watchdogs) {
       text.append("watchdog: /dev/watchdog\nwatchdog-timeout: 5s\n");
     }
@@ -227,7 +231,7 @@ public final class RulemakerStack implements ClusterStack {
 
   private static Optional<Reply> ask(Lab lab, String host, Command command, long limitMs)
       throws LabException {
-    try (LiveClient client = LiveClient.connect(lab.file(host, LiveClient.SOCKET.toString()))) {
+    try (LiveClient client = LiveClient.connect(lab.serviceSocket(host))) {
       return Optional.of(client.ask(command, limitMs));
     } catch (IOException e) {
       // The service may be down, frozen or slow: the result is the same.

@@ -1,0 +1,78 @@
+package io.rulemaker.harness.lab;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Builds the root image of guests: Debian, with Rulemaker installed from its packages. */
+public final class GuestImage {
+  /** Where {@code ./package} writes the packages, relative to the checkout. */
+  public static final String DEFAULT_PACKAGES = "target/packages";
+
+  private static final Path CACHE = Path.of("/var/cache/rulemaker-lab");
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+  private static final List<String> PROGRAMS =
+      List.of("linux.uml", "mmdebstrap", "mke2fs", "systemctl", "ssh", "socat");
+
+  private GuestImage() {}
+
+  /** Returns why this machine cannot run guests, as one line; empty if it can. */
+  public static Optional<String> whyNot() {
+    List<String> missing = PROGRAMS.stream().filter(name -> !LabRequirements.has(name)).toList();
+    if (missing.isEmpty()) {
+      return LabRequirements.whyNot();
+    }
+    return Optional.of(
+        "guest kernels need programs that are not installed: "
+            + String.join(", ", missing)
+            + " (Debian packages user-mode-linux, mmdebstrap, e2fsprogs, systemd, openssh-client,"
+            + " socat)");
+  }
+
+  /**
+   * Returns the image for a set of packages, from the cache if it was built before. The first build
+   * downloads Debian from the apt sources of this machine.
+   *
+   * @param packages the directory with the {@code .deb} files that {@code ./package} built
+   * @throws LabException if there are no packages, or the build fails
+   */
+  public static Path build(Path packages) throws LabException {
+    try (InputStream text = GuestImage.class.getResourceAsStream("guest/build-image")) {
+      List<String> debs = debs(packages);
+      Path script = Files.createTempFile("build-image", "");
+      try {
+        Files.write(script, text.readAllBytes());
+        List<String> command = new ArrayList<>(List.of("bash", script + "", CACHE + ""));
+        command.addAll(debs);
+        Machine.Outcome outcome = Machine.attempt(command, TIMEOUT);
+        if (!outcome.succeeded()) {
+          throw new LabException("cannot build the guest image: " + outcome.lastLine());
+        }
+        return Path.of(outcome.output().strip());
+      } finally {
+        Files.delete(script);
+      }
+    } catch (IOException e) {
+      throw new LabException("cannot build the guest image: " + e.getMessage(), e);
+    }
+  }
+
+  private static List<String> debs(Path packages) throws IOException, LabException {
+    if (Files.isDirectory(packages)) {
+      try (Stream<Path> files = Files.list(packages.toAbsolutePath())) {
+        List<String> debs =
+            files.map(Path::toString).filter(name -> name.endsWith(".deb")).sorted().toList();
+        if (!debs.isEmpty()) {
+          return debs;
+        }
+      }
+    }
+    throw LabException.noSuchThing("no .deb files in [" + packages + "]: run ./package first");
+  }
+}

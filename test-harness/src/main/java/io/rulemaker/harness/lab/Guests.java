@@ -1,0 +1,97 @@
+package io.rulemaker.harness.lab;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What differs for hosts that run their own kernel (User-Mode Linux). The kernel is a process in
+ * the namespaces of an ordinary lab host, so power and cables work as for any other.
+ */
+public final class Guests {
+  /** An empty block device that each guest has for itself. */
+  public static final String LOCAL_DISK = "/dev/ubdb";
+
+  /** Two empty block devices that are attached to all guests. */
+  public static final List<String> SHARED_DISKS = List.of("/dev/ubdc", "/dev/ubdd");
+
+  /** A guest has one slow processor: a busy one can miss heartbeats for the default second. */
+  public static final Duration LOSS_DETECTION = Duration.ofSeconds(4);
+
+  private static final long DISK_BYTES = 160L << 20;
+  private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(3);
+
+  private final Lab lab;
+
+  Guests(Lab lab) {
+    this.lab = lab;
+  }
+
+  /** Creates the disks, and the key with which commands log in. */
+  void build() throws LabException {
+    for (LabHost host : lab.plan().hosts()) {
+      createDisk(lab.hostFolder(host.name()).resolve("disk/local"));
+    }
+    for (int number = 1; number <= SHARED_DISKS.size(); number++) {
+      createDisk(lab.folder().resolve("shared-disk-" + number));
+    }
+    String key = lab.folder().resolve("guest/key").toString();
+    Machine.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key);
+  }
+
+  private static void createDisk(Path file) throws LabException {
+    try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
+      disk.setLength(DISK_BYTES);
+    } catch (IOException e) {
+      throw new LabException("cannot create [" + file + "]: " + e.getMessage(), e);
+    }
+  }
+
+  /** Waits until a guest that has power accepts commands. */
+  void awaitBoot(String host) throws LabException {
+    long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
+    for (String status = lab.status(host); !status.equals("on"); status = lab.status(host)) {
+      if (status.equals("off") || System.nanoTime() - deadline > 0) {
+        throw new LabException("guest [" + host + "] did not boot: " + consoleTail(host));
+      }
+      Lab.pause(200);
+    }
+  }
+
+  private String consoleTail(String host) throws LabException {
+    Path console = lab.hostFolder(host).resolve("console");
+    return String.join(" | ", Machine.run("tail", "-n", "5", console + "").lines().toList());
+  }
+
+  /** Returns the command of this machine that runs a command in a guest. */
+  List<String> inside(String host, List<String> command) {
+    String socket = lab.hostFolder(host).resolve("ssh.sock").toString();
+    String quoted = command.stream().map(LabFiles::quote).collect(Collectors.joining(" "));
+    // Without ProxyCommand, ssh would try the network of this machine once the guest is off.
+    return List.of(
+        "ssh",
+        "-Fnone",
+        "-oProxyCommand=false",
+        "-S" + socket,
+        host,
+        "LC_ALL=C.UTF-8 exec " + quoted);
+  }
+
+  /** Returns the socket to which the local socket of a guest's cluster service is forwarded. */
+  Path serviceSocket(String host) {
+    return lab.hostFolder(host).resolve("node.sock");
+  }
+
+  /**
+   * Sends a signal to the kernel of a guest. Its processes are traced by the kernel, and would
+   * receive the signal as their own.
+   */
+  void signalKernel(String host, String signal) throws LabException {
+    String pidFile = lab.hostFolder(host).resolve("uml/" + host + "/pid").toString();
+    String init = String.valueOf(lab.firstProcess(host));
+    Machine.run("nsenter", "-t", init, "--pid", "sh", "-c", "kill -$0 $(cat $1)", signal, pidFile);
+  }
+}
