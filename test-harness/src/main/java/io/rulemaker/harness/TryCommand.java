@@ -11,6 +11,7 @@ import io.rulemaker.harness.fuzz.FuzzRun;
 import io.rulemaker.harness.sim.Exploration;
 import io.rulemaker.harness.sim.FaultRun;
 import io.rulemaker.harness.sim.InputTrial;
+import io.rulemaker.harness.sim.LivenessRun;
 import io.rulemaker.harness.sim.SimulatedLife;
 import io.rulemaker.harness.sim.Verdict;
 import java.io.IOException;
@@ -148,7 +149,21 @@ final class TryCommand {
       @Option(names = "--trace", description = "Tell all that happens.") boolean trace,
       @Option(names = "--all", description = "Tell of clean seeds, too.") boolean all,
       @Option(names = "--witness", description = "Only clusters of two members and a witness.")
-          boolean witness) {
+          boolean witness,
+      @Option(
+              names = "--liveness",
+              description =
+                  "Keep a quorum healthy, make all other faults permanent, and require service within a bound.")
+          boolean liveness)
+      throws CommandFailure {
+    if (liveness && witness) {
+      throw new CommandFailure(
+          ExitCodes.USAGE,
+          "--witness cannot be combined with --liveness, which includes clusters with a witness.");
+    }
+    if (liveness) {
+      return live(seed, count, trace, all, LivenessRun::run);
+    }
     return live(
         seed, count, trace, all, witness ? SimulatedLife::runWithWitness : SimulatedLife::run);
   }

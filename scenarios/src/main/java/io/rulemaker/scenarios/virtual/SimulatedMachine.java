@@ -30,11 +30,18 @@ public final class SimulatedMachine {
 
   private static final long LOOK_MS = 250;
 
+  /** Ten times the rate at which NTP may slew a clock. */
+  private static final int MAX_DRIFT_PPM = 5_000;
+
   private final VirtualCluster cluster;
   private final String name;
   private final RandomChoices chance;
   private final SimulatedDisk disk;
   private final long clockErrorMs;
+
+  /** How much faster than true time the clock runs, in parts per million. */
+  private final long driftPpm;
+
   private final boolean votes;
 
   /** The members according to this machine's own file. */
@@ -82,6 +89,7 @@ public final class SimulatedMachine {
     this.chance = chance;
     this.disk = new SimulatedDisk(cluster.time(), chance.split(), document);
     this.clockErrorMs = chance.percent(50) ? 0 : chance.between(-3_000, 3_000);
+    this.driftPpm = clockErrorMs == 0 ? 0 : chance.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
   }
 
   /** Makes a machine whose service is an executor. */
@@ -177,13 +185,20 @@ public final class SimulatedMachine {
     return on;
   }
 
+  /** Returns whether all processes of the machine are suspended. */
+  public boolean isFrozen() {
+    return frozen;
+  }
+
   public boolean serves() {
     return service != null && service.alive();
   }
 
   /** Returns the time of this machine's clock, which may be wrong, ms since 1970. */
   public long nowMs() {
-    return cluster.time().nowMs() + clockErrorMs;
+    return cluster.time().nowMs()
+        + clockErrorMs
+        + cluster.trace().sinceStartMs() * driftPpm / 1_000_000;
   }
 
   /** Returns timers that run as long as the power is on. */
@@ -193,7 +208,7 @@ public final class SimulatedMachine {
         cluster
             .time()
             .after(
-                delayMs,
+                trueMs(delayMs),
                 () -> {
                   if (on && boots == boot && frozen) {
                     held.add(task);
@@ -201,6 +216,13 @@ public final class SimulatedMachine {
                     task.run();
                   }
                 });
+  }
+
+  /** Converts a delay by this machine's clock to true time, so that no timer fires early. */
+  private long trueMs(long delayMs) {
+    return driftPpm == 0 || delayMs == 0
+        ? delayMs
+        : delayMs * 1_000_000 / (1_000_000 + driftPpm) + 2;
   }
 
   /**
@@ -292,7 +314,7 @@ public final class SimulatedMachine {
   }
 
   private void start(Function<MemberSettings, Participant> program) {
-    if (!on || serves()) {
+    if (!on || frozen || serves()) {
       return;
     }
     String instance = name + "-" + cluster.nextRun(name);

@@ -33,7 +33,14 @@ public final class SimulatedNetwork {
   private final Deque<Message> sent = new ArrayDeque<>();
   private final Map<String, Long> slowByMs = new HashMap<>();
   private final Set<String> unaware = new HashSet<>();
+
+  /** The isolated machines; one appears several times if its faults overlap. */
+  private final List<String> isolated = new ArrayList<>();
+
   private Set<String> cutOff = Set.of();
+  private boolean brokers;
+  private End transactionOwner;
+  private int duplicatesPermille;
   private boolean hearsStrangers = true;
   private int losesPermille;
   private long slowestMs = 3;
@@ -51,6 +58,9 @@ public final class SimulatedNetwork {
 
     void received(String sender, Message message);
 
+    /** The brokers rejected a message of this leader, because another member took the lead. */
+    default void outranked() {}
+
     /** Returns whether the service answers: a paused process does not. */
     boolean responds();
 
@@ -67,6 +77,8 @@ public final class SimulatedNetwork {
     private final Map<End, Boolean> expected = new HashMap<>();
     private boolean attached = true;
     private boolean viewDue;
+    private boolean lostBrokers;
+    private boolean leads;
     private long views;
 
     private End(String machine, Receiver receiver) {
@@ -96,6 +108,20 @@ public final class SimulatedNetwork {
       }
     }
 
+    /**
+     * Reports whether this service leads. With brokers, a new leader takes the transactional id,
+     * and its predecessor learns that when it next uses it.
+     */
+    void lead(boolean now) {
+      boolean connected = brokers && !isolated.contains(machine);
+      if (connected && now && !leads) {
+        transactionOwner = this;
+      } else if (connected && now && transactionOwner != this) {
+        time.after(0, receiver::outranked);
+      }
+      leads = now && (connected || leads);
+    }
+
     /** Leaves the network: in order, which others notice at once, or because the process ended. */
     void detach(boolean orderly) {
       attached = false;
@@ -116,6 +142,7 @@ public final class SimulatedNetwork {
     private void notice(End other, long delayMs) {
       boolean heard = hears(other);
       if (unaware.contains(machine)
+          || isWithoutBrokers()
           || heard == expected.getOrDefault(other, sees.contains(other))) {
         return;
       }
@@ -130,6 +157,26 @@ public final class SimulatedNetwork {
           });
     }
 
+    /** Returns whether this end cannot read the presence of others from the brokers. */
+    private boolean isWithoutBrokers() {
+      return brokers && (lostBrokers || isolated.contains(machine));
+    }
+
+    /** Replaces the whole view if the connection to the brokers was lost or has returned. */
+    private void checkBrokers() {
+      boolean lost = isolated.contains(machine);
+      if (attached && sees.contains(this) && lost != lostBrokers) {
+        lostBrokers = lost;
+        expected.clear();
+        sees.clear();
+        ends.stream()
+            .filter(e -> hears(e) && (e == this || e.sees.contains(e)))
+            .toList()
+            .forEach(sees::add);
+        viewSoon();
+      }
+    }
+
     private void apply(End other, boolean heard) {
       if (heard) {
         // A new instance of a service replaces the former one in one view.
@@ -137,7 +184,9 @@ public final class SimulatedNetwork {
         sees.add(other);
       } else {
         sees.remove(other);
-        held.remove(new Way(this, other));
+        if (!brokers) {
+          held.remove(new Way(this, other));
+        }
       }
       viewSoon();
     }
@@ -151,7 +200,8 @@ public final class SimulatedNetwork {
             () -> {
               viewDue = false;
               if (attached) {
-                receiver.viewed(new ClusterView(++views, members(), cutOff.contains(machine)));
+                receiver.viewed(
+                    new ClusterView(++views, members(), lostBrokers || cutOff.contains(machine)));
               }
             });
       }
@@ -173,6 +223,9 @@ public final class SimulatedNetwork {
         () -> {
           if (end.attached) {
             end.sees.add(end);
+            if (brokers) {
+              end.checkBrokers();
+            }
             end.viewSoon();
             lookAround();
           }
@@ -195,19 +248,75 @@ public final class SimulatedNetwork {
     losesPermille = permille;
   }
 
-  /** Drops all messages from one machine to another. */
+  /** Sets how many of 1000 messages are delivered a second time, up to two seconds later. */
+  public void duplicates(int permille) {
+    duplicatesPermille = permille;
+  }
+
+  /**
+   * Routes all messages through Kafka brokers. Machines then have no direct links that could fail;
+   * an isolated one knows that it has lost the brokers, and its messages are delayed, not dropped.
+   */
+  public void useBrokers() {
+    brokers = true;
+  }
+
+  /** Returns whether messages travel through brokers. */
+  public boolean usesBrokers() {
+    return brokers;
+  }
+
+  /** Drops all messages from one machine to another; has no effect with brokers. */
   public void cut(String from, String to) {
-    cut.add(new Line(from, to));
+    if (!brokers) {
+      cut.add(new Line(from, to));
+      lookAround();
+    }
+  }
+
+  /** Disconnects a machine from all others and from the brokers, until {@link #reconnect}. */
+  public void isolate(String machine) {
+    isolated.add(machine);
+    for (End end : ends) {
+      if (brokers && end.machine.equals(machine)) {
+        end.expected.clear();
+        time.after(end.receiver.failureTimeoutMs(), end::checkBrokers);
+      }
+    }
     lookAround();
+  }
+
+  /** Ends one isolation of a machine. */
+  public void reconnect(String machine) {
+    if (!isolated.remove(machine)) {
+      return;
+    }
+    for (End end : ends) {
+      deliverHeld(new Line(machine, end.machine));
+      deliverHeld(new Line(end.machine, machine));
+      if (brokers && end.machine.equals(machine)) {
+        time.after(chance.between(50, 900), end::checkBrokers);
+      }
+    }
+    lookAround();
+  }
+
+  /** Returns whether two machines can exchange messages in both directions. */
+  public boolean connects(String one, String other) {
+    return one.equals(other) || !(isCut(one, other) || isCut(other, one));
   }
 
   /** Returns whether any direction is cut. */
   public boolean isCut() {
-    return !cut.isEmpty() || !cutOff.isEmpty();
+    return !cut.isEmpty() || !cutOff.isEmpty() || !isolated.isEmpty();
   }
 
   private boolean isCut(String from, String to) {
-    return cut.contains(new Line(from, to)) || cutOff.contains(from) || cutOff.contains(to);
+    return cut.contains(new Line(from, to))
+        || cutOff.contains(from)
+        || cutOff.contains(to)
+        || isolated.contains(from)
+        || isolated.contains(to);
   }
 
   /** Returns whether all views are complete. */
@@ -256,6 +365,7 @@ public final class SimulatedNetwork {
 
   /** Connects all machines again. */
   public void heal() {
+    List.copyOf(isolated).forEach(this::reconnect);
     List<Line> healed = List.copyOf(cut);
     cut.clear();
     healed.stream().sorted(Comparator.comparing(Line::toString)).forEach(this::deliverHeld);
@@ -333,10 +443,23 @@ public final class SimulatedNetwork {
           boolean lost = losesPermille > 0 && from != to && chance.permille(losesPermille);
           if (to.attached && heard && !lost) {
             to.receiver.received(from.machine, message);
+            duplicate(from, to, message);
           } else {
             trace.tell(to.machine, () -> "a message from " + from.machine + " was lost");
           }
         });
+  }
+
+  private void duplicate(End from, End to, Message message) {
+    if (duplicatesPermille > 0 && from != to && chance.permille(duplicatesPermille)) {
+      time.after(
+          chance.mostlyShort(0, 2_000),
+          () -> {
+            if (to.attached && !isCut(from.machine, to.machine)) {
+              to.receiver.received(from.machine, message);
+            }
+          });
+    }
   }
 
   private void travel(Way way, Runnable delivery) {
@@ -353,7 +476,7 @@ public final class SimulatedNetwork {
 
   private void arrive(Way way, Runnable delivery) {
     if (way.from != way.to && isCut(way.from.machine, way.to.machine)) {
-      if (way.from.attached && way.from.sees.contains(way.to)) {
+      if (way.from.attached && (brokers || way.from.sees.contains(way.to))) {
         held.computeIfAbsent(way, w -> new ArrayDeque<>()).add(delivery);
       } else {
         trace.tell(way.to.machine, () -> "a message from " + way.from.machine + " was lost");

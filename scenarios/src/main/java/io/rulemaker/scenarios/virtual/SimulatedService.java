@@ -143,9 +143,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     return machine.name();
   }
 
-  /** Returns whether the members in the newest view are quorate. */
-  public boolean seesQuorum() {
-    return machine.cluster().quorate(seen, machine.name());
+  public SimulatedMachine machine() {
+    return machine;
   }
 
   /** Returns whether the member leads, or believes that it does. */
@@ -191,6 +190,11 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   @Override
   public void received(String sender, Message message) {
     take(new MemberInput.Heard(sender, message));
+  }
+
+  @Override
+  public void outranked() {
+    take(new MemberInput.Outranked("another member took the transactional id"));
   }
 
   /** Passes the command of a client; the answer may never come. */
@@ -276,6 +280,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
     relays = input instanceof MemberInput.Heard heard && !heard.sender().equals(machine.name());
     carryOut(member.step(input, machine.nowMs()));
+    end.lead(member.leads());
   }
 
   /** Tells the member that the policies on this machine changed. */

@@ -72,7 +72,7 @@ public final class SimulatedWitness {
    *
    * @param voter the identity of the witness
    */
-  boolean isHeldBy(String voter, String node) {
+  public boolean isHeldBy(String voter, String node) {
     return node.equals(holders.get(voter));
   }
 

@@ -5,16 +5,13 @@ import io.rulemaker.engine.SchedulerSession;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Controller;
-import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.QuorumCounter;
-import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -49,7 +46,7 @@ public final class VirtualCluster {
   private final List<SimulatedMachine> executors = new ArrayList<>();
   private final List<SimulatedMachine> retired = new ArrayList<>();
   private final Map<String, Integer> runs = new HashMap<>();
-  private Watcher watcher = new Watcher() {};
+  private final Watchers watcher = new Watchers();
   private Supplier<Controller.Decider> deciders = () -> new SchedulerSession(scheduler())::decide;
 
   private long decisionMs;
@@ -98,7 +95,7 @@ public final class VirtualCluster {
 
   /** Adds a watcher. */
   public void watch(Watcher other) {
-    watcher = other;
+    watcher.add(other);
   }
 
   Watcher watcher() {
@@ -219,58 +216,6 @@ public final class VirtualCluster {
   /** Returns whether lost nodes are fenced. */
   public boolean fences() {
     return fences;
-  }
-
-  /**
-   * Returns whether members are quorate according to any document on their disks, which may not be
-   * in force yet. Whether all members were seen once is known to them only, and ignored.
-   *
-   * @param leader one of them, which may have the witness's vote
-   */
-  public boolean quorate(List<String> present, String leader) {
-    List<String> members = present.stream().filter(name -> machine(name).votes()).toList();
-    return members.stream()
-        .map(name -> machine(name).disk().durable())
-        .filter(document -> document != null && document.cib() != null)
-        .anyMatch(document -> quorate(members, leader, document.cib()));
-  }
-
-  private boolean quorate(List<String> present, String leader, Element cib) {
-    QuorumCounter counter =
-        new QuorumCounter(
-            policies,
-            new QuorumCounter.Settings(
-                quorum.votes(),
-                quorum.twoNode(),
-                false,
-                quorum.autoTieBreaker(),
-                quorum.tieBreaker(),
-                quorum.lastManStandingMs(),
-                quorum.allowDownscale()));
-    Members members =
-        Members.of(cib).orElse(Members.first(quorum.members(), Map.of(), quorum.twoNode()));
-    Voters voters = Voters.of(cib, members.names());
-    counter.expect(members, voters);
-    counter.learnSawAll();
-    return enough(counter, withWitness(present, leader, voters), voters);
-  }
-
-  private List<String> withWitness(List<String> members, String leader, Voters voters) {
-    List<String> all = new ArrayList<>(members);
-    Set<String> counted = new TreeSet<>(voters.members());
-    counted.addAll(voters.before() == null ? Set.of() : voters.before());
-    for (String name : counted) {
-      if (Voters.isWitness(name) && witness.isHeldBy(name, leader)) {
-        all.add(name);
-      }
-    }
-    return all;
-  }
-
-  private static boolean enough(QuorumCounter counter, List<String> members, Voters voters) {
-    boolean before =
-        voters.before() != null && counter.enough(members, new Voters(voters.before(), null));
-    return before || counter.enough(members, voters);
   }
 
   /** Returns the scheduler of all members. */

@@ -16,6 +16,7 @@ public final class SmallClusters {
   private final List<String> singles = new ArrayList<>();
   private String clone;
   private String promotable;
+  private boolean independent;
 
   private SmallClusters(long seed) {
     this.random = new SplittableRandom(seed);
@@ -24,6 +25,36 @@ public final class SmallClusters {
   /** A cluster of nodes {@code n1} … with fencing, or without. */
   public static Element cib(long seed, List<String> nodes, boolean fencing) {
     return new SmallClusters(seed).build(nodes, fencing);
+  }
+
+  /**
+   * Returns a cluster whose resources neither depend on one another nor move without a failure.
+   *
+   * @see #cib
+   */
+  public static Element independent(long seed, List<String> nodes, boolean fencing) {
+    SmallClusters generator = new SmallClusters(seed);
+    generator.independent = true;
+    return generator.build(nodes, fencing);
+  }
+
+  /** Sets a cluster property in a generated CIB. */
+  public static void set(Element cib, String property, String value) {
+    Element properties =
+        cib.child("configuration").child("crm_config").child("cluster_property_set");
+    properties.children("nvpair").stream()
+        .filter(pair -> property.equals(pair.get("name")))
+        .toList()
+        .forEach(Element::detach);
+    CibBuilder.add(properties, "nvpair", "id", property, "name", property, "value", value);
+  }
+
+  /** Removes the fence device from a generated CIB. */
+  public static void removeFenceDevice(Element cib) {
+    cib.child("configuration").child("resources").children("primitive").stream()
+        .filter(resource -> "stonith".equals(resource.get("class")))
+        .toList()
+        .forEach(Element::detach);
   }
 
   private Element build(List<String> nodes, boolean fencing) {
@@ -43,9 +74,9 @@ public final class SmallClusters {
     for (String node : nodes) {
       CibBuilder.add(cib.nodes, "node", "id", Integer.toString(++number), "uname", node);
     }
-    if (percent(60)) {
+    if (independent || percent(60)) {
       Element block = CibBuilder.add(cib.rscDefaults, "meta_attributes", "id", "rsc-options");
-      cib.nvpair(block, "resource-stickiness", percent(50) ? "100" : "1");
+      cib.nvpair(block, "resource-stickiness", independent ? "INFINITY" : pick("100", "1"));
     }
     if (fencing) {
       addFenceDevice();
@@ -64,7 +95,10 @@ public final class SmallClusters {
     if (percent(40)) {
       addClone("m", true);
     }
-    addConstraints(nodes);
+    addLocations(nodes);
+    if (!independent) {
+      addDependencies();
+    }
     return cib.finish();
   }
 
@@ -126,7 +160,7 @@ public final class SmallClusters {
     addPrimitive(outer, id + "1", isPromotable ? "Stateful" : "Dummy");
   }
 
-  private void addConstraints(List<String> nodes) {
+  private void addLocations(List<String> nodes) {
     for (String single : singles) {
       if (percent(40)) {
         CibBuilder.add(cib.constraints, "rsc_location")
@@ -136,6 +170,9 @@ public final class SmallClusters {
             .set("score", pick("50", "200"));
       }
     }
+  }
+
+  private void addDependencies() {
     for (int i = 1; i < singles.size(); i++) {
       String base = singles.get(random.nextInt(i));
       if (percent(35)) {

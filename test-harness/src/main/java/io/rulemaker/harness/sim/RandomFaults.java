@@ -18,6 +18,7 @@ final class RandomFaults {
   private final Operator operator;
   private final RandomChoices chance;
   private final long usualMs;
+  private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
 
   RandomFaults(VirtualCluster cluster, Operator operator, RandomChoices chance) {
@@ -77,7 +78,7 @@ final class RandomFaults {
       return;
     }
     SimulatedMachine machine = chance.pick(cluster.all());
-    switch (chance.between(0, 25)) {
+    switch (chance.between(0, 31)) {
       case 0, 1, 2 -> losePower(machine);
       case 3, 4, 5 -> kill(machine);
       case 6, 7 -> pause(machine);
@@ -94,6 +95,11 @@ final class RandomFaults {
       case 21 -> leaveAndCut();
       case 22, 23 -> cluster.install(chance.pick(List.of(Fate.values())));
       case 24 -> failToDecide();
+      case 25, 26, 27 ->
+          inject(HostFault.Kind.FLAPPING_LINK, machine, chance.between(5_000, 90_000));
+      case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, chance.mostlyShort(50, 40_000));
+      case 29 -> confirmFencingLate();
+      case 30 -> loseWholeNetwork();
       default -> slowDown();
     }
   }
@@ -126,6 +132,25 @@ final class RandomFaults {
     }
   }
 
+  private void inject(HostFault.Kind kind, SimulatedMachine machine, long forMs) {
+    HostFault fault = HostFault.inject(kind, machine, chance);
+    hostFaults.add(fault);
+    later(forMs, fault::repair);
+  }
+
+  /** Makes fence agents exit long after they have switched the power. */
+  private void confirmFencingLate() {
+    cluster.trace().tell("fencing", () -> "confirms late");
+    cluster.fencer().confirmAfter(chance.between(1_000, 30_000));
+    later(chance.between(1_000, 40_000), () -> cluster.fencer().confirmAfter(0));
+  }
+
+  /** Simulates an outage of the switch, or of the brokers. */
+  private void loseWholeNetwork() {
+    long forMs = chance.mostlyShort(200, 40_000);
+    cluster.all().forEach(machine -> cutFromAll(machine, forMs));
+  }
+
   private void losePower(SimulatedMachine machine) {
     machine.powerOff("power loss");
     if (chance.percent(70)) {
@@ -155,6 +180,9 @@ final class RandomFaults {
     cluster.all().forEach(m -> (chance.percent(50) ? some : rest).add(m.name()));
     cluster.trace().tell("network", () -> "falls into " + some + " and " + rest);
     long forMs = chance.mostlyShort(200, 40_000);
+    if (cluster.network().usesBrokers()) {
+      some.forEach(name -> cutFromAll(cluster.machine(name), forMs)); // the rest has the brokers
+    }
     for (String one : some) {
       for (String other : rest) {
         cutBothWays(one, other, forMs);
@@ -368,12 +396,7 @@ final class RandomFaults {
   }
 
   private void cutFromAll(SimulatedMachine machine, long forMs) {
-    cluster.trace().tell("network", () -> machine.name() + " is cut off from all");
-    for (SimulatedMachine other : cluster.all()) {
-      if (other != machine) {
-        cutBothWays(machine.name(), other.name(), forMs);
-      }
-    }
+    Isolation.isolate(cluster, machine, forMs);
   }
 
   private void later(long delayMs, Runnable task) {
@@ -387,6 +410,8 @@ final class RandomFaults {
     cluster.trouble().hangs = 0;
     cluster.network().slowestMs(3);
     cluster.network().loses(0);
+    cluster.network().duplicates(0);
+    hostFaults.forEach(HostFault::repair);
     cluster.network().heal();
     if (cluster.witness() != null) {
       cluster.witness().slowestMs(USUAL_WITNESS_MS);
@@ -394,6 +419,7 @@ final class RandomFaults {
       cluster.witness().start();
     }
     cluster.fencer().slowBy(0);
+    cluster.fencer().confirmAfter(0);
     cluster.decisionsTake(usualMs);
     cluster.operatorPolicies().recover();
     cluster.world().repair(null, null);

@@ -10,6 +10,7 @@ import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.TransitionKey;
 import io.rulemaker.engine.value.Task;
 import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.Configurations;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Violation;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -115,9 +116,15 @@ class Safety implements Watcher {
   }
 
   private static void needsQuorum(SimulatedService service, String what) {
-    if (!service.seesQuorum()) {
+    if (!QuorumOracle.hasQuorum(service) && !ignoresQuorum(service)) {
       throw new Violation(service.instance() + " ordered " + what + " without quorum");
     }
+  }
+
+  private static boolean ignoresQuorum(SimulatedService service) {
+    return "ignore"
+        .equals(
+            Configurations.property(service.machine().disk().durable().cib(), "no-quorum-policy"));
   }
 
   @Override

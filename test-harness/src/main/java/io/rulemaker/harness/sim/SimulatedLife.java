@@ -66,18 +66,23 @@ public final class SimulatedLife {
         two || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS).percent(60));
     boolean watchdogs = fencing && new RandomChoices(seed ^ WATCHDOGS).percent(witness ? 70 : 25);
     if (watchdogs) {
-      set(cib, "stonith-watchdog-timeout", "10s");
+      SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
       boolean watchdogsFence = size > 2 || witness;
       if (watchdogsFence && new RandomChoices(~seed ^ WATCHDOGS).percent(75)) {
-        cib.child("configuration").child("resources").children().get(0).detach(); // the device
+        SmallClusters.removeFenceDevice(cib);
       }
     }
     if (witness) {
-      set(cib, "witness", "w");
+      SmallClusters.set(cib, "witness", "w");
     }
     FailureTimeout timeout = RandomTimeouts.initial(new RandomChoices(seed ^ TIMEOUT));
     if (!timeout.equals(FailureTimeout.DEFAULT)) {
-      set(cib, FailureTimeout.PROPERTY, timeout.toString());
+      SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
+    }
+    RandomChoices options = chance.split();
+    if (!watchdogs && options.percent(30)) {
+      SmallClusters.set(
+          cib, "no-quorum-policy", options.pick(List.of("freeze", "demote", "suicide", "ignore")));
     }
     RandomChoices luck = chance.split();
     this.cluster =
@@ -88,6 +93,9 @@ public final class SimulatedLife {
             START_MS,
             luck,
             trace);
+    if (options.percent(20)) {
+      cluster.network().useBrokers();
+    }
     this.safety = Safety.watch(cluster);
     if (!watchdogs) {
       attachExecutors(new RandomChoices(~seed)); // executors do not promise a reset
@@ -95,13 +103,6 @@ public final class SimulatedLife {
     this.operator = new Operator(cluster, chance.split());
     this.randomFaults = new RandomFaults(cluster, operator, chance.split());
     this.membership = new MembershipTrial(cluster, new RandomChoices(seed ^ MEMBERS));
-  }
-
-  private static void set(Element cib, String option, String value) {
-    cib.child("configuration")
-        .child("crm_config")
-        .child("cluster_property_set")
-        .add(new Element("nvpair").set("id", option).set("name", option).set("value", value));
   }
 
   /** Adds executors to every third cluster, which changes nothing in the others. */
@@ -163,6 +164,9 @@ public final class SimulatedLife {
     if (start.percent(10)) {
       cluster.network().loses(start.between(1, 50)); // until the faults end
     }
+    if (start.percent(15)) {
+      cluster.network().duplicates(start.between(1, 100));
+    }
     spoilDecisions(new RandomChoices(seed ^ DECISIONS));
     randomFaults.plan(faults, mayhemMs);
     TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKETS));
@@ -212,7 +216,8 @@ public final class SimulatedLife {
                 + " changes acknowledged, %d of members, %d decisions and %d that failed by chance,"
                 + " %d steps, %d s",
             nodes.size(),
-            cluster.witness() == null ? "" : " and a witness",
+            (cluster.witness() == null ? "" : " and a witness")
+                + (cluster.network().usesBrokers() ? " on Kafka" : ""),
             cluster.executors().size(),
             fencing ? (cluster.watchdogMs() > 0 ? "watchdogs" : "fencing") : "no fencing",
             randomFaults.faults(),

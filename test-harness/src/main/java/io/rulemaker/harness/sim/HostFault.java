@@ -1,0 +1,169 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedNetwork;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An infrastructure fault of one host, which lasts until it is repaired. Hardware faults survive a
+ * reboot of the host; a reboot ends a fault of its processes.
+ */
+final class HostFault {
+  /** What is wrong with the host. */
+  enum Kind {
+    POWER_LOSS,
+    SERVICE_KILLED,
+    SERVICE_PAUSED,
+    HOST_FROZEN,
+    CRASH_LOOP,
+    FULL_DISK,
+    SLOW_DISK,
+    /** The host reaches neither other hosts, nor brokers, nor the witness. */
+    ISOLATED,
+    /** The host alternates between isolated and connected. */
+    FLAPPING_LINK,
+    /** The host sends, but does not receive. */
+    DEAF,
+    /** The host receives, but does not send. */
+    MUTE,
+    /** The host cannot reach one other host. */
+    BROKEN_PATH;
+
+    /** Returns whether the fault is in the network. */
+    boolean affectsNetwork() {
+      return compareTo(ISOLATED) >= 0;
+    }
+  }
+
+  private final Kind kind;
+  private final SimulatedMachine machine;
+  private final VirtualCluster cluster;
+  private final RandomChoices chance;
+  private final List<Runnable> repairs = new ArrayList<>();
+  private boolean repaired;
+  private String peer;
+
+  private HostFault(Kind kind, SimulatedMachine machine, RandomChoices chance) {
+    this.kind = kind;
+    this.machine = machine;
+    this.cluster = machine.cluster();
+    this.chance = chance;
+  }
+
+  /** Injects a fault. */
+  static HostFault inject(Kind kind, SimulatedMachine machine, RandomChoices chance) {
+    machine.cluster().trace().tell(machine.name(), () -> "fault: " + kind);
+    HostFault fault = new HostFault(kind, machine, chance);
+    fault.begin();
+    return fault;
+  }
+
+  /** Ends the fault, and starts the host and its service if the fault stopped them. */
+  void repair() {
+    if (!repaired) {
+      repaired = true;
+      cluster.trace().tell(machine.name(), () -> "repaired: " + kind);
+      undo();
+    }
+  }
+
+  /** Returns the host at the other end of a broken path, which is just as much affected. */
+  Optional<String> peer() {
+    return Optional.ofNullable(peer);
+  }
+
+  private void undo() {
+    repairs.forEach(Runnable::run);
+    repairs.clear();
+  }
+
+  private void begin() {
+    switch (kind) {
+      case POWER_LOSS -> {
+        machine.setBroken(true);
+        repairs.add(() -> machine.setBroken(false));
+        repairs.add(() -> cluster.boot(machine));
+      }
+      case SERVICE_KILLED -> {
+        machine.kill();
+        repairs.add(machine::start);
+      }
+      case SERVICE_PAUSED, HOST_FROZEN -> {
+        // A software watchdog would freeze with its host: a documented limit of watchdog fencing.
+        machine.freeze(true, kind == Kind.HOST_FROZEN && cluster.watchdogMs() == 0);
+        repairs.add(() -> machine.freeze(false, true));
+      }
+      case CRASH_LOOP -> {
+        crashEvery(chance.between(1_500, 20_000));
+        repairs.add(machine::start);
+      }
+      case FULL_DISK -> {
+        machine.disk().setFull(true);
+        repairs.add(() -> machine.disk().setFull(false));
+      }
+      case SLOW_DISK -> {
+        machine.disk().slowBy(chance.mostlyShort(500, 60_000));
+        repairs.add(() -> machine.disk().slowBy(0));
+      }
+      case ISOLATED -> isolate();
+      case FLAPPING_LINK -> flap();
+      case DEAF -> others().forEach(other -> cut(other, machine.name()));
+      case MUTE -> others().forEach(other -> cut(machine.name(), other));
+      case BROKEN_PATH -> {
+        peer = others().isEmpty() ? machine.name() : chance.pick(others());
+        cut(peer, machine.name());
+        cut(machine.name(), peer);
+      }
+    }
+  }
+
+  private void crashEvery(int periodMs) {
+    machine.kill();
+    unlessRepairedAfter(1_000, machine::start);
+    unlessRepairedAfter(periodMs, () -> crashEvery(periodMs));
+  }
+
+  private void isolate() {
+    cluster.network().isolate(machine.name());
+    repairs.add(() -> cluster.network().reconnect(machine.name()));
+    if (cluster.witness() != null) {
+      cluster.witness().cut(machine.name(), false, false);
+      repairs.add(() -> cluster.witness().heal(machine.name()));
+    }
+  }
+
+  /** Outages last up to five failure timeouts; the link then works for up to twenty. */
+  private void flap() {
+    int timeoutMs = (int) cluster.failureTimeoutMs();
+    long downMs = chance.between(timeoutMs / 4, 5 * timeoutMs);
+    isolate();
+    unlessRepairedAfter(downMs, this::undo);
+    unlessRepairedAfter(downMs + chance.between(timeoutMs / 4, 20 * timeoutMs), this::flap);
+  }
+
+  private void cut(String from, String to) {
+    SimulatedNetwork network = cluster.network();
+    network.cut(from, to);
+    repairs.add(() -> network.heal(from, to));
+  }
+
+  private List<String> others() {
+    return cluster.all().stream().filter(m -> m != machine).map(SimulatedMachine::name).toList();
+  }
+
+  private void unlessRepairedAfter(long delayMs, Runnable task) {
+    cluster
+        .time()
+        .after(
+            delayMs,
+            () -> {
+              if (!repaired) {
+                task.run();
+              }
+            });
+  }
+}

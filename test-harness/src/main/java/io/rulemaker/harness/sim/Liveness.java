@@ -1,0 +1,101 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.Violation;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks the liveness guarantees against what really runs, without asking any member: no outage
+ * exceeds a bound, and a healthy member is not fenced, reset or drained.
+ */
+final class Liveness implements Watcher {
+  private static final long SAMPLE_MS = 1_000;
+
+  private final VirtualCluster cluster;
+  private final List<SimulatedMachine> core;
+  private final List<String> resources;
+  private final long boundMs;
+  private final Map<String, Long> lastAvailableMs = new HashMap<>();
+  private final Set<String> undisturbed = new HashSet<>();
+
+  /**
+   * Creates a checker.
+   *
+   * @param core the healthy members, which are a quorum
+   * @param resources the primitives that must run
+   * @param boundMs the longest acceptable outage of a resource
+   */
+  Liveness(
+      VirtualCluster cluster, List<SimulatedMachine> core, List<String> resources, long boundMs) {
+    this.cluster = cluster;
+    this.core = core;
+    this.resources = resources;
+    this.boundMs = boundMs;
+    resources.forEach(resource -> lastAvailableMs.put(resource, cluster.time().nowMs()));
+  }
+
+  /** Makes it a violation to power off a member of the core, or to stop a resource on one. */
+  void forbidDisruption() {
+    core.forEach(machine -> undisturbed.add(machine.name()));
+  }
+
+  /** Notes a fault. If a path is broken, the cluster may exclude either of its ends. */
+  void injected(HostFault fault) {
+    fault.peer().ifPresent(undisturbed::remove);
+  }
+
+  /**
+   * Runs the cluster for a time in ms.
+   *
+   * @throws Violation if a guarantee is violated
+   */
+  void observe(long ms) {
+    for (long passedMs = 0; passedMs < ms; passedMs += SAMPLE_MS) {
+      cluster.pass(SAMPLE_MS);
+      resources.forEach(this::checkAvailable);
+    }
+  }
+
+  private void checkAvailable(String resource) {
+    long nowMs = cluster.time().nowMs();
+    if (cluster.world().nodesOf(resource).stream().anyMatch(this::isReachable)) {
+      lastAvailableMs.put(resource, nowMs);
+    } else if (nowMs - lastAvailableMs.get(resource) > boundMs) {
+      throw new Violation(
+          "%s has been unavailable for more than %d s although a quorum is healthy"
+              .formatted(resource, boundMs / 1000));
+    }
+  }
+
+  /** Returns whether a client beside one of the healthy members would get an answer from a host. */
+  private boolean isReachable(String host) {
+    return !cluster.machine(host).isFrozen()
+        && core.stream().anyMatch(healthy -> cluster.network().connects(healthy.name(), host));
+  }
+
+  @Override
+  public void poweredOff(String node) {
+    disrupted(node, "was fenced or reset");
+  }
+
+  @Override
+  public void called(String node, OperationRequest request) {
+    if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
+      disrupted(node, "stopped " + request.resource());
+    }
+  }
+
+  private void disrupted(String node, String what) {
+    if (undisturbed.contains(node)) {
+      throw new Violation(
+          node + " " + what + " although it is a healthy member of a healthy quorum");
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.control.QuorumCounter;
+import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.harness.sim.HostFault.Kind;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.virtual.Configurations;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.Violation;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a healthy quorum, the <i>core</i>, provides service while the faults of all other
+ * members are permanent and no operator helps. The seed determines everything.
+ *
+ * <p>In a <i>stability</i> run the core is healthy from the start, so it must not be disturbed
+ * either. In a <i>recovery</i> run all members suffer faults first, and only those of the core are
+ * repaired. The safety checkers are active in both.
+ */
+public final class LivenessRun {
+  private static final long START_MS = 1_767_225_600_000L;
+
+  private enum Fencing {
+    DEVICE,
+    WATCHDOG,
+    DISABLED
+  }
+
+  private final long seed;
+  private final RandomChoices chance;
+  private final Fencing fencing;
+  private final boolean recovery;
+  private final FailureTimeout timeout;
+  private final VirtualCluster cluster;
+  private final List<String> resources;
+  private final List<SimulatedMachine> core = new ArrayList<>();
+  private final List<SimulatedMachine> faulty = new ArrayList<>();
+  private final List<String> history = new ArrayList<>();
+
+  private LivenessRun(long seed, Consumer<String> trace) {
+    this.seed = seed;
+    this.chance = new RandomChoices(seed);
+    int size = chance.pick(List.of(2, 2, 3, 3, 3, 4, 5, 5, 5));
+    List<String> nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
+    this.fencing =
+        chance.percent(10)
+            ? Fencing.DISABLED
+            : chance.percent(50) ? Fencing.DEVICE : Fencing.WATCHDOG;
+    // One of two members cannot recover alone: it may have missed configuration changes.
+    this.recovery = size > 2 && chance.percent(40);
+    this.timeout = RandomTimeouts.initial(chance);
+    Element cib = configuration(nodes);
+    this.resources = Configurations.services(cib);
+    QuorumCounter.Settings votes =
+        new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
+    this.cluster =
+        new VirtualCluster(votes, PolicySet.builtIn(), cib, START_MS, chance.split(), trace);
+    if (chance.percent(20)) {
+      cluster.network().useBrokers();
+    }
+    core.addAll(cluster.machines());
+    while (core.size() > (size == 2 ? 1 : size / 2 + 1)) {
+      faulty.add(core.remove(chance.between(0, core.size() - 1)));
+    }
+  }
+
+  /** Resources are sticky and independent, so only the failure of its own host may stop one. */
+  private Element configuration(List<String> nodes) {
+    Element cib = SmallClusters.independent(seed, nodes, fencing != Fencing.DISABLED);
+    if (fencing == Fencing.WATCHDOG) {
+      SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
+      SmallClusters.removeFenceDevice(cib);
+    }
+    if (nodes.size() == 2 && (fencing == Fencing.WATCHDOG || chance.percent(50))) {
+      SmallClusters.set(cib, "witness", "w");
+    }
+    if (!timeout.equals(FailureTimeout.DEFAULT)) {
+      SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
+    }
+    return cib;
+  }
+
+  /**
+   * Runs a seed.
+   *
+   * @param trace receives the trace, line by line; null for none
+   */
+  public static Verdict run(long seed, Consumer<String> trace) {
+    LivenessRun run = new LivenessRun(seed, trace);
+    try {
+      run.simulate();
+      return run.verdict(null, null);
+    } catch (Violation e) {
+      return run.verdict(e.getMessage(), null);
+    } catch (RuntimeException e) {
+      return run.verdict("unexpected exception: " + e, e);
+    }
+  }
+
+  private void simulate() {
+    Safety.watch(cluster);
+    cluster.all().forEach(cluster::boot);
+    Settlement.await(cluster, new Operator(cluster, chance), "at the start", () -> {});
+    cluster.pass(5 * timeout.ms()); // watchdog promises and the witness's vote are established
+    if (recovery) {
+      injectTransientFaults();
+    }
+    if (chance.percent(15)) {
+      long writeMs = timeout.ms() * chance.between(50, 150) / 100;
+      core.forEach(machine -> machine.disk().slowBy(writeMs));
+      history.add("core writes take " + writeMs + " ms");
+    }
+    Liveness liveness = new Liveness(cluster, core, resources, boundMs());
+    cluster.watch(liveness);
+    if (!recovery) {
+      liveness.forbidDisruption();
+    }
+    int withinMs = 20 * (int) timeout.ms();
+    for (SimulatedMachine machine : faulty) {
+      Kind kind = chance.pick(permanentFaults());
+      history.add(machine.name() + " " + kind);
+      cluster
+          .time()
+          .after(
+              chance.between(0, withinMs),
+              () -> liveness.injected(HostFault.inject(kind, machine, chance)));
+    }
+    liveness.observe(withinMs + boundMs() + boundMs() / 2);
+  }
+
+  /** Injects faults into all members, and then repairs those of the core. */
+  private void injectTransientFaults() {
+    int periodMs = chance.between(10, 40) * (int) timeout.ms();
+    List<HostFault> ofCore = new ArrayList<>();
+    for (int i = chance.between(2, 8); i > 0; i--) {
+      SimulatedMachine machine = chance.pick(cluster.machines());
+      Kind kind = chance.pick(List.of(Kind.values()));
+      long forMs = chance.mostlyShort(200, periodMs);
+      cluster
+          .time()
+          .after(
+              chance.between(0, periodMs),
+              () -> {
+                HostFault fault = HostFault.inject(kind, machine, chance);
+                if (core.contains(machine)) {
+                  ofCore.add(fault);
+                  cluster.time().after(forMs, fault::repair);
+                }
+              });
+    }
+    cluster.pass(periodMs);
+    ofCore.forEach(HostFault::repair);
+    core.forEach(cluster::boot);
+  }
+
+  /**
+   * Of two members without a witness, each has quorum when the network fails, so neither is the
+   * core. With a witness, the same holds for a fault that leaves both connected to the witness.
+   */
+  private List<Kind> permanentFaults() {
+    boolean two = cluster.machines().size() == 2;
+    Set<Kind> decidedByWitness =
+        cluster.witness() == null ? Set.of() : Set.of(Kind.ISOLATED, Kind.FLAPPING_LINK);
+    return Stream.of(Kind.values())
+        .filter(kind -> !two || !kind.affectsNetwork() || decidedByWitness.contains(kind))
+        .toList();
+  }
+
+  /**
+   * Returns the longest acceptable outage, in ms. It allows for a reboot, the wait for missing
+   * members after a start, and agents (60 s), for several slow elections, and for two watchdog
+   * waits, because a new leader starts the wait again.
+   */
+  private long boundMs() {
+    long watchdogMs = cluster.watchdogMs() == 0 ? 0 : timeout.watchdogWaitMs(cluster.watchdogMs());
+    return 60_000 + 20 * timeout.ms() + 2 * watchdogMs;
+  }
+
+  private Verdict verdict(String problem, Throwable defect) {
+    String summary =
+        "%s run, %d members%s%s, fencing %s, failure timeout %s, core %s, %s"
+            .formatted(
+                recovery ? "recovery" : "stability",
+                cluster.machines().size(),
+                cluster.witness() == null ? "" : " and a witness",
+                cluster.network().usesBrokers() ? " on Kafka" : "",
+                fencing,
+                timeout,
+                core.stream().map(SimulatedMachine::name).toList(),
+                String.join(", ", history));
+    return new Verdict(
+        seed, problem, cluster.trace().sinceStartMs(), defect, summary, "faults --liveness");
+  }
+}
