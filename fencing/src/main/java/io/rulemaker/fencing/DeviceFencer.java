@@ -5,9 +5,7 @@ import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.FencingResult.Outcome;
 import io.rulemaker.engine.port.TaskTimer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
@@ -16,7 +14,10 @@ import java.util.function.Supplier;
 /**
  * Fences nodes with the devices that this node can use (L-31): level by level if there is a
  * topology, otherwise one device after the other until one succeeds, and at last by the target's
- * own watchdog. Equal requests for a target that is being fenced share one fencing.
+ * own watchdog.
+ *
+ * <p>Requests never share a fencing. One that is already in progress says nothing about what the
+ * target has started since it began.
  */
 public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;
@@ -24,7 +25,6 @@ public final class DeviceFencer {
   private final DeviceTurn turn;
   private final Unfencer unfencer;
   private final TaskTimer timers;
-  private final Map<String, List<Consumer<FencingResult>>> underWay = new HashMap<>();
 
   /**
    * Makes a fencer.
@@ -51,26 +51,9 @@ public final class DeviceFencer {
    * @param whenDone takes the result exactly once, on any thread, perhaps before this call returns
    */
   public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
-    String key = request.action() + " " + request.target() + " " + request.devices();
-    synchronized (underWay) {
-      List<Consumer<FencingResult>> others = underWay.get(key);
-      if (others != null) {
-        others.add(whenDone);
-        return;
-      }
-      underWay.put(key, new ArrayList<>(List.of(whenDone)));
-    }
     fence(configuration.get(), request)
         .handle((result, problem) -> problem == null ? result : broken(problem))
-        .thenAccept(result -> answer(key, result));
-  }
-
-  private void answer(String key, FencingResult result) {
-    List<Consumer<FencingResult>> listeners;
-    synchronized (underWay) {
-      listeners = underWay.remove(key);
-    }
-    listeners.forEach(listener -> listener.accept(result));
+        .thenAccept(whenDone);
   }
 
   private static FencingResult broken(Throwable problem) {

@@ -350,15 +350,13 @@ class FencingTest {
   }
 
   @Test
-  void equalRequestsShareOneFencing() throws IOException {
+  void eachRequestGetsAFencingOfItsOwn() throws IOException {
     DeviceFencer fencer = fencer(FencingConfiguration.ofDevices(List.of(device())));
     CompletableFuture<FencingResult> one = ask(fencer, "n1", "off");
     CompletableFuture<FencingResult> other = ask(fencer, "n1", "off");
     assertTrue(one.orTimeout(20, TimeUnit.SECONDS).join().succeeded());
     assertTrue(other.orTimeout(20, TimeUnit.SECONDS).join().succeeded());
-    assertEquals(List.of("off p1 n1"), switched());
-    assertTrue(ask(fencer, "n1", "off").orTimeout(20, TimeUnit.SECONDS).join().succeeded());
-    assertEquals(2, switched().size());
+    assertEquals(List.of("off p1 n1", "off p1 n1"), switched());
   }
 
   @Test

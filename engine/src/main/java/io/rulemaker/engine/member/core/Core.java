@@ -6,6 +6,7 @@ import io.rulemaker.engine.config.ClusterProperties;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Effect.PerformOperation;
+import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.control.Voters;
@@ -17,12 +18,13 @@ import io.rulemaker.engine.member.MemberSettings;
 import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -68,8 +70,14 @@ public final class Core {
    */
   public final Set<String> underWay = new HashSet<>();
 
-  /** The instances that this node is to fence, by node, as they were known when it was ordered. */
-  private final Map<String, Optional<String>> fencing = new HashMap<>();
+  /**
+   * A fencing that this node executes.
+   *
+   * @param instance the one that ran on the target when the fencing began; null if unknown
+   */
+  private record StartedFencing(FenceNode order, String instance) {}
+
+  private final List<StartedFencing> fencings = new ArrayList<>();
 
   private boolean leaving;
 
@@ -251,8 +259,7 @@ public final class Core {
 
   /** Gives an order to the fencer of this node. */
   public void fence(FenceNode order) {
-    String target = order.request().target();
-    fencing.putIfAbsent(target, Optional.ofNullable(instances.get(target)));
+    fencings.add(new StartedFencing(order, instances.get(order.request().target())));
     out.add(new MemberOutput.Fence(order));
   }
 
@@ -261,9 +268,15 @@ public final class Core {
    *
    * @return the instance that was to be fenced; null if this member did not know it
    */
-  public String fenced(String target) {
-    Optional<String> about = fencing.remove(target);
-    return about == null ? null : about.orElse(null);
+  public String fenced(FencingFinished result) {
+    for (StartedFencing started : fencings) {
+      if (Objects.equals(started.order().key(), result.key())
+          && started.order().request().equals(result.request())) {
+        fencings.remove(started);
+        return started.instance();
+      }
+    }
+    return null;
   }
 
   /** Returns a new number for a question to the service. */

@@ -175,7 +175,7 @@ public final class Member implements Participant {
   private void happened(MemberInput.Happened happened) {
     String about = null;
     if (happened.event() instanceof Event.FencingFinished fencing) {
-      about = core.fenced(fencing.request().target());
+      about = core.fenced(fencing);
     } else if (happened.event() instanceof Event.OperationFinished end) {
       core.underWay.remove(end.key().toString());
     }
