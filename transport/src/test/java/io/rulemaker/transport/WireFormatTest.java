@@ -128,6 +128,7 @@ class WireFormatTest {
             "web2",
             1_200,
             new DocumentOrder(0, 65, 7, 0)),
+        new MemberMessage.VotePending(129),
         new MemberMessage.Deny(129, 194, "web2", "another leader is in touch"),
         new MemberMessage.Heartbeat(
             129,

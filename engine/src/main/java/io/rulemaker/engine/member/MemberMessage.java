@@ -89,6 +89,13 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
+  /** Asks a candidate to wait: the sender grants its vote as soon as it has persisted it. */
+  record VotePending(long epoch) implements MemberMessage {
+    public VotePending {
+      Require.epoch(epoch, "epoch");
+    }
+  }
+
   /**
    * Refuses a claim.
    *

@@ -19,6 +19,9 @@ public final class Disk {
   private List<Waiting> writing = new ArrayList<>();
   private long tickets;
 
+  /** Whether the highest promise is a vote, which is withdrawn if it cannot be written. */
+  private boolean voting;
+
   /** Gets the result of a write. */
   public interface Waiting {
     /**
@@ -62,6 +65,16 @@ public final class Disk {
     keep(new MemberDocument(epoch, wanted.writtenIn(), wanted.cib()), whenDone);
   }
 
+  /**
+   * Persists a vote in an epoch. Unlike a {@link #promise}, it is withdrawn if the write fails: no
+   * other node relies on it yet, and it would make this member reject the current leader.
+   */
+  public void vote(long epoch, Waiting whenDone) {
+    Invariant.holds(epoch >= wanted.promised(), "no epoch is promised after a higher one");
+    voting = true;
+    keep(new MemberDocument(epoch, wanted.writtenIn(), wanted.cib()), whenDone);
+  }
+
   /** Stores a configuration; the caller does not change it any more. */
   public void keep(long writtenIn, Element cib, Waiting whenDone) {
     keep(new MemberDocument(wanted.promised(), writtenIn, cib), whenDone);
@@ -89,7 +102,12 @@ public final class Disk {
     }
     List<Waiting> told = writing;
     if (problem == null) {
+      if (voting && underWay.promised() > durable.promised()) {
+        out.add(new MemberOutput.Obey(underWay.promised()));
+      }
       durable = underWay;
+    } else if (voting && waiting.isEmpty()) {
+      wanted = new MemberDocument(durable.promised(), wanted.writtenIn(), wanted.cib());
     }
     underWay = null;
     if (!waiting.isEmpty()) {

@@ -14,11 +14,21 @@ import java.util.function.Consumer;
 public final class Candidacy {
   private static final int ATTEMPTS = 3;
 
+  /** How long a candidate waits for slow disks without which it has no quorum, in ms. */
+  private static final long MAX_DISK_WAIT_MS = 30_000;
+
   private final Core core;
   private final Consumer<Election> lead;
   private final Runnable giveUp;
   private Election election;
   private int attempts;
+  private int rounds;
+
+  /** When the votes were first requested in this election, in ms. */
+  private long requestedMs;
+
+  /** How long this member took to persist its last vote for itself, in ms. */
+  private long persistMs;
 
   /**
    * Creates a candidacy without a claim.
@@ -37,13 +47,45 @@ public final class Candidacy {
     return election != null;
   }
 
-  /** Claims to lead in a new epoch. */
+  /**
+   * Starts an election in a new epoch. The vote for itself is persisted first, so a member whose
+   * disk fails sends nothing and cannot keep the others from electing a leader.
+   */
   public void begin() {
     core.out.cancel(Timers.ELECTION);
+    core.out.timer(Timers.CLAIM, core.leaseMs());
+    Election started = new Election(core);
+    election = started;
+    long startedMs = core.nowMs();
+    core.disk.vote(
+        started.epoch(),
+        problem -> {
+          persistMs = core.nowMs() - startedMs;
+          if (election == started) {
+            persisted(problem);
+          }
+        });
+  }
+
+  private void persisted(String problem) {
+    if (problem != null) {
+      core.out.add(
+          new MemberOutput.Tell(
+              new Effect.Note("Cannot persist the vote, so this node cannot lead: " + problem)));
+      retryAfter(core.leaseMs());
+      return;
+    }
+    rounds = 0;
+    requestedMs = core.nowMs();
+    requestVotes();
+    conclude(false);
+  }
+
+  private void requestVotes() {
+    rounds++;
     boolean far = core.witness.address() != null;
     core.out.timer(Timers.CLAIM, far ? core.witness.leaseMs() : core.leaseMs());
-    election = new Election(core, () -> conclude(false));
-    conclude(false);
+    election.requestVotes();
   }
 
   /** Takes a change of the view. */
@@ -71,39 +113,55 @@ public final class Candidacy {
     conclude(false);
   }
 
+  /** Notes that a member is persisting its vote; ignored if there is no election. */
+  public void take(String sender, MemberMessage.VotePending notice) {
+    if (election != null) {
+      election.take(sender, notice);
+    }
+  }
+
   /** Takes an answer of the witness. */
   public void witnessAnswered() {
     conclude(false);
   }
 
-  /** Ends the time for answers: members that did not answer will not follow. */
+  /** Ends a round: members that have not answered will not follow, unless their disk is slow. */
   public void timeIsOver() {
-    conclude(true);
+    if (election == null) {
+      return;
+    }
+    if (!election.requested()) {
+      giveUp.run(); // the followers of a leader with a slow disk are free to elect another one
+    } else if (waitsForDisks()) {
+      requestVotes();
+    } else {
+      conclude(true);
+    }
+  }
+
+  /**
+   * A slow member gets one more round, which spares it fencing, or more if quorum depends on it.
+   */
+  private boolean waitsForDisks() {
+    boolean needed = election.needsPendingVotes() && core.nowMs() - requestedMs < MAX_DISK_WAIT_MS;
+    return election.hasPendingVotes() && (rounds == 1 || needed);
   }
 
   private void conclude(boolean timeIsOver) {
-    if (election == null || (!election.complete() && !timeIsOver && !election.failed())) {
-      return;
-    }
-    if (election.failed() || !election.promised()) {
-      core.out.add(
-          new MemberOutput.Tell(
-              new Effect.Note("this node cannot lead: its disk does not take a promise")));
-      retryLater();
+    if (election == null || (!election.complete() && !timeIsOver)) {
       return;
     }
     boolean again = election.outbid() || election.otherLeader() != null;
     boolean enough = election.enough() && !election.othersAreEnough();
     long waitMs = again || enough || !election.needsWitness() ? 0 : core.witness.waitMs();
     if (waitMs > 0) {
-      giveUp.run();
-      abandon();
-      core.out.timer(Timers.ELECTION, waitMs);
+      retryAfter(waitMs);
       return;
     }
     if (again && !enough && attempts < ATTEMPTS) {
       attempts++;
-      retryLater();
+      // A competing candidate needs about as long as this one to persist its vote.
+      retryAfter(election.otherLeader() != null ? core.leaseMs() : core.leaseMs() / 8 + persistMs);
       return;
     }
     Election won = election;
@@ -111,11 +169,10 @@ public final class Candidacy {
     lead.accept(won);
   }
 
-  private void retryLater() {
+  private void retryAfter(long delayMs) {
     giveUp.run();
-    boolean wait = election != null && (election.failed() || election.otherLeader() != null);
     abandon();
-    core.out.timer(Timers.ELECTION, wait ? core.leaseMs() : core.leaseMs() / 8);
+    core.out.timer(Timers.ELECTION, delayMs);
   }
 
   /** Gives up the claim; answers that still come are ignored. */

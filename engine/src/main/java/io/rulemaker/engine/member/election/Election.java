@@ -4,6 +4,7 @@ import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Claim;
 import io.rulemaker.engine.member.MemberMessage.Deny;
 import io.rulemaker.engine.member.MemberMessage.Grant;
+import io.rulemaker.engine.member.MemberMessage.VotePending;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.HashSet;
@@ -21,23 +22,28 @@ public final class Election {
   private final Claim claim;
   private final Map<String, Grant> grants = new LinkedHashMap<>();
   private final Map<String, Deny> denials = new LinkedHashMap<>();
-  private boolean promised;
-  private boolean failed;
 
-  /** Sends the claim, and stores this member's own promise. */
-  Election(Core core, Runnable whenPromised) {
+  /** The members that have reported in this round that they are persisting their vote. */
+  private final Set<String> pending = new HashSet<>();
+
+  private boolean requested;
+
+  /** Chooses the epoch; nothing is sent before {@link #requestVotes}. */
+  Election(Core core) {
     this.core = core;
     this.epoch = core.nextEpoch();
     core.heardOf(epoch);
     DocumentOrder order = DocumentOrder.of(core.disk.durable());
     claim = new Claim(epoch, order, core.status.epoch(), core.status.number());
-    core.disk.promise(
-        epoch,
-        problem -> {
-          promised = problem == null;
-          failed = problem != null;
-          whenPromised.run();
-        });
+  }
+
+  /**
+   * Starts a round by sending the claim to all members and the witness. This member's own vote must
+   * be on its disk. A repeated claim also keeps the members that have voted from campaigning.
+   */
+  void requestVotes() {
+    requested = true;
+    pending.clear();
     core.out.sendAll(core.others(), claim);
     core.witness.ask(epoch);
   }
@@ -83,19 +89,33 @@ public final class Election {
     return otherLeader() != null && core.enough(others);
   }
 
-  /** Whether this member's own promise is on its disk. */
-  boolean promised() {
-    return promised;
+  /** Whether the claim was sent. */
+  boolean requested() {
+    return requested;
   }
 
-  /** Whether the disk refused this member's own promise, so that it cannot lead. */
-  boolean failed() {
-    return failed;
+  /** Whether a connected member is still persisting its vote. */
+  boolean hasPendingVotes() {
+    return !pending.isEmpty();
+  }
+
+  /** Whether the votes that are still being persisted would complete a quorum. */
+  boolean needsPendingVotes() {
+    Set<String> votes = core.witness.with(followers(), epoch);
+    votes.addAll(pending);
+    return !enough() && enough(votes);
+  }
+
+  void take(String sender, VotePending notice) {
+    if (notice.epoch() == epoch && core.view().contains(sender) && !grants.containsKey(sender)) {
+      pending.add(sender);
+    }
   }
 
   void take(String sender, Grant grant) {
     if (grant.epoch() == epoch && core.view().contains(sender)) {
       denials.remove(sender);
+      pending.remove(sender);
       grants.put(sender, grant);
     }
   }
@@ -108,6 +128,7 @@ public final class Election {
     if (denial.epoch() == epoch && core.view().contains(sender)) {
       core.heardOf(denial.promised());
       grants.remove(sender);
+      pending.remove(sender);
       if (denial.promised() > epoch || !followsTheLost(denial)) {
         denials.put(sender, denial);
       }
@@ -124,7 +145,8 @@ public final class Election {
    * ignores claimants that it does not see yet, and may see this one later than it is seen.
    */
   void sees(String member) {
-    if (core.view().contains(member)
+    if (requested
+        && core.view().contains(member)
         && !grants.containsKey(member)
         && !denials.containsKey(member)) {
       core.out.send(member, claim);
@@ -135,6 +157,7 @@ public final class Election {
   void viewed() {
     grants.keySet().retainAll(core.view());
     denials.keySet().retainAll(core.view());
+    pending.retainAll(core.view());
   }
 
   /** Whether all members in touch have answered, and the witness if its vote matters. */
@@ -143,7 +166,7 @@ public final class Election {
     open.remove(core.node());
     open.removeAll(grants.keySet());
     open.removeAll(denials.keySet());
-    return promised
+    return requested
         && open.isEmpty()
         && (core.witness.hasAnswered(epoch) || isSureWithoutWitness());
   }

@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.election;
 
 import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Core;
 
 /**
@@ -48,16 +49,15 @@ public record Vote(Core core) {
       core.out.send(claimant, Grants.to(claim, core));
       return;
     }
-    core.disk.promise(
+    core.out.send(claimant, new MemberMessage.VotePending(claim.epoch()));
+    core.disk.vote(
         claim.epoch(),
         problem -> {
-          if (core.disk.promised() != claim.epoch()) {
-            return;
-          }
-          if (problem == null) {
-            core.out.send(claimant, Grants.to(claim, core));
-          } else {
+          if (problem != null) {
             deny(claimant, claim, null, problem);
+          } else if (core.disk.promised() == claim.epoch()) {
+            core.out.send(claimant, Grants.to(claim, core));
+            core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
           }
         });
   }

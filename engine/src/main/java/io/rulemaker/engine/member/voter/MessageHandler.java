@@ -29,6 +29,8 @@ record MessageHandler(Core core, Commands commands, Role role) {
       }
     } else if (message instanceof MemberMessage.Grant grant) {
       granted(sender, grant);
+    } else if (message instanceof MemberMessage.VotePending pending) {
+      role.candidacy().take(sender, pending);
     } else if (message instanceof MemberMessage.Deny denial) {
       denied(sender, denial);
     } else if (message instanceof MemberMessage.Heartbeat beat) {

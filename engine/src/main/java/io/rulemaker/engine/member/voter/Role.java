@@ -167,7 +167,9 @@ final class Role {
       case Timers.HEARTBEAT -> ifLeading(Leadership::beat);
       case Timers.LEASE -> {} // check() looks at the lease in each step
       case Timers.ELECTION -> {
-        if (follower.following() == null) {
+        if (follower.isBound() && core.disk.promised() > core.disk.durable().promised()) {
+          core.out.timer(Timers.ELECTION, core.leaseMs()); // its vote is still being written
+        } else if (follower.following() == null) {
           follower.unbind(); // the member whose claim was granted does not lead
           claim();
         }
