@@ -132,9 +132,9 @@ public record Partition(
     }
     LeaseGuard guard = term.guard();
     guard.firstOfAll(events);
-    if (term.quorate() && !core.enough(term.followers().names())) {
-      core.witness.prove(); // the witness may have given its vote to the other members
-      guard.check();
+    boolean needsWitness = !core.enough(term.followers().names());
+    if (term.quorate() && (needsWitness || !lost.isEmpty())) {
+      guard.revalidate();
     }
     if (!term.quorate()) {
       guard.nothingToProve();

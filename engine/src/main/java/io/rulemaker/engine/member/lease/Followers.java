@@ -21,6 +21,9 @@ public final class Followers {
   private final Map<String, Long> claimedAtMs = new HashMap<>();
   private long lastBeatMs;
 
+  /** Answers to heartbeats sent before this time do not confirm the lease, in ms. */
+  private long revalidatedMs = Long.MIN_VALUE;
+
   private static final class Follower {
     final String instance;
 
@@ -106,9 +109,15 @@ public final class Followers {
 
   /** Whether the followers that answered within the lease are a quorum. */
   boolean fresh() {
-    List<String> members = answeredSince(core.nowMs() - core.leaseMs());
+    List<String> members = answeredSince(Math.max(revalidatedMs, core.nowMs() - core.leaseMs()));
     return core.enough(members)
         || (core.witness.isProven() && core.enough(core.witness.with(members, epoch)));
+  }
+
+  /** Discards the answers received so far, and those to earlier heartbeats. */
+  void revalidate() {
+    revalidatedMs = core.nowMs();
+    core.witness.prove();
   }
 
   private List<String> answeredSince(long sinceMs) {

@@ -91,11 +91,24 @@ public final class LeaseGuard {
 
   /** Checks whether a quorum answered within the lease; if not, asks the followers at once. */
   public void check() {
+    boolean far = core.witness.address() != null;
+    suspendUnlessFresh(far ? core.leaseMs() : core.leaseMs() / 2);
+  }
+
+  /**
+   * Holds work back until a quorum has answered a new heartbeat. A leader whose own link has failed
+   * loses its followers one by one, and must not fence the first with the vote of the second.
+   */
+  public void revalidate() {
+    followers.revalidate();
+    suspendUnlessFresh(core.leaseMs());
+  }
+
+  private void suspendUnlessFresh(long timeoutMs) {
     if (!waits() && !followers.fresh()) {
       suspended = true;
       followers.beat(false, order.get());
-      boolean far = core.witness.address() != null;
-      core.out.timer(Timers.PROVE, far ? core.leaseMs() : core.leaseMs() / 2);
+      core.out.timer(Timers.PROVE, timeoutMs);
     }
   }
 
@@ -103,6 +116,7 @@ public final class LeaseGuard {
   public void answered() {
     if (suspended && followers.fresh()) {
       suspended = false;
+      followers.beat(!frozen, order.get());
       catchUp();
     }
   }
