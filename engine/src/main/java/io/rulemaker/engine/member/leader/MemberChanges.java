@@ -11,6 +11,7 @@ import io.rulemaker.engine.member.Reply.Kind;
 import io.rulemaker.engine.member.configuration.Replication;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.lease.Term;
+import io.rulemaker.engine.simulate.StatusDocument;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,6 @@ final class MemberChanges {
   private final Replication replication;
   private final NodeRegistry registry;
   private final AttendingExecutors executors;
-
-  /** The instances that were asked to leave. */
-  private final Set<String> asked = new TreeSet<>();
 
   MemberChanges(
       Core core,
@@ -155,14 +153,12 @@ final class MemberChanges {
   void proceed() {
     Members members = core.votes.members();
     Collection<String> leaving = members.names(State.REMOVED);
-    // An instance that was lost meanwhile has forgotten the request, and is asked again.
-    asked.retainAll(leaving.stream().map(term.followers()::instance).toList());
     for (String name : leaving) {
       String instance = term.followers().instance(name);
       if (core.votes.voters().memberNames().contains(name)) {
         continue; // its vote is still expected
       }
-      if (instance != null && asked.add(instance)) {
+      if (term.followers().isIntroduced(name) && !isShuttingDown(name)) {
         control.take(new Event.ShutdownRequested(name));
       } else if (instance == null && !isUnsure(name)) {
         String what = "member " + name + " was removed";
@@ -170,5 +166,13 @@ final class MemberChanges {
             all -> all.all().size() > 1 ? all.without(name) : all, what, reply -> {});
       }
     }
+  }
+
+  /** The request is lost whenever the node restarts or is fenced, and must then be repeated. */
+  private boolean isShuttingDown(String name) {
+    return control.cib().child("status").children("node_state").stream()
+        .filter(state -> name.equals(state.get("uname")))
+        .map(state -> StatusDocument.transientAttribute(state, "shutdown"))
+        .anyMatch(requested -> requested != null && !requested.equals("0"));
   }
 }
