@@ -31,6 +31,9 @@ final class ActionStarter {
     if (action.isResourceOperation()) {
       if (isTooLate(action)) {
         controller.transition().confirm(action.id());
+      } else if (action.is(Task.NOTIFY) && !cib().isMember(action.executor())) {
+        // An aborted transition still sends its notifications; a lost node would never answer.
+        controller.transition().fail(action.id());
       } else {
         perform(action, step);
       }
