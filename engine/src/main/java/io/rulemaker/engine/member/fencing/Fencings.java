@@ -19,6 +19,9 @@ import java.util.function.Consumer;
 
 /** The fencings that a leader ordered: which node carries each out, and how it ended (L-18). */
 public final class Fencings {
+  /** A second restart within this time, in ms, indicates a crash loop. */
+  private static final long CRASH_LOOP_MS = 30 * 60_000L;
+
   private final Core core;
   private final List<Running> running = new ArrayList<>();
   private final FencingHistory history;
@@ -28,6 +31,9 @@ public final class Fencings {
 
   /** The executors that were fenced and have not attended since. */
   private final Set<String> down = new HashSet<>();
+
+  /** When each node last voided a wait for its watchdog by restarting its service, in ms. */
+  private final Map<String, Long> restartedMs = new HashMap<>();
 
   /** A fencing under way. */
   public final class Running {
@@ -202,6 +208,7 @@ public final class Fencings {
     }
     if (one != null) {
       one.forOneOnly = true; // another fencer would wait in vain, too
+      restartedMs.put(target, core.nowMs());
     }
     String why =
         "[" + target + "] came back, or was up all the time: its watchdog did not reset it";
@@ -253,6 +260,23 @@ public final class Fencings {
         .map(FencingRequest::target)
         .distinct()
         .toList();
+  }
+
+  /**
+   * Whether a node must not join until its watchdog has reset it. A service that restarts once may
+   * rejoin and keep its resources. One that keeps crashing would void every wait in this way, and
+   * block all recovery.
+   */
+  public boolean quarantines(String node) {
+    Long lastMs = restartedMs.get(node);
+    return lastMs != null
+        && core.nowMs() - lastMs < CRASH_LOOP_MS
+        && running.stream()
+            .anyMatch(
+                one ->
+                    !one.outlived
+                        && one.order.request().target().equals(node)
+                        && one.order.request().watchdogMs() > 0);
   }
 
   /** Notes the instance that runs on a node: fencings of earlier instances do not concern it. */

@@ -52,6 +52,9 @@ public final class Admission {
       sendStatus(node);
       return; // the follower had lost sight of this leader
     }
+    if (!term.followers().has(node) && fencings.quarantines(node)) {
+      return; // it is asked again with each heartbeat
+    }
     Joining joining = new Joining(core, term, replication.order(), assumes, node, grant);
     if (joining.lacksStatus()) {
       partition.sees(node, grant.instance());
