@@ -11,6 +11,7 @@ import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
+import io.rulemaker.scenarios.StepAction.FlapLinks;
 import io.rulemaker.scenarios.StepAction.Freeze;
 import io.rulemaker.scenarios.StepAction.Heal;
 import io.rulemaker.scenarios.StepAction.JoinNodes;
@@ -23,6 +24,7 @@ import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
 import io.rulemaker.scenarios.StepAction.SetProperties;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
+import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
 import io.rulemaker.scenarios.StepAction.Wait;
 import io.rulemaker.scenarios.Yaml.Entries;
@@ -80,10 +82,21 @@ final class ActionReader {
     words.put("cut", ActionReader::cut);
     words.put("heal", ActionReader::heal);
     words.put("slow", fields(part -> new SlowDown(nodes(part, "node"), part.duration("by", 0))));
+    words.put(
+        "link-flaps",
+        fields(
+            part ->
+                new FlapLinks(
+                    nodes(part, "node"),
+                    part.duration("down", 2_000),
+                    part.duration("up", 2_000))));
     words.put("host-frozen", (step, word) -> new Freeze(nodes(step, word), true, true));
     words.put("service-frozen", (step, word) -> new Freeze(nodes(step, word), false, true));
     words.put("thawed", (step, word) -> new Freeze(nodes(step, word), true, false));
     words.put("disk-full", (step, word) -> new FillDisks(nodes(step, word), true));
+    words.put(
+        "disk-slow",
+        fields(part -> new SlowDisks(nodes(part, "node"), part.duration("by", 1_000))));
     words.put("disk-works", (step, word) -> new FillDisks(nodes(step, word), false));
     words.put("node-joined", (step, word) -> new JoinNodes(nodes(step, word)));
     words.put("node-leaves", (step, word) -> new LeaveNodes(nodes(step, word)));

@@ -29,6 +29,12 @@ public sealed interface StepAction {
   /** Disks refuse writes, or work again. */
   record FillDisks(List<String> nodes, boolean full) implements StepAction {}
 
+  /** Each write to the disks of nodes takes longer, by a time in ms. */
+  record SlowDisks(List<String> nodes, long byMs) implements StepAction {}
+
+  /** Nodes are isolated for {@code downMs}, connected for {@code upMs}, and then stay isolated. */
+  record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
+
   /** Nodes come up. */
   record JoinNodes(List<String> nodes) implements StepAction {}
 

@@ -249,8 +249,13 @@ final class ReplayedCluster {
 
   /** Lets time pass, and then runs until the cluster is at rest. */
   void pass(long ms) {
-    run(ms, decisions, "while it should have waited");
+    run(ms);
     settle();
+  }
+
+  /** Lets time pass, even if actions are still in progress afterwards. */
+  void run(long ms) {
+    run(ms, decisions, "while it should have waited");
   }
 
   private void run(long ms, int before, String when) {

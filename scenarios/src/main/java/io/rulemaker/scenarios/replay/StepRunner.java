@@ -18,6 +18,7 @@ import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.Cut;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
+import io.rulemaker.scenarios.StepAction.FlapLinks;
 import io.rulemaker.scenarios.StepAction.Freeze;
 import io.rulemaker.scenarios.StepAction.Heal;
 import io.rulemaker.scenarios.StepAction.JoinNodes;
@@ -30,6 +31,7 @@ import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
 import io.rulemaker.scenarios.StepAction.SetProperties;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
+import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
 import io.rulemaker.scenarios.StepAction.Wait;
 import io.rulemaker.scenarios.virtual.AgentFault;
@@ -73,6 +75,9 @@ record StepRunner(
       }
       if (action instanceof FailOperation a) {
         return failOperation(a);
+      }
+      if (action instanceof FlapLinks a) {
+        return flapLinks(a);
       }
       if (action instanceof Wait a) {
         happened.accept("time passes: " + a.ms() / 1000 + " s");
@@ -123,6 +128,11 @@ record StepRunner(
     } else if (action instanceof FillDisks a) {
       for (SimulatedMachine machine : up(a.nodes(), a.full() ? "disk full" : "disk works")) {
         machine.disk().setFull(a.full());
+        machine.disk().slowBy(0);
+      }
+    } else if (action instanceof SlowDisks a) {
+      for (SimulatedMachine machine : up(a.nodes(), "disk slower by " + a.byMs() + " ms")) {
+        machine.disk().slowBy(a.byMs());
       }
     } else {
       return network(action);
@@ -156,6 +166,16 @@ record StepRunner(
       return false;
     }
     return true;
+  }
+
+  private long flapLinks(FlapLinks action) throws SenselessStepException {
+    Cut cut = new Cut(action.nodes(), List.of(), false);
+    network(cut);
+    cluster.run(action.downMs());
+    network(new Heal(action.nodes()));
+    cluster.run(action.upMs());
+    network(cut);
+    return 0;
   }
 
   /** Returns the nodes as text, if they belong to this cluster. */
