@@ -61,7 +61,16 @@ public final class SimulatedAgents implements Executor {
       power.after(1, () -> whenDone.accept(missing));
       return;
     }
-    watcher.called(machine, request);
+    try {
+      watcher.called(machine, request);
+    } catch (Violation violation) {
+      // The executor would turn it into a failed operation.
+      power.after(
+          0,
+          () -> {
+            throw violation;
+          });
+    }
     boolean hangs = chance.permille(trouble.hangs);
     boolean fails = !hangs && chance.permille(trouble.failures);
     // even a failed operation may have had its effect

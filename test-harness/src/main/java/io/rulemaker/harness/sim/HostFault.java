@@ -6,7 +6,6 @@ import io.rulemaker.scenarios.virtual.SimulatedNetwork;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * An infrastructure fault of one host, which lasts until it is repaired. Hardware faults survive a
@@ -71,9 +70,13 @@ final class HostFault {
     }
   }
 
-  /** Returns the host at the other end of a broken path, which is just as much affected. */
-  Optional<String> peer() {
-    return Optional.ofNullable(peer);
+  /**
+   * Returns whether this fault entitles a leader with quorum to fence a node. Nobody can tell which
+   * end of a broken path is at fault, and a leader cannot tell a short outage of its own link from
+   * one of the follower that it lost.
+   */
+  boolean justifiesFencing(String target, String fencer) {
+    return target.equals(peer) || (kind == Kind.FLAPPING_LINK && fencer.equals(machine.name()));
   }
 
   private void undo() {

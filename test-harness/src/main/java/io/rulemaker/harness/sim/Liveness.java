@@ -1,15 +1,17 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Violation;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Checks the liveness guarantees against what really runs, without asking any member: no outage
@@ -23,7 +25,8 @@ final class Liveness implements Watcher {
   private final List<String> resources;
   private final long boundMs;
   private final Map<String, Long> lastAvailableMs = new HashMap<>();
-  private final Set<String> undisturbed = new HashSet<>();
+  private final List<HostFault> faults = new ArrayList<>();
+  private boolean forbidsDisruption;
 
   /**
    * Creates a checker.
@@ -43,12 +46,11 @@ final class Liveness implements Watcher {
 
   /** Makes it a violation to power off a member of the core, or to stop a resource on one. */
   void forbidDisruption() {
-    core.forEach(machine -> undisturbed.add(machine.name()));
+    forbidsDisruption = true;
   }
 
-  /** Notes a fault. If a path is broken, the cluster may exclude either of its ends. */
   void injected(HostFault fault) {
-    fault.peer().ifPresent(undisturbed::remove);
+    faults.add(fault);
   }
 
   /**
@@ -80,6 +82,18 @@ final class Liveness implements Watcher {
         && core.stream().anyMatch(healthy -> cluster.network().connects(healthy.name(), host));
   }
 
+  /** Once a member of the core is fenced for a valid reason, the rest may not be a quorum. */
+  @Override
+  public void sent(SimulatedService leader, Message message) {
+    if (message instanceof Effect.FenceNode action) {
+      String target = action.request().target();
+      if (core.contains(cluster.machine(target))
+          && faults.stream().anyMatch(fault -> fault.justifiesFencing(target, leader.node()))) {
+        forbidsDisruption = false;
+      }
+    }
+  }
+
   @Override
   public void poweredOff(String node) {
     disrupted(node, "was fenced or reset");
@@ -93,7 +107,7 @@ final class Liveness implements Watcher {
   }
 
   private void disrupted(String node, String what) {
-    if (undisturbed.contains(node)) {
+    if (forbidsDisruption && core.contains(cluster.machine(node))) {
       throw new Violation(
           node + " " + what + " although it is a healthy member of a healthy quorum");
     }

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  *
  * <p>In a <i>stability</i> run the core is healthy from the start, so it must not be disturbed
  * either. In a <i>recovery</i> run all members suffer faults first, and only those of the core are
- * repaired. The safety checkers are active in both.
+ * repaired. In some runs the disks of the core are slower than the failure timeout; it must then
+ * still provide service, but may be disturbed. The safety checkers are always active.
  */
 public final class LivenessRun {
   private static final long START_MS = 1_767_225_600_000L;
@@ -114,14 +115,15 @@ public final class LivenessRun {
     if (recovery) {
       injectTransientFaults();
     }
-    if (chance.percent(15)) {
+    boolean slowCore = chance.percent(15);
+    if (slowCore) {
       long writeMs = timeout.ms() * chance.between(50, 150) / 100;
       core.forEach(machine -> machine.disk().slowBy(writeMs));
       history.add("core writes take " + writeMs + " ms");
     }
     Liveness liveness = new Liveness(cluster, core, resources, boundMs());
     cluster.watch(liveness);
-    if (!recovery) {
+    if (!recovery && !slowCore) {
       liveness.forbidDisruption();
     }
     int withinMs = 20 * (int) timeout.ms();
