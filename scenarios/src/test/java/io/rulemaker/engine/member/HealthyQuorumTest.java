@@ -38,6 +38,31 @@ class HealthyQuorumTest {
   }
 
   @Test
+  void followerThatNoticesTheLeadersFailureLateIsNotFenced() throws Exception {
+    start(5, DEVICE + DB_ON_N2);
+    cluster.network().unaware("n2", true); // its lease expires before its view changes
+    List.of("n2", "n3", "n4").forEach(follower -> cut("n1", follower));
+    cluster.pass(700);
+    cut("n1", "n5");
+    cluster.pass(30_000);
+
+    assertEquals(Set.of("n1"), cluster.fencer().takeFenced());
+  }
+
+  @Test
+  void leaderThatReceivesNothingDoesNotStopTheResourcesOfItsLastFollower() throws Exception {
+    start(5, DEVICE + DB_ON_N2);
+    List.of("n3", "n4", "n5").forEach(follower -> cluster.network().cut(follower, "n1"));
+    cluster.pass(300);
+    cluster.network().cut("n2", "n1");
+
+    for (int ms = 0; ms < 30_000; ms += 100) {
+      cluster.pass(100);
+      assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+    }
+  }
+
+  @Test
   void crashLoopDoesNotVoidEveryWatchdogWait() throws Exception {
     start(5, WATCHDOGS + DB_ON_N2);
     SimulatedMachine crashing = cluster.machine("n5");

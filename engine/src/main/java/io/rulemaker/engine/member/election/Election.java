@@ -141,14 +141,11 @@ public final class Election {
   }
 
   /**
-   * Sends the claim again to a member that says {@code Hello} and has not answered. A member
-   * ignores claimants that it does not see yet, and may see this one later than it is seen.
+   * Sends the claim again to a member that says {@code Hello} and has not voted. It may have
+   * ignored the claim because it did not see this member yet, or may have lost its leader since.
    */
   void sees(String member) {
-    if (requested
-        && core.view().contains(member)
-        && !grants.containsKey(member)
-        && !denials.containsKey(member)) {
+    if (requested && core.view().contains(member) && !grants.containsKey(member)) {
       core.out.send(member, claim);
     }
   }
@@ -165,10 +162,19 @@ public final class Election {
     Set<String> open = new HashSet<>(core.view());
     open.remove(core.node());
     open.removeAll(grants.keySet());
-    open.removeAll(denials.keySet());
+    open.removeIf(this::hasFinallyDenied);
     return requested
         && open.isEmpty()
         && (core.witness.hasAnswered(epoch) || isSureWithoutWitness());
+  }
+
+  /**
+   * A denial in favor of another leader is provisional until that leader has answered, too. The
+   * sender may just not have noticed its failure yet, and would be fenced for that.
+   */
+  private boolean hasFinallyDenied(String member) {
+    Deny denial = denials.get(member);
+    return denial != null && (denial.leader() == null || denials.containsKey(denial.leader()));
   }
 
   /** Whether the vote of the witness makes no difference. */

@@ -132,13 +132,13 @@ public record Partition(
     }
     LeaseGuard guard = term.guard();
     guard.firstOfAll(events);
-    boolean needsWitness = !core.enough(term.followers().names());
-    if (term.quorate() && (needsWitness || !lost.isEmpty())) {
-      guard.revalidate();
-    }
     if (!term.quorate()) {
       guard.nothingToProve();
       replication.refuseAll(Reply.Kind.NO_QUORUM, "the members in touch are not quorate any more");
+    }
+    boolean needsWitness = term.quorate() && !core.enough(term.followers().names());
+    if (needsWitness || !lost.isEmpty()) {
+      guard.revalidate();
     }
     guard.catchUp();
   }

@@ -114,6 +114,11 @@ public final class Followers {
         || (core.witness.isProven() && core.enough(core.witness.with(members, epoch)));
   }
 
+  /** Whether all followers have answered since {@link #revalidate}. */
+  boolean allAnswered() {
+    return answeredSince(revalidatedMs).size() == all.size();
+  }
+
   /** Discards the answers received so far, and those to earlier heartbeats. */
   void revalidate() {
     revalidatedMs = core.nowMs();

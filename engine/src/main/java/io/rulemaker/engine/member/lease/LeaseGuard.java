@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 public final class LeaseGuard {
   private final Core core;
   private final Followers followers;
+  private final BooleanSupplier quorate;
   private final Consumer<List<Event>> run;
   private final Runnable caughtUp;
   private final Supplier<DocumentOrder> order;
@@ -37,6 +39,7 @@ public final class LeaseGuard {
   /**
    * Creates a guard that holds nothing back.
    *
+   * @param quorate returns whether the followers are a quorum
    * @param run takes the events that waited
    * @param caughtUp is called when all work that waited is done
    * @param order gives the version of the leader's configuration
@@ -44,12 +47,14 @@ public final class LeaseGuard {
   public LeaseGuard(
       Core core,
       Followers followers,
+      BooleanSupplier quorate,
       Consumer<List<Event>> run,
       Runnable caughtUp,
       Supplier<DocumentOrder> order) {
     this.core = core;
     this.caughtUp = caughtUp;
     this.followers = followers;
+    this.quorate = quorate;
     this.run = run;
     this.order = order;
   }
@@ -96,8 +101,9 @@ public final class LeaseGuard {
   }
 
   /**
-   * Holds work back until a quorum has answered a new heartbeat. A leader whose own link has failed
-   * loses its followers one by one, and must not fence the first with the vote of the second.
+   * Holds work back until a quorum, or all members of a minority, have answered a new heartbeat. A
+   * leader whose own link has failed loses its followers one by one. It must neither fence the
+   * first with the vote of the others, nor stop the resources of the last for lack of quorum.
    */
   public void revalidate() {
     followers.revalidate();
@@ -105,7 +111,7 @@ public final class LeaseGuard {
   }
 
   private void suspendUnlessFresh(long timeoutMs) {
-    if (!waits() && !followers.fresh()) {
+    if (!waits() && !isConfirmed()) {
       suspended = true;
       followers.beat(false, order.get());
       core.out.timer(Timers.PROVE, timeoutMs);
@@ -114,9 +120,9 @@ public final class LeaseGuard {
 
   /** Checks, after a follower's answer, whether the leader is sure again. */
   public void answered() {
-    if (suspended && followers.fresh()) {
+    if (suspended && isConfirmed()) {
       suspended = false;
-      followers.beat(!frozen, order.get());
+      followers.beat(quorate.getAsBoolean() && !frozen, order.get());
       catchUp();
     }
   }
@@ -157,9 +163,21 @@ public final class LeaseGuard {
     }
   }
 
-  /** Whether the time for answers is over, and no quorum answered. */
-  public boolean disproved() {
+  /**
+   * Ends the time for answers. A minority continues without them, because it needs no lease.
+   *
+   * @return whether the leader must resign, because no quorum answered
+   */
+  public boolean timeOut() {
+    if (suspended && !quorate.getAsBoolean()) {
+      suspended = false;
+      catchUp();
+    }
     return suspended && !followers.fresh();
+  }
+
+  private boolean isConfirmed() {
+    return quorate.getAsBoolean() ? followers.fresh() : followers.allAnswered();
   }
 
   /**

@@ -34,7 +34,7 @@ public final class Term {
     this.core = core;
     this.epoch = epoch;
     this.followers = new Followers(core, epoch, fenced);
-    this.guard = new LeaseGuard(core, followers, run, caughtUp, order);
+    this.guard = new LeaseGuard(core, followers, this::quorate, run, caughtUp, order);
   }
 
   public long epoch() {

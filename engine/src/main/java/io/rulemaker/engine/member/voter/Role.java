@@ -83,7 +83,7 @@ final class Role {
   void check() {
     Following following = follower.following();
     if (following != null && core.nowMs() > following.untilMs()) {
-      core.sayHello(); // a claimant that this member refused asks again
+
       loseLeader();
     }
     ifLeading(lead -> lead.partition().checkFresh());
@@ -176,7 +176,7 @@ final class Role {
       }
       case Timers.CLAIM -> candidacy.timeIsOver();
       case Timers.PROVE -> {
-        if (leading != null && leading.term().guard().disproved()) {
+        if (leading != null && leading.term().guard().timeOut()) {
           resign("no quorum answered in time");
         }
       }
@@ -209,6 +209,8 @@ final class Role {
   void dropped() {
     if (follower.following() != null) {
       follower.dropped();
+      core.sayHello(); // a candidate that this member denied asks again
+
       core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
       commands.leaderLost();
     }
@@ -311,6 +313,7 @@ final class Role {
   void loseLeader() {
     seniority.lost(follower.following().leader());
     follower.unbind();
+    core.sayHello(); // a candidate that this member denied asks again
     core.out.cancel(Timers.LEASE);
     commands.leaderLost();
     if (follower.departing()) {
