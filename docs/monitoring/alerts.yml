@@ -31,6 +31,13 @@ groups:
         annotations:
           summary: Node {{ $labels.node }} is lost, and its fencing does not succeed
           description: Its services start elsewhere only after that. If you are sure that it is off, run 'rulemaker fence confirm {{ $labels.node }}'.
+      - alert: SafetyWarning
+        expr: max by (job, kind, node) (rulemaker_safety_warning) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} is not safe against the next failure: {{ $labels.kind }} {{ $labels.node }}"
+          description: Run 'rulemaker status' for the cause and the fix.
       - alert: NodeOffline
         expr: max by (job, node) (rulemaker_node_online) == 0
         for: 2m

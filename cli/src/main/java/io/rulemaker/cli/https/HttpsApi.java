@@ -88,7 +88,7 @@ final class HttpsApi implements HttpHandler {
       try {
         if ("/health".equals(path)) {
           requireMethod(exchange, "GET");
-          send(exchange, health());
+          send(exchange, Health.of(sight));
           return;
         }
         boolean tells = path != null && path.startsWith(INTEGRATIONS);
@@ -184,22 +184,6 @@ final class HttpsApi implements HttpHandler {
 
   private static Answer json(Object document) throws IOException {
     return Answer.of(200, Answer.JSON, new ObjectMapper().writeValueAsString(document));
-  }
-
-  /** Returns only whether this node has quorum and is in touch with a leader. */
-  private Answer health() {
-    Reply.State state;
-    try {
-      state = sight.state();
-    } catch (HttpError e) {
-      return Answer.text(HttpError.UNAVAILABLE, "no-answer\n");
-    }
-    if (state.leader() == null) {
-      return Answer.text(HttpError.UNAVAILABLE, "no-leader\n");
-    }
-    return state.quorate()
-        ? Answer.text(200, "ok\n")
-        : Answer.text(HttpError.UNAVAILABLE, "no-quorum\n");
   }
 
   private Answer status(HttpExchange exchange) throws HttpError {

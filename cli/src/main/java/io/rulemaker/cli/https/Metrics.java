@@ -1,6 +1,7 @@
 package io.rulemaker.cli.https;
 
 import io.rulemaker.cli.live.FenceProofs;
+import io.rulemaker.cli.live.SafetyWarning;
 import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -41,6 +43,7 @@ final class Metrics {
   /** Returns all metrics; to be called once. */
   String text() {
     cluster();
+    warnings();
     survival();
     nodes();
     resources();
@@ -87,6 +90,16 @@ final class Metrics {
       out.value(Instant.parse(state.cib().get("cib-last-written", "")).getEpochSecond());
     } catch (DateTimeParseException e) {
       return; // another tool's format: there is no sample then
+    }
+  }
+
+  private void warnings() {
+    List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
+    out.gauge("safety_warnings", "Number of safety warnings that the status shows.")
+        .value(warnings.size());
+    out.gauge("safety_warning", "Safety warnings by kind and node; no sample if there is none.");
+    for (SafetyWarning warning : warnings) {
+      out.flag(true, "kind", warning.kind().id(), "node", Objects.toString(warning.node(), ""));
     }
   }
 

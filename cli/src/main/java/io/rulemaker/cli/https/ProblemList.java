@@ -2,6 +2,7 @@ package io.rulemaker.cli.https;
 
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.rulemaker.cli.live.SafetyWarning;
 import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.PolicyRecord;
@@ -73,6 +74,9 @@ final class ProblemList {
     Hints.of(cluster).forEach(hint -> check(true, Weight.BAD, "hint", hint));
     nodes();
     resources();
+    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
+      check(true, Weight.BAD, warning.kind().id(), warning.message());
+    }
     List<String> links =
         state.links().stream().filter(PeerLink::down).map(link -> link.node()).toList();
     about(Weight.WARN, "link-down", "Link down, others are used", links);

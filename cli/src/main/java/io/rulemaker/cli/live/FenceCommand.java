@@ -140,7 +140,7 @@ final class FenceCommand {
       description = {
         "Asks the fence devices that this host may use for the power state of every node. Nothing"
             + " is switched. 'status' shows how old the last proof is.",
-        "Ends with 1 if no device answers for a node."
+        "Exits with 1 if fencing is disabled or a node cannot be fenced."
       })
   static int check(@Mixin LiveSession session) throws CommandFailure {
     Reply.State state = session.state();
@@ -188,8 +188,11 @@ final class FenceCommand {
         }
       }
     }
-    List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
-    warnings.forEach(warning -> session.line("WARNING: " + warning.message()));
+    List<SafetyWarning> warnings =
+        SafetyWarning.of(state, cluster).stream()
+            .filter(warning -> warning.kind() != SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE)
+            .toList();
+    warnings.forEach(warning -> session.line(warning.line()));
     return proven && warnings.isEmpty() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
   }
 

@@ -35,6 +35,15 @@ final class StatusDocuments {
     ArrayNode members = json.putArray("members");
     state.members().forEach(members::add);
     json.put("maintenanceMode", cluster.options().maintenanceMode);
+    json.put("fencingEnabled", cluster.options().fencingEnabled);
+    ArrayNode warnings = json.putArray("warnings");
+    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
+      warnings
+          .addObject()
+          .put("kind", warning.kind().id())
+          .put("node", warning.node())
+          .put("message", warning.message());
+    }
     ObjectNode status = new StatusJson(mapper).of(cluster);
     json.set("instances", status.get("instances"));
     json.set("nodes", status.get("nodes"));

@@ -53,7 +53,7 @@ record StatusText(
     Outline out = new Outline(lines);
     List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
     if (!warnings.isEmpty()) {
-      warnings.forEach(warning -> lines.accept("WARNING: " + warning.message()));
+      warnings.forEach(warning -> lines.accept(warning.line()));
       lines.accept("");
     }
     out.begin("Cluster Summary");
@@ -236,13 +236,21 @@ record StatusText(
         wrong.add("offline node: " + node.name);
       }
     }
+    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
+      if (warning.node() != null) {
+        wrong.add(warning.kind().id() + ": " + warning.node());
+      }
+    }
+    // Existing monitoring checks expect OK from a cluster that runs without fencing on purpose.
+    String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
     return wrong.isEmpty()
         ? WELL
             + cluster.nodes.size()
             + " nodes online, "
             + InstanceCounts.of(cluster).total()
             + " resource instances configured"
-        : "CLUSTER WARN: " + String.join(", ", wrong);
+            + fencing
+        : "CLUSTER WARN: " + String.join(", ", wrong) + fencing;
   }
 
   /** The changes of built-in rules that protected data, in the policies in force. */

@@ -8,6 +8,7 @@ import io.rulemaker.cli.console.Version;
 import io.rulemaker.cli.https.HttpsService;
 import io.rulemaker.cli.integration.Integrations;
 import io.rulemaker.cli.integration.Reasons;
+import io.rulemaker.cli.live.SafetyWarning;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
@@ -78,6 +79,7 @@ final class NodeService implements ClusterLink.Listener {
   private final Decisions decisions;
   private final LocalWorker worker;
   private final SbdGuard sbd;
+  private final StorageProbe storageProbe;
   private final OwnOrders orders;
   private final FileConfigurationStore store;
   private final DiskWriter disk;
@@ -220,6 +222,10 @@ final class NodeService implements ClusterLink.Listener {
             : new HttpsService(
                 config.http(), config.node(), gate::ask, this::proven, timers, config.hosts());
     heartbeat.arm();
+    this.storageProbe =
+        new StorageProbe(
+            config.data().resolve("cib"),
+            new AttributePublisher(config.node(), SafetyWarning.STORAGE_ATTRIBUTE, loop));
     this.sbd =
         new SbdGuard(
             current,
@@ -318,6 +324,7 @@ final class NodeService implements ClusterLink.Listener {
     server.start();
     tools.start();
     sbd.start(timers);
+    storageProbe.start(timers);
     worker.lookForStarted(instance);
     if (!config.role().isExecutor()) {
       timelineRecorder.start();
@@ -492,6 +499,7 @@ final class NodeService implements ClusterLink.Listener {
             timers,
             worker,
             sbd,
+            storageProbe,
             alerts));
     end.begin(exitCode, parts);
   }

@@ -66,7 +66,8 @@ class HttpsPagesTest extends HttpsTest {
     assertEquals("failed", troubles.get(0).get("kind").asText());
     assertTrue(troubles.get(0).get("about").toString().contains("no space left"));
     assertEquals("[\"resource\",\"cleanup\"]", troubles.get(0).get("remedy").toString());
-    assertEquals("fencing", troubles.get(1).get("kind").asText(), troubles.toString());
+    assertEquals("fencing-disabled", troubles.get(1).get("kind").asText(), troubles.toString());
+    assertEquals("fencing", troubles.get(2).get("kind").asText(), troubles.toString());
     cluster.leader = null;
     Thread.sleep(1_100); // the member is asked once a second
     assertTrue(
@@ -181,6 +182,9 @@ class HttpsPagesTest extends HttpsTest {
 
   @Test
   void healthNeedsNoUserAndTellsNothingElse() throws Exception {
+    assertEquals(
+        0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
+    Thread.sleep(1_100); // the member is asked once a second
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(200, answer.statusCode());
     assertEquals("ok\n", answer.body());
@@ -189,6 +193,15 @@ class HttpsPagesTest extends HttpsTest {
         send(request("/health").method("HEAD", HttpRequest.BodyPublishers.noBody()));
     assertEquals(200, head.statusCode());
     assertEquals("", head.body());
+  }
+
+  @Test
+  void healthAndMetricsShowDisabledFencing() throws Exception {
+    HttpResponse<String> answer = send(request("/health"));
+    assertEquals(200, answer.statusCode());
+    assertEquals("degraded: fencing-disabled\n", answer.body());
+    String sample = "rulemaker_safety_warning{kind=\"fencing-disabled\",node=\"\"} 1";
+    assertTrue(get("/metrics").body().contains(sample));
   }
 
   @Test

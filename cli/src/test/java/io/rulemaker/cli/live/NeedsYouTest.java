@@ -49,6 +49,14 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
+  void statusStartsWithAWarningWhileFencingIsDisabled() {
+    assertTrue(ok("status").startsWith("WARNING: Fencing is disabled."), output);
+    assertTrue(ok("status", "--output-as=json").contains("fencing-disabled"), output);
+    ok("property", "set", "--force", "stonith-enabled=true");
+    assertFalse(ok("status").contains("WARNING"), output);
+  }
+
+  @Test
   void aNodeThatCouldNotBeFencedIsNamedWithWhatToDo() {
     lostWithDeviceFor("n2 n3");
     String command = "'rulemaker fence confirm n1 --force'";

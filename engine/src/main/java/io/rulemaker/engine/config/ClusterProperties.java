@@ -2,6 +2,7 @@ package io.rulemaker.engine.config;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.model.Options;
 import io.rulemaker.engine.value.Booleans;
 import io.rulemaker.engine.value.Durations;
 import io.rulemaker.rules.PolicySet;
@@ -45,6 +46,11 @@ public final class ClusterProperties {
   /** Returns the value as it is written, or null if it is not set. */
   public String value(String name) {
     return texts.get(name);
+  }
+
+  /** Returns whether lost nodes are fenced. */
+  public boolean fencingEnabled() {
+    return new Options(texts, (problem, remedy) -> {}).fencingEnabled;
   }
 
   /** A boolean; a default if it is absent or invalid. */

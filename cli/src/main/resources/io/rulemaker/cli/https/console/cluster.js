@@ -36,7 +36,7 @@ export function cluster({state}) {
 
 function trouble({weight, kind, text, about, remedy}, user) {
   const does = remedy.slice(0, 2).join(' ');
-  return h('div', {class: `trouble ${weight}`, key: kind + about[0]},
+  return h('div', {class: `trouble ${weight}`, key: kind + text + about[0]},
     h('p', {},
       h('b', {}, has(`is ${kind}`) ? t(`is ${kind}`) : text),
       about.length > 0 && ' ' + about.slice(0, 10).join(', ') + (about.length > 10 ? ' …' : '')),
