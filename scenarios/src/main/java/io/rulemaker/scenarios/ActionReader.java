@@ -26,6 +26,7 @@ import io.rulemaker.scenarios.StepAction.SetProperties;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
 import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
+import io.rulemaker.scenarios.StepAction.StepClocks;
 import io.rulemaker.scenarios.StepAction.Wait;
 import io.rulemaker.scenarios.Yaml.Entries;
 import io.rulemaker.scenarios.Yaml.Scalar;
@@ -90,6 +91,7 @@ final class ActionReader {
                     nodes(part, "node"),
                     part.duration("down", 2_000),
                     part.duration("up", 2_000))));
+    words.put("clock-step", fields(ActionReader::stepClocks));
     words.put("host-frozen", (step, word) -> new Freeze(nodes(step, word), true, true));
     words.put("service-frozen", (step, word) -> new Freeze(nodes(step, word), false, true));
     words.put("thawed", (step, word) -> new Freeze(nodes(step, word), true, false));
@@ -121,7 +123,14 @@ final class ActionReader {
     words.put("operation-hangs", (step, word) -> failOperation(step, word, true));
     words.put("repair", ActionReader::repair);
     words.put("move", ActionReader::move);
-    words.put("ban", fields(part -> new Ban(part.required("resource"), part.required("node"))));
+    words.put(
+        "ban",
+        fields(
+            part ->
+                new Ban(
+                    part.required("resource"),
+                    part.required("node"),
+                    part.duration("lifetime", 0))));
     words.put("clear", (step, word) -> new Clear(step.required(word)));
     words.put("cleanup", (step, word) -> cleanUp(step, word, true));
     words.put("refresh", (step, word) -> cleanUp(step, word, false));
@@ -165,6 +174,15 @@ final class ActionReader {
       throw step.error(word, "[" + word + "] needs the name of a node");
     }
     return nodes;
+  }
+
+  private static StepAction stepClocks(Fields part) throws ScenarioException {
+    long forwardMs = part.duration("forward", 0);
+    long backMs = part.duration("back", 0);
+    if ((forwardMs == 0) == (backMs == 0)) {
+      throw part.error("node", "clock-step requires either [forward] or [back], such as 1h");
+    }
+    return new StepClocks(nodes(part, "node"), forwardMs - backMs);
   }
 
   /** Reads {@code cut: n1}, {@code cut: [n1, n2]}, or a cut between two sets, perhaps one way. */

@@ -78,8 +78,11 @@ public sealed interface StepAction {
   /** A resource moves to a node; null for any other node than its present one. */
   record Move(String resource, String node) implements StepAction {}
 
-  /** A resource is banned from a node. */
-  record Ban(String resource, String node) implements StepAction {}
+  /** The wall clocks of nodes are set; a negative time sets them back. */
+  record StepClocks(List<String> nodes, long byMs) implements StepAction {}
+
+  /** A resource is banned from a node; a lifetime of 0 means forever. */
+  record Ban(String resource, String node, long lifetimeMs) implements StepAction {}
 
   /** Moves and bans of a resource are taken back. */
   record Clear(String resource) implements StepAction {}

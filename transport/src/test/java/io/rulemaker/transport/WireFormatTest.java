@@ -78,6 +78,7 @@ class WireFormatTest {
         new Event.RemoteJoined("box1"),
         new Event.RemoteLeft("box1"),
         new Event.RemoteLost("box1", true),
+        new Event.ClockStepped(),
         new Event.PoliciesChanged("a1b2"),
         new Event.TimerFired(new ControllerTimer(ControllerTimer.Kind.ACTION, 2, 5, 3)),
         new Effect.PerformOperation(KEY, 4, "web1", REQUEST),

@@ -165,7 +165,9 @@ final class FenceCommand {
                       new SbdPrecondition.ClusterState(state.cib(), cluster)));
       DeviceCheck check =
           new DeviceCheck(
-              new FenceAgents(Path.of("/usr/sbin"), processes), System::currentTimeMillis, sbd);
+              new FenceAgents(Path.of("/usr/sbin"), processes),
+              () -> System.nanoTime() / 1_000_000,
+              sbd);
       for (Node node : cluster.nodes) {
         if (!node.isGuest()) {
           List<DeviceCheck.Answer> answers = check.ask(devices, node.name);

@@ -22,7 +22,6 @@ import io.rulemaker.engine.member.executor.ConnectionAgent;
 import io.rulemaker.engine.member.executor.ExecutorNode;
 import io.rulemaker.engine.member.voter.Member;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
-import io.rulemaker.engine.port.Clock;
 import io.rulemaker.engine.port.ClusterLink;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
@@ -69,7 +68,7 @@ final class NodeService implements ClusterLink.Listener {
   private static final long LOOK_AT_INTEGRATIONS_MS = 1_000;
 
   private final NodeConfig config;
-  private final Clock clock = new SteadyClock();
+  private final NodeClocks clocks = new NodeClocks();
   private final String instance = UUID.randomUUID().toString();
   private final EventLogger eventLogger = new EventLogger();
   private final NodeTimers timers = new NodeTimers(2);
@@ -116,7 +115,7 @@ final class NodeService implements ClusterLink.Listener {
    * @throws CommandFailure if the node cannot run with this configuration
    */
   NodeService(NodeConfig written, Path file) throws CommandFailure {
-    this.current = new CurrentConfiguration(written.node(), clock);
+    this.current = new CurrentConfiguration(written.node(), clocks.wall());
     this.store =
         new FileConfigurationStore(new LocalDirectory(written.data().resolve("cib")), LOG::warn);
     MemberDocument document = load(store);
@@ -131,11 +130,13 @@ final class NodeService implements ClusterLink.Listener {
             config.data().resolve("policies"),
             ConfiguredPolicies.of(document == null ? null : document.cib()));
     SbdGuard.requireSeparateWatchdog(config.watchdog());
-    this.heartbeat = new Heartbeat(config, manager, clock);
+    this.heartbeat = new Heartbeat(config, manager, clocks.monotonic());
     this.end = new ServiceShutdown(manager, heartbeat);
     Participant member = participant(document);
     this.failureTimeout = member.failureTimeout();
-    this.loop = new MemberLoop(member, clock, timers, this::carryOut, this::leads, this::broke);
+    this.loop =
+        new MemberLoop(
+            member, clocks.monotonic(), timers, this::carryOut, this::leads, this::broke);
     this.decisions = new Decisions(policies::get, config.decisionTimeoutMs(), timers, loop::offer);
     this.disk = new DiskWriter(store, loop::offer);
     ShadowRunner shadows = new ShadowRunner(idle, this::ownPolicies, loop::offer);
@@ -172,7 +173,7 @@ final class NodeService implements ClusterLink.Listener {
             config.lossDetectionMs(),
             loop::ask,
             this::proven,
-            clock,
+            clocks.wall(),
             new EventDispatch(integrations, alerts, () -> leads));
     this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
     this.witness =
@@ -201,7 +202,7 @@ final class NodeService implements ClusterLink.Listener {
             loop,
             links::all,
             this::ownPolicies);
-    AccessGate gate = new AccessGate(clients::ask, clock);
+    AccessGate gate = new AccessGate(clients::ask, clocks.wall());
     StartedStore started;
     try {
       this.server =
@@ -241,7 +242,7 @@ final class NodeService implements ClusterLink.Listener {
             sbd,
             this::clusterState,
             timers,
-            clock,
+            clocks.monotonic(),
             this::happened);
     this.orders = new OwnOrders(link, loop, worker, eventLogger, () -> leads);
   }
@@ -314,13 +315,14 @@ final class NodeService implements ClusterLink.Listener {
       timers.every(WITNESS_MS, links::keepWitness);
       UnconfirmedWatch unconfirmed =
           new UnconfirmedWatch(
-              config.node(), clock, current::unconfirmed, store::history, loop::ask);
+              config.node(), clocks.wall(), current::unconfirmed, store::history, loop::ask);
       timers.every(LOOK_FOR_UNCONFIRMED_MS, unconfirmed::look);
     }
     useFailureTimeout(failureTimeout);
     ThreadPriority.raise();
     disk.start();
     loop.start();
+    timers.every(NodeClocks.CHECK_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     server.start();
     tools.start();
     sbd.start(timers);

@@ -34,6 +34,8 @@ class OtherLiveCommandsTest extends LiveTest {
         new Reply.Fencing("n3", "reboot", "n1", 1_795_000_000_000L, "done", "by ipmi", 0));
     assertEquals(
         """
+WARNING: Fencing is disabled. A network failure can run a resource on two nodes and corrupt its data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.
+
 Cluster Summary:
   * Cluster name: demo
   * Current DC: n1 (epoch 65) - partition with quorum

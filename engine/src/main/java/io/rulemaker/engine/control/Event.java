@@ -204,6 +204,9 @@ public sealed interface Event extends Message {
     }
   }
 
+  /** The wall clock of the leader was set. */
+  record ClockStepped() implements Event {}
+
   /** A timer ran out that the controller had set. */
   record TimerFired(ControllerTimer timer) implements Event {
     public TimerFired {

@@ -52,6 +52,8 @@ final class EventHandler {
       results.operation(e, step);
     } else if (event instanceof Event.FencingFinished e) {
       results.fencing(e, step);
+    } else if (event instanceof Event.ClockStepped) {
+      controller.happened("the system clock was set");
     } else if (event instanceof Event.PoliciesChanged) {
       controller.happened("other policies are in force");
     }

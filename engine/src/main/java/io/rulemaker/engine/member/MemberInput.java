@@ -80,6 +80,13 @@ public sealed interface MemberInput {
   /** A client's command; {@link MemberOutput.Answer} with that number answers it. */
   record Asked(long request, Command command) implements MemberInput {}
 
+  /**
+   * The wall clock was set.
+   *
+   * @param offsetMs wall time minus monotonic time from now on
+   */
+  record ClockStepped(long offsetMs) implements MemberInput {}
+
   /** A timer ran out. */
   record TimerFired(String timer) implements MemberInput {}
 }

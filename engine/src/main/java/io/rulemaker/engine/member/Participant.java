@@ -9,7 +9,7 @@ public interface Participant {
   /**
    * Takes an input.
    *
-   * @param nowMs the time, ms since the epoch
+   * @param nowMs monotonic time in ms; also the date, until {@link MemberInput.ClockStepped}
    * @return the outputs, to be carried out in this order
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
@@ -27,7 +27,7 @@ public interface Participant {
   /**
    * Whether the watchdog of this machine may be fed.
    *
-   * @param nowMs the time, ms since the epoch
+   * @param nowMs monotonic time, in ms
    */
   default Standing standing(long nowMs) {
     return Standing.COUNTED_ON;

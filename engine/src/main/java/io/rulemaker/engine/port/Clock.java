@@ -1,6 +1,6 @@
 package io.rulemaker.engine.port;
 
-/** The time, real or virtual. */
+/** A real or virtual clock. Use a monotonic one for durations, and a wall clock for dates. */
 @FunctionalInterface
 public interface Clock {
 

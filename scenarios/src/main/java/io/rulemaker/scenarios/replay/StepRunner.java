@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.admin.EditException;
+import io.rulemaker.engine.admin.MoveTarget;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
@@ -33,11 +34,13 @@ import io.rulemaker.scenarios.StepAction.SetProperties;
 import io.rulemaker.scenarios.StepAction.SetTransientAttribute;
 import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
+import io.rulemaker.scenarios.StepAction.StepClocks;
 import io.rulemaker.scenarios.StepAction.Wait;
 import io.rulemaker.scenarios.virtual.AgentFault;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedNetwork;
 import io.rulemaker.scenarios.virtual.Timing;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -124,6 +127,10 @@ record StepRunner(
       String what = a.frozen() ? (a.host() ? "frozen" : "frozen: the cluster service") : "thawed";
       for (SimulatedMachine machine : up(a.nodes(), what)) {
         machine.freeze(a.frozen(), a.host());
+      }
+    } else if (action instanceof StepClocks a) {
+      for (SimulatedMachine machine : up(a.nodes(), "clock set by " + a.byMs() / 1000 + " s")) {
+        machine.stepClock(a.byMs());
       }
     } else if (action instanceof FillDisks a) {
       for (SimulatedMachine machine : up(a.nodes(), a.full() ? "disk full" : "disk works")) {
@@ -347,7 +354,7 @@ record StepRunner(
       return banFromCurrent(edit, a.resource());
     }
     if (action instanceof Ban a) {
-      edit.ban(a.resource(), a.node());
+      edit.ban(a.resource(), banTarget(a));
       return a.resource() + " banned from " + a.node();
     }
     if (action instanceof Clear a) {
@@ -371,6 +378,15 @@ record StepRunner(
       return "cluster options " + a.properties();
     }
     throw new IllegalArgumentException("no code for action " + action);
+  }
+
+  /** A lifetime starts at the date of the node on which the operator works. */
+  private MoveTarget banTarget(Ban ban) {
+    if (ban.lifetimeMs() == 0) {
+      return MoveTarget.on(ban.node());
+    }
+    long nowMs = cluster.virtual().machine(cluster.state().node()).wallMs();
+    return MoveTarget.until(ban.node(), Instant.ofEpochMilli(nowMs + ban.lifetimeMs()));
   }
 
   private String banFromCurrent(ConfigurationEdit edit, String resource)

@@ -43,6 +43,7 @@ public final class SimulatedMachine {
   private final long driftPpm;
 
   private final boolean votes;
+  private long wallOffsetMs;
 
   /** The members according to this machine's own file. */
   private QuorumCounter.Settings quorum;
@@ -194,7 +195,20 @@ public final class SimulatedMachine {
     return service != null && service.alive();
   }
 
-  /** Returns the time of this machine's clock, which may be wrong, ms since 1970. */
+  /** Sets the wall clock forward, or back if the time is negative. */
+  public void stepClock(long byMs) {
+    wallOffsetMs += byMs;
+    if (serves()) {
+      service.clockStepped(wallOffsetMs);
+    }
+  }
+
+  /** Returns the date on this machine, in ms since 1970. */
+  public long wallMs() {
+    return nowMs() + wallOffsetMs;
+  }
+
+  /** Returns the time of this machine's monotonic clock, in ms. */
   public long nowMs() {
     return cluster.time().nowMs()
         + clockErrorMs
@@ -323,6 +337,9 @@ public final class SimulatedMachine {
         new MemberSettings(
             name, VirtualCluster.NAME, quorum, ownTimeoutMs, cluster.watchdogMs(), instance);
     service = new SimulatedService(this, instance, program.apply(settings));
+    if (wallOffsetMs != 0) {
+      service.clockStepped(wallOffsetMs);
+    }
     if (votes) {
       service.policiesLoaded();
     }

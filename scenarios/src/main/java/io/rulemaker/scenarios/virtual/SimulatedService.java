@@ -133,6 +133,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     executor.lookForStarted(instance);
   }
 
+  void clockStepped(long offsetMs) {
+    take(new MemberInput.ClockStepped(offsetMs));
+  }
+
   /** Identifies this instance. */
   public String instance() {
     return instance;
@@ -445,7 +449,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
         new FenceAgents(Path.of("/usr/sbin"), machine.cluster().fencer().seenFrom(this::soon));
     DeviceActions actions = new DeviceActions(agents, machine::nowMs);
     return new DeviceFencer(
-        () -> FencingConfiguration.of(configuration, machine.nowMs() / 1000, node(), text -> {}),
+        () -> FencingConfiguration.of(configuration, machine.wallMs() / 1000, node(), text -> {}),
         actions,
         new DeviceTargets(actions, machine::nowMs),
         later(),

@@ -78,7 +78,7 @@ final class RandomFaults {
       return;
     }
     SimulatedMachine machine = chance.pick(cluster.all());
-    switch (chance.between(0, 31)) {
+    switch (chance.between(0, 32)) {
       case 0, 1, 2 -> losePower(machine);
       case 3, 4, 5 -> kill(machine);
       case 6, 7 -> pause(machine);
@@ -100,6 +100,7 @@ final class RandomFaults {
       case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, chance.mostlyShort(50, 40_000));
       case 29 -> confirmFencingLate();
       case 30 -> loseWholeNetwork();
+      case 31 -> stepClock(machine);
       default -> slowDown();
     }
   }
@@ -136,6 +137,12 @@ final class RandomFaults {
     HostFault fault = HostFault.inject(kind, machine, chance);
     hostFaults.add(fault);
     later(forMs, fault::repair);
+  }
+
+  private void stepClock(SimulatedMachine machine) {
+    long byMs = chance.between(-3_600_000, 3_600_000);
+    cluster.trace().tell(machine.name(), () -> "clock set by " + byMs + " ms");
+    machine.stepClock(byMs);
   }
 
   /** Makes fence agents exit long after they have switched the power. */

@@ -46,7 +46,7 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     if (change.asker != null) {
       try {
         change.configuration =
-            Access.of(change.asker, inForce, core.nowMs()).completed(change.configuration);
+            Access.of(change.asker, inForce, core.wallMs()).completed(change.configuration);
       } catch (Access.Denied e) {
         return Optional.of(e.reply());
       }
@@ -111,12 +111,12 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     next.writeTo(change.cib);
     if (change.undoAfterMs > 0) {
       new UnconfirmedChange(
-              version.configuration(), next.configuration(), core.nowMs() + change.undoAfterMs)
+              version.configuration(), next.configuration(), core.wallMs() + change.undoAfterMs)
           .writeTo(change.cib);
     }
     change
         .cib
-        .set(CibVersion.WRITTEN, Instant.ofEpochMilli(core.nowMs()).toString())
+        .set(CibVersion.WRITTEN, Instant.ofEpochMilli(core.wallMs()).toString())
         .set("update-client", change.origin)
         .set("update-reason", change.what);
   }

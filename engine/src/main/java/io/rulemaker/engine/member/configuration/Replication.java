@@ -150,7 +150,7 @@ public final class Replication {
   }
 
   private TicketRecord ticketsAfter(Event.TicketChanged change) {
-    TicketRecord after = change == null ? tickets : tickets.with(change, core.nowMs() / 1000);
+    TicketRecord after = change == null ? tickets : tickets.with(change, core.wallMs() / 1000);
     return after.heldBy(followers.instances());
   }
 

@@ -36,7 +36,7 @@ public final class AlertSource {
   /** Reports the end of an operation here or on an executor, except of an expected probe. */
   public void operation(Event event) {
     if (event instanceof OperationFinished end && isNews(end)) {
-      tell(AlertEvents.resource(end, idOf(end.request().node()), core.nowMs()));
+      tell(AlertEvents.resource(end, idOf(end.request().node()), core.wallMs()));
     }
   }
 
@@ -73,7 +73,7 @@ public final class AlertSource {
   }
 
   private void node(String node, boolean member) {
-    tell(AlertEvents.node(node, idOf(node), member, core.nowMs()));
+    tell(AlertEvents.node(node, idOf(node), member, core.wallMs()));
   }
 
   private void fencings() {
@@ -81,7 +81,7 @@ public final class AlertSource {
         core.status.fencings().stream().filter(each -> !each.outcome().equals("pending")).toList();
     for (Reply.Fencing fencing : ended) {
       if (!fencings.contains(fencing) && knowsStatus) {
-        tell(AlertEvents.fencing(fencing, idOf(fencing.target()), core.nowMs()));
+        tell(AlertEvents.fencing(fencing, idOf(fencing.target()), core.wallMs()));
       }
     }
     fencings.clear();
@@ -111,7 +111,7 @@ public final class AlertSource {
   }
 
   private void attribute(String node, String name, String value) {
-    tell(AlertEvents.attribute(node, idOf(node), name, value, core.nowMs()));
+    tell(AlertEvents.attribute(node, idOf(node), name, value, core.wallMs()));
   }
 
   private static Map<String, String> values(Element attributes) {

@@ -60,6 +60,7 @@ public final class Core {
   private int ownRules;
   private String policyProblem;
   private long nowMs;
+  private long wallOffsetMs;
 
   /** The time of this member's first step, ms since the epoch; negative before it. */
   private long startedMs = -1;
@@ -99,13 +100,23 @@ public final class Core {
     adopt(disk.durable().cib(), DocumentOrder.of(disk.durable()));
   }
 
-  /** Begins a step at this time, ms since the epoch. */
+  /** Begins a step at this monotonic time, in ms. */
   public void begin(long now) {
     nowMs = now;
     startedMs = startedMs < 0 ? now : startedMs;
   }
 
-  /** The time of this step, ms since the epoch. */
+  /** Sets the difference between wall time and monotonic time, in ms. */
+  public void setWallOffsetMs(long offsetMs) {
+    wallOffsetMs = offsetMs;
+  }
+
+  /** Returns the date of this step, for rules and timestamps, in ms since 1970. It may jump. */
+  public long wallMs() {
+    return nowMs + wallOffsetMs;
+  }
+
+  /** Returns the monotonic time of this step, for leases and timeouts, in ms. */
   public long nowMs() {
     return nowMs;
   }
@@ -248,7 +259,7 @@ public final class Core {
 
   /** The cluster's options in a document, at the time of this step. */
   public ClusterProperties options(Element cib) {
-    return ClusterProperties.of(cib, Math.floorDiv(nowMs, 1000L));
+    return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
 
   /** Gives an order to the executor of this node. */

@@ -26,7 +26,7 @@ public final class Reports {
   /**
    * Adds a report of an event; the caller sends it if there is a leader.
    *
-   * @param nowMs ms since the epoch
+   * @param nowMs monotonic time, in ms
    */
   public Report add(Event event, String about, long nowMs) {
     if (open.isEmpty()) {

@@ -62,7 +62,7 @@ public final class FencingHistory {
             request.target(),
             request.action(),
             origin,
-            core.nowMs(),
+            core.wallMs(),
             result.succeeded() ? "done" : "failed",
             result.reason(),
             tookMs));
@@ -75,7 +75,7 @@ public final class FencingHistory {
 
   /** Adds the operator's confirmation that a node is down. */
   void confirmed(String target) {
-    add(new Fencing(target, "off", "operator", core.nowMs(), "confirmed", "", 0));
+    add(new Fencing(target, "off", "operator", core.wallMs(), "confirmed", "", 0));
   }
 
   private void add(Fencing fencing) {
@@ -101,7 +101,7 @@ public final class FencingHistory {
       }
       if (!one.origin().equals(CLUSTER) && !one.origin().equals(EARLIER_LEADER)) {
         rounds = 0; // by a client or operator
-      } else if (core.nowMs() - one.atMs() < ROUNDS_MS && !isSame(last, one)) {
+      } else if (core.wallMs() - one.atMs() < ROUNDS_MS && !isSame(last, one)) {
         rounds++;
       }
       last = one;

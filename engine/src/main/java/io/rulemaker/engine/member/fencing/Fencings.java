@@ -43,6 +43,7 @@ public final class Fencings {
     private final Consumer<FencingResult> client;
     private final Set<String> tried = new HashSet<>();
     private final long beganMs = core.nowMs();
+    private final long beganWallMs = core.wallMs();
     private String fencer;
     private FencingResult worst;
     private boolean forOneOnly;
@@ -386,7 +387,7 @@ public final class Fencings {
               one.order.request().target(),
               one.order.request().action(),
               one.origin,
-              one.beganMs,
+              one.beganWallMs,
               "pending",
               "by " + one.fencer,
               0));

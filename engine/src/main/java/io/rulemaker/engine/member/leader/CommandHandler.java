@@ -77,7 +77,7 @@ public record CommandHandler(Core core, Leadership leader) {
       return;
     }
     try {
-      Access.of(asked, leader.control().cib(), core.nowMs()).check(asked.command());
+      Access.of(asked, leader.control().cib(), core.wallMs()).check(asked.command());
     } catch (Access.Denied e) {
       client.accept(e.reply());
       return;

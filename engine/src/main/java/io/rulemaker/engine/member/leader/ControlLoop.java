@@ -159,7 +159,7 @@ public final class ControlLoop {
   Effects step(List<Event> news) {
     List<Event> events = complete.apply(news);
     recorder.stepping(events);
-    Effects effects = controller.step(events, core.nowMs());
+    Effects effects = controller.step(events, core.wallMs());
     recorder.stepped();
     return effects;
   }
@@ -183,6 +183,11 @@ public final class ControlLoop {
   /** Checks whether other policies are to be used from now on. */
   public void policiesChanged() {
     decisions.policiesChanged().ifPresent(this::take);
+  }
+
+  /** Schedules again, because date rules may apply differently after the clock was set. */
+  public void clockStepped() {
+    take(new Event.ClockStepped());
   }
 
   /** Takes a decision. */

@@ -100,7 +100,7 @@ final class Departures {
   }
 
   private void begin(String node) {
-    String now = Long.toString(Math.floorDiv(core.nowMs(), 1000L));
+    String now = Long.toString(Math.floorDiv(core.wallMs(), 1000L));
     term.whenSure(
         () -> {
           leaving.put(node, controller.decision());

@@ -212,7 +212,7 @@ public final class Leadership implements WritingLeader {
 
   /** Takes the decision of policies in shadow mode. */
   public void shadowDecided(MemberInput.ShadowDecided news) {
-    publisher.shadow(news, core.nowMs());
+    publisher.shadow(news, core.wallMs());
     publish();
   }
 

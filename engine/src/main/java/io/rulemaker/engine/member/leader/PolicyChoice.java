@@ -53,7 +53,7 @@ public final class PolicyChoice {
       if (policies.isEmpty()) {
         return null; // the operator removed all policies
       }
-      if (failure == null || failure.untilMs() <= core.nowMs()) {
+      if (failure == null || failure.untilMs() <= core.wallMs()) {
         return policies;
       }
     }
@@ -108,7 +108,7 @@ public final class PolicyChoice {
   void tryAgain() {
     SetAside last = core.policySets().isEmpty() ? null : known.setAside(core.policySets().get(0));
     if (last != null && last.times() <= MOST_TRIALS) {
-      known = known.failed(new SetAside(last.policies(), last.times(), core.nowMs(), last.why()));
+      known = known.failed(new SetAside(last.policies(), last.times(), core.wallMs(), last.why()));
     }
   }
 
@@ -130,7 +130,7 @@ public final class PolicyChoice {
   private void setAside(String policies, long pauseMs, String why) {
     SetAside before = known.setAside(policies);
     int times = before == null ? 0 : before.times();
-    long untilMs = core.nowMs() + (pauseMs << Math.min(times, MOST_DOUBLINGS));
+    long untilMs = core.wallMs() + (pauseMs << Math.min(times, MOST_DOUBLINGS));
     known = known.failed(new SetAside(policies, times + 1, untilMs, why));
   }
 }

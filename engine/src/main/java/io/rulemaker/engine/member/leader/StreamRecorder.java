@@ -64,7 +64,7 @@ final class StreamRecorder {
 
   private SegmentBegun checkpoint() {
     int own = policies.next() == null ? 0 : core.ownRules();
-    return controller.checkpoint(core.nowMs()).withOwnPolicies(own);
+    return controller.checkpoint(core.wallMs()).withOwnPolicies(own);
   }
 
   /** Notes that a decision is about to be made. */
@@ -80,7 +80,7 @@ final class StreamRecorder {
       undecided();
     }
     events = news;
-    beganMs = core.nowMs();
+    beganMs = core.wallMs();
     decisions.clear();
   }
 
@@ -131,8 +131,8 @@ final class StreamRecorder {
   }
 
   private void add(Recording what) {
-    lines.add(new Line(++last, core.nowMs(), what));
-    while (lines.size() > MOST_LINES || lines.peek().atMs() < core.nowMs() - KEPT_MS) {
+    lines.add(new Line(++last, core.wallMs(), what));
+    while (lines.size() > MOST_LINES || lines.peek().atMs() < core.wallMs() - KEPT_MS) {
       lines.remove();
     }
   }

@@ -167,6 +167,9 @@ public final class Member implements Participant {
       happened(happened);
     } else if (input instanceof MemberInput.Asked asked) {
       asked(asked.request(), asked.command());
+    } else if (input instanceof MemberInput.ClockStepped stepped) {
+      core.setWallOffsetMs(stepped.offsetMs());
+      role.ifLeading(leader -> leader.control().clockStepped());
     } else if (input instanceof MemberInput.TimerFired fired) {
       role.timer(fired.timer());
     }

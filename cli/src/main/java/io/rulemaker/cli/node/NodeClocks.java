@@ -1,0 +1,65 @@
+package io.rulemaker.cli.node;
+
+import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.engine.port.Clock;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The two clocks of a node. Leases and timeouts use the monotonic clock, because setting the date
+ * must neither end nor extend a lease. Rules, lifetimes and timestamps use the wall clock.
+ */
+final class NodeClocks {
+  /** Interval at which {@link #detectStep} should be called, in ms. */
+  static final long CHECK_MS = 250;
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeClocks.class);
+
+  /** Smaller differences are ignored, in ms. NTP slews both clocks alike, so they do not drift. */
+  private static final long MIN_STEP_MS = 100;
+
+  private final Clock wall;
+  private final Clock monotonic;
+  private long offsetMs;
+
+  NodeClocks() {
+    this(System::currentTimeMillis, System::nanoTime);
+  }
+
+  /**
+   * @param wall returns the date; may jump
+   * @param nanoTime returns a monotonic time with any origin, in ns
+   */
+  NodeClocks(Clock wall, LongSupplier nanoTime) {
+    long startNanos = nanoTime.getAsLong();
+    long startMs = wall.nowMs();
+    this.wall = wall;
+    this.monotonic = () -> startMs + (nanoTime.getAsLong() - startNanos) / 1_000_000;
+  }
+
+  Clock wall() {
+    return wall;
+  }
+
+  /** Returns a clock that never jumps. It equals the wall clock until that is first stepped. */
+  Clock monotonic() {
+    return monotonic;
+  }
+
+  /** Returns the input for the member if the wall clock was stepped since the last call. */
+  synchronized Optional<MemberInput> detectStep() {
+    // The process may be paused between two readings, so they only give bounds of the offset.
+    long beforeMs = monotonic.nowMs();
+    long wallMs = wall.nowMs();
+    long afterMs = monotonic.nowMs();
+    long closestMs = Math.max(wallMs - afterMs, Math.min(wallMs - beforeMs, offsetMs));
+    if (Math.abs(closestMs - offsetMs) < MIN_STEP_MS) {
+      return Optional.empty();
+    }
+    LOG.warn("The system clock was stepped by {} ms; leases are unaffected", closestMs - offsetMs);
+    offsetMs = closestMs;
+    return Optional.of(new MemberInput.ClockStepped(offsetMs));
+  }
+}
