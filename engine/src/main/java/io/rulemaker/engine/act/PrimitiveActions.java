@@ -60,9 +60,23 @@ final class PrimitiveActions {
     }
     restart();
     changeRole();
+    repeatPendingPromotion();
     RecurringOperations.create(cluster, resource);
     if (migrates) {
       MigrationActions.create(cluster, resource, current);
+    }
+  }
+
+  /**
+   * A pending promotion counts as the promoted role, so that no other instance is promoted. It is
+   * requested again, or its dependents would start before it has completed. The node runs the
+   * repetition after the pending operation.
+   */
+  private void repeatPendingPromotion() {
+    if (resource.seen.pendingTask() == Task.PROMOTE
+        && resource.seen.pendingNode() == placement.assigned()
+        && resource.nextRole() == Role.PROMOTED) {
+      steps.perform(RoleStep.Kind.PROMOTE, false);
     }
   }
 
