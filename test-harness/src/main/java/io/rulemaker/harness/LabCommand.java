@@ -25,7 +25,7 @@ import picocli.CommandLine.ScopeType;
     name = "lab",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
-    subcommands = {LabApplicationsCommand.class, LabBenchCommand.class},
+    subcommands = {LabApplicationsCommand.class, LabBenchCommand.class, LabFailoverCommand.class},
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Hosts on this machine, each with its own processes, network and files: a cluster to try, and"

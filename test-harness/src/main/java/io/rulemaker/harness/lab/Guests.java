@@ -18,6 +18,9 @@ public final class Guests {
   /** Two empty block devices that are attached to all guests. */
   public static final List<String> SHARED_DISKS = List.of("/dev/ubdc", "/dev/ubdd");
 
+  /** The address of a guest on its management link, in the network namespace of its host. */
+  public static final String MANAGEMENT_ADDRESS = "169.254.0.2";
+
   /** A guest has one slow processor: a busy one can miss heartbeats for the default second. */
   public static final Duration LOSS_DETECTION = Duration.ofSeconds(4);
 

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Runs the witness of a lab's two members on the client. */
-final class LabWitness implements AutoCloseable {
+public final class LabWitness implements AutoCloseable {
   private final Path folder;
   private final List<String> command;
   private final String address;
   private Process process;
 
   /** Starts it. */
-  LabWitness(Lab lab) throws LabException {
+  public LabWitness(Lab lab) throws LabException {
     try {
       this.folder = Files.createTempDirectory("rulemaker-witness");
       Path keyFile = folder.resolve("witness.key");
@@ -42,7 +42,7 @@ final class LabWitness implements AutoCloseable {
   }
 
   /** Returns the address for the cluster's option. */
-  String address() {
+  public String address() {
     return address;
   }
 

@@ -1,0 +1,113 @@
+package io.rulemaker.harness;
+
+import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.harness.lab.GuestImage;
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabRequirements;
+import io.rulemaker.harness.lab.failover.FailoverResult;
+import io.rulemaker.harness.lab.failover.FailoverTrial;
+import io.rulemaker.harness.lab.failover.Fault;
+import io.rulemaker.harness.lab.failover.Setup;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Tests storage clusters on guest kernels. */
+@Command(
+    name = "failover",
+    mixinStandardHelpOptions = true,
+    description =
+        "Inject faults into storage clusters on guest kernels while clients write. Check that no"
+            + " acknowledged write is lost, that there are never two writers, and that the service"
+            + " returns.",
+    exitCodeList = {
+      "0:all checks passed",
+      "1:a check failed",
+      "64:wrong option or argument",
+      "69:this machine cannot run guest kernels",
+      "105:the packages have not been built"
+    })
+final class LabFailoverCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "SETUP",
+      description = "Test only these set-ups: ${COMPLETION-CANDIDATES}.")
+  private List<Setup> setups = List.of(Setup.values());
+
+  @Option(
+      names = "--fault",
+      split = ",",
+      paramLabel = "FAULT",
+      description = "Inject only these faults: ${COMPLETION-CANDIDATES}.")
+  private List<Fault> faults = List.of(Fault.values());
+
+  @Option(
+      names = "--runs",
+      paramLabel = "COUNT",
+      description = "Inject each fault this many times (default: ${DEFAULT-VALUE}).")
+  private int runs = 1;
+
+  @Option(
+      names = "--without-fencing",
+      description = "Disable fencing, to demonstrate that the checks can fail.")
+  private boolean withoutFencing;
+
+  @Option(
+      names = "--packages",
+      paramLabel = "DIR",
+      description =
+          "Install the .deb files in this directory (default: "
+              + GuestImage.DEFAULT_PACKAGES
+              + ").")
+  private Path packages;
+
+  @Option(
+      names = "--evidence",
+      paramLabel = "DIR",
+      description = "Keep the logs of a failed set-up here (default: ${DEFAULT-VALUE}).")
+  private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
+
+  LabFailoverCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws CommandFailure {
+    if (runs < 1) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "Invalid --runs '" + runs + "': expected 1 or more.");
+    }
+    if (setups.contains(Setup.DRBD) && !LabRequirements.has("mariadb")) {
+      throw new CommandFailure(
+          ExitCodes.UNAVAILABLE, "The set-up drbd needs the package mariadb-client: install it.");
+    }
+    FailoverTrial.Options options =
+        new FailoverTrial.Options(
+            LabCommand.guestImage(packages, console),
+            List.of(LabCommand.launcher()),
+            Collections.nCopies(runs, faults).stream().flatMap(List::stream).toList(),
+            !withoutFencing,
+            evidence);
+    Lab.removeAbandoned();
+    boolean passed = true;
+    for (Setup setup : setups) {
+      FailoverResult result = FailoverTrial.run(setup, options, this::print);
+      result.lines().forEach(this::print);
+      passed &= result.violations().isEmpty();
+    }
+    return passed ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+  }
+
+  private void print(String line) {
+    console.line(line);
+    console.flush();
+  }
+}

@@ -1,0 +1,42 @@
+package io.rulemaker.harness.lab.failover;
+
+import io.rulemaker.harness.lab.trial.DurationStatistics;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result of testing one set-up.
+ *
+ * @param outages one for each fault from which the cluster recovered
+ * @param acknowledged the number of acknowledged writes that were looked up in the storage
+ * @param lost how many of them were missing
+ * @param violations what went wrong; the test ends at the first fault that causes any
+ */
+public record FailoverResult(
+    Setup setup, List<Outage> outages, int acknowledged, int lost, List<String> violations) {
+
+  /** The longest time without an acknowledged write, from a fault until the full recovery. */
+  public record Outage(Fault fault, long milliseconds) {}
+
+  /** Returns the summary for the console. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s: %s; %d faults survived, %d writes acknowledged, %d lost"
+            .formatted(
+                setup,
+                violations.isEmpty() ? "passed" : "FAILED",
+                outages.size(),
+                acknowledged,
+                lost));
+    for (Fault fault : Fault.values()) {
+      List<Long> durations =
+          outages.stream().filter(each -> each.fault() == fault).map(Outage::milliseconds).toList();
+      if (!durations.isEmpty()) {
+        lines.add("  " + fault + " outage: " + new DurationStatistics(durations));
+      }
+    }
+    violations.forEach(violation -> lines.add("  " + violation));
+    return lines;
+  }
+}

@@ -1,0 +1,151 @@
+package io.rulemaker.harness.lab.failover;
+
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabHost;
+import io.rulemaker.harness.lab.trial.LabWitness;
+import io.rulemaker.harness.lab.trial.RulemakerStack;
+import io.rulemaker.harness.lab.trial.WebCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Installs a set-up on the guests of a lab, and does what its operator would do. */
+final class GuestCluster implements AutoCloseable {
+  /** For each step that the cluster takes on its own. */
+  private static final long TIMEOUT_MS = 300_000;
+
+  private static final long POLL_MS = 2_000;
+
+  /** Guests are slow, and the service stays where it is when a node returns. */
+  private static final String DEFAULTS =
+      "op_defaults timeout=90s\nrsc_defaults resource-stickiness=100\n";
+
+  private final Lab lab;
+  private final Setup setup;
+  private final boolean fencing;
+  private final RulemakerStack stack = new RulemakerStack();
+  private LabWitness witness;
+
+  GuestCluster(Lab lab, Setup setup, boolean fencing) {
+    this.lab = lab;
+    this.setup = setup;
+    this.fencing = fencing;
+  }
+
+  /** Prepares the storage, starts the cluster, and loads its configuration. */
+  void install() throws LabException {
+    String first = setup.members().get(0).name();
+    stack.install(lab);
+    lab.write(first, "/shared/journal.py", "644", resource("journal.py"));
+    lab.write(first, "/shared/setup.sh", "644", resource("common.sh") + resource(setup + ".sh"));
+    for (LabHost host : setup.storageHosts()) {
+      lab.script(host.name(), step("serve_storage"));
+    }
+    for (LabHost member : setup.members()) {
+      lab.script(member.name(), step("prepare"));
+    }
+    lab.script(first, step("format"));
+    for (LabHost member : setup.members()) {
+      lab.script(member.name(), "lab-service enable; systemctl start --no-block rulemaker");
+    }
+    await("the cluster forms", this::isSettled);
+    if (setup == Setup.WATCHDOG) {
+      enableWatchdogFencing(first);
+    }
+    String properties = fencing ? "" : "property stonith-enabled=false\n";
+    stack.load(lab, first, DEFAULTS + properties + resource(setup + ".crm"));
+  }
+
+  /** Two members can rely on their watchdogs only after the witness has received its vote. */
+  private void enableWatchdogFencing(String host) throws LabException {
+    witness = new LabWitness(lab);
+    String address = PeerLink.WITNESS + "=" + witness.address();
+    lab.run(host, "rulemaker", "property", "set", address, "stonith-watchdog-timeout=10s");
+    await("the witness has a vote", this::isSettled);
+  }
+
+  /** Waits for a condition. Polls slowly, because each query takes processor time from a guest. */
+  static void await(String what, WebCluster.Condition condition) throws LabException {
+    WebCluster.await(
+        what,
+        TIMEOUT_MS,
+        () -> {
+          Lab.pause(POLL_MS);
+          return condition.holds();
+        });
+  }
+
+  private String step(String function) {
+    return "FENCING=" + fencing + "; . /shared/setup.sh; " + function;
+  }
+
+  private static String resource(String name) throws LabException {
+    try (InputStream in = GuestCluster.class.getResourceAsStream(name)) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new LabException("cannot read [" + name + "]: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean isSettled() throws LabException {
+    for (LabHost member : setup.members()) {
+      if (!stack.isSettled(lab, member.name(), setup.members())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether both members are online and idle, and the storage is redundant. */
+  boolean isHealthy() throws LabException {
+    if (!isSettled()) {
+      return false;
+    }
+    for (LabHost member : setup.members()) {
+      if (stack.status(lab, member.name()).contains("<ban ")
+          || !lab.attempt(member.name(), "bash", "-c", step("is_healthy")).succeeded()) {
+        return false;
+      }
+    }
+    return isSettled();
+  }
+
+  /** Returns the nodes that a member reports as fenced after a time, in ms since the epoch. */
+  Set<String> fencedSince(long epochMs) throws LabException {
+    Set<String> fenced = new TreeSet<>();
+    for (LabHost member : setup.members()) {
+      for (Reply.Fencing event :
+          stack.state(lab, member.name()).map(Reply.State::fencings).orElse(List.of())) {
+        if (event.atMs() > epochMs
+            && !event.action().equals("on")
+            && !event.outcome().matches("pending|failed")) {
+          fenced.add(event.target());
+        }
+      }
+    }
+    return fenced;
+  }
+
+  /** Reads the ids of all writes from the storage, on the member that runs the service. */
+  Set<Long> storedIds(String active) throws LabException {
+    return lab.script(active, step("stored_ids"))
+        .lines()
+        .filter(line -> line.matches("\\d{1,18}"))
+        .map(Long::valueOf)
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public void close() throws LabException {
+    if (witness != null) {
+      witness.close();
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.rulemaker.harness.lab.failover;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The writes that servers have acknowledged, and the checks on them. Uses only what clients
+ * observe, never what the cluster reports. Thread-safe; times are ms on one monotonic clock.
+ */
+final class WriteHistory {
+  /**
+   * An acknowledged write.
+   *
+   * @param host the host that the client was connected to
+   * @param server identifies one run of the server process on that host
+   */
+  record Write(long id, String host, String server, long sentMs, long acknowledgedMs) {}
+
+  /**
+   * A period in which one server process was certainly accepting writes: from its first
+   * acknowledgement until its last acknowledged write was sent.
+   */
+  record Tenure(String host, long fromMs, long toMs) {}
+
+  private final AtomicLong ids = new AtomicLong();
+  private final List<Write> writes = new ArrayList<>();
+
+  /** Returns the current time on the clock of the history. */
+  static long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  /** Returns an id that no other write has. */
+  long nextId() {
+    return ids.incrementAndGet();
+  }
+
+  synchronized void add(Write write) {
+    writes.add(write);
+  }
+
+  /** Returns the writes so far to some of the hosts, in the order of their acknowledgement. */
+  synchronized List<Write> to(List<String> hosts) {
+    return writes.stream()
+        .filter(write -> hosts.contains(write.host()))
+        .sorted(Comparator.comparingLong(Write::acknowledgedMs))
+        .toList();
+  }
+
+  /** Returns the tenure of each server process on these hosts, the oldest first. */
+  List<Tenure> tenures(List<String> hosts) {
+    Map<String, Tenure> tenures = new LinkedHashMap<>();
+    for (Write write : to(hosts)) {
+      tenures.merge(
+          write.host() + " " + write.server(),
+          new Tenure(write.host(), write.acknowledgedMs(), write.sentMs()),
+          (first, next) -> new Tenure(first.host(), first.fromMs(), next.toMs()));
+    }
+    return List.copyOf(tenures.values());
+  }
+
+  /** Describes each case of a server that accepted a write after its successor had accepted one. */
+  List<String> twoWriters(List<String> hosts) {
+    List<String> violations = new ArrayList<>();
+    List<Tenure> tenures = tenures(hosts);
+    for (int i = 0; i < tenures.size(); i++) {
+      Tenure earlier = tenures.get(i);
+      for (Tenure later : tenures.subList(i + 1, tenures.size())) {
+        if (earlier.toMs() > later.fromMs()) {
+          violations.add(
+              "%s accepted a write %d ms after %s had taken over"
+                  .formatted(earlier.host(), earlier.toMs() - later.fromMs(), later.host()));
+        }
+      }
+    }
+    return violations;
+  }
+
+  /** Returns the ids of the writes that are missing from the storage. */
+  static List<Long> lost(List<Write> acknowledged, Set<Long> stored) {
+    return acknowledged.stream().map(Write::id).filter(id -> !stored.contains(id)).toList();
+  }
+
+  /** Returns the longest time without an acknowledgement from these hosts within a period. */
+  long longestOutageMs(List<String> hosts, long fromMs, long toMs) {
+    long longest = 0;
+    long previous = fromMs;
+    for (Write write : to(hosts)) {
+      if (write.acknowledgedMs() >= fromMs && write.acknowledgedMs() <= toMs) {
+        longest = Math.max(longest, write.acknowledgedMs() - previous);
+        previous = write.acknowledgedMs();
+      }
+    }
+    return Math.max(longest, toMs - previous);
+  }
+
+  /** Returns whether one of these hosts has acknowledged a write that was sent after a time. */
+  boolean isServingSince(List<String> hosts, long sinceMs) {
+    return to(hosts).stream().anyMatch(write -> write.sentMs() > sinceMs);
+  }
+}
