@@ -108,6 +108,38 @@ class AgentToolsTest {
   }
 
   @Test
+  void reportsOnlyConnectedNodesAsOk() throws Exception {
+    assertEquals(new Ran(0, "Controller on n2 in state S_IDLE: ok\n"), run("crmadmin", "-S", "n2"));
+    assertEquals(new Ran(102, "Node n3 is not connected.\n"), run("crmadmin", "-S", "n3"));
+  }
+
+  @Test
+  void printsMembershipTimesAsWords() throws Exception {
+    cib.child("status").child("node_state").set("in_ccm", "1700000000").set("crmd", "0");
+
+    String output = run("cibadmin", "-Q").output();
+
+    assertTrue(output.contains("in_ccm=\"true\" crmd=\"offline\""), output);
+  }
+
+  @Test
+  void aChangeOfACibFileDoesNotReachTheCluster() throws Exception {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            folder.resolve("tools/cibadmin").toString(),
+            "-C",
+            "-X",
+            "<rsc_location id='l' rsc='dbs' node='n1' score='1'/>");
+    builder.environment().put("CIB_file", "copy.xml");
+    builder.environment().put("RULEMAKER_LAUNCHER", "echo");
+
+    String call = builder.start().inputReader(StandardCharsets.UTF_8).readLine();
+
+    assertTrue(call.startsWith("cibadmin -C -X <rsc_location"), call);
+    assertEquals(List.of(), commands);
+  }
+
+  @Test
   void setsAPromotionScore() throws Exception {
     for (String[] call :
         new String[][] {
