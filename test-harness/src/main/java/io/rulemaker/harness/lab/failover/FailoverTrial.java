@@ -92,6 +92,7 @@ public final class FailoverTrial {
       }
     } catch (LabException e) {
       violations.add(e.getMessage());
+      checkWriters(); // they may be the reason
     } finally {
       clients.forEach(WritingClient::close);
     }
@@ -124,7 +125,8 @@ public final class FailoverTrial {
       awaitRecovery(startEpochMs);
     }
     long outageMs = history.longestOutageMs(frontEnds, startMs, WriteHistory.nowMs());
-    check();
+    checkStorage();
+    checkWriters();
     if (violations.isEmpty()) {
       outages.add(new Outage(fault, outageMs));
     }
@@ -132,8 +134,11 @@ public final class FailoverTrial {
         .formatted(fault, before.host(), outageMs, current().host(), acknowledged, lost);
   }
 
-  private void check() throws LabException {
+  private void checkWriters() {
     history.twoWriters(members).forEach(each -> violations.add("Two writers: " + each));
+  }
+
+  private void checkStorage() throws LabException {
     List<Write> writes = history.to(names(setup.hosts()));
     List<Long> missing = WriteHistory.lost(writes, cluster.storedIds(current().host()));
     acknowledged = writes.size();
