@@ -3,8 +3,10 @@ package io.rulemaker.fencing;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.engine.port.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -158,6 +160,10 @@ public final class DeviceActions {
   private static Map<String, String> withTarget(
       FenceDevice device, String target, AgentMetadata metadata) {
     Map<String, String> parameters = new TreeMap<>(device.parameters());
+    if (GlueAgents.isPlugin(device.agent())) {
+      parameters.put("nodename", device.portOf(target)); // a plugin has no parameter for the plug
+      return parameters;
+    }
     parameters.put("nodename", target);
     String argument = device.hostArgument();
     if (argument == null) {
@@ -167,6 +173,30 @@ public final class DeviceActions {
       parameters.put(argument, device.portOf(target));
     }
     return parameters;
+  }
+
+  /** Returns the value by which a device identifies the machine of a node. */
+  CompletableFuture<String> address(FenceDevice device, String target) {
+    return agents
+        .metadata(device.agent())
+        .handle((metadata, problem) -> address(device, target, metadata));
+  }
+
+  private static String address(FenceDevice device, String target, AgentMetadata metadata) {
+    List<String> names = new ArrayList<>();
+    if (device.hostArgument() != null && !PLUG.contains(device.hostArgument())) {
+      names.add(device.hostArgument());
+    } else if (metadata != null && !GlueAgents.isPlugin(device.agent())) {
+      if (metadata.parameter("port_as_ip").isPresent()) {
+        names.addAll(List.of("ip", "ipaddr")); // a management board ignores the plug
+      }
+      names.addAll(PLUG);
+    }
+    return names.stream()
+        .map(device.parameters()::get)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(device.portOf(target));
   }
 
   /** Agents take {@code plug} and {@code port} as two names of one parameter. */

@@ -1,5 +1,6 @@
 package io.rulemaker.fencing;
 
+import io.rulemaker.engine.fence.FencingLevel;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.fencing.DeviceActions.Power;
 import java.util.ArrayList;
@@ -22,28 +23,103 @@ public final class DeviceCheck {
   }
 
   /**
-   * The answer of a device for a node.
+   * The result of asking a device about a node.
    *
-   * @param power UNKNOWN if the device gave no answer
-   * @param problem why it gave none; empty if it did
+   * @param power UNKNOWN if the device did not report it
+   * @param problem why the device cannot be relied on for this node; empty if it can
    */
   public record Answer(String device, Power power, String problem) {
     /** Returns whether the answer proves that the device reaches the node. */
     public boolean proves() {
-      return power != Power.UNKNOWN;
+      return problem.isEmpty();
     }
   }
 
-  /** Returns the answers of all devices that can fence a node; empty if there are none. */
-  public List<Answer> ask(FencingConfiguration configured, String node) {
+  /**
+   * Asks the devices that a fencing of a node would use; empty if there are none.
+   *
+   * @param online whether the node is known to be running
+   * @param nodes all nodes that are fenced by devices
+   */
+  public List<Answer> ask(
+      FencingConfiguration configured, String node, boolean online, List<String> nodes) {
     List<Answer> answers = new ArrayList<>();
     for (FenceDevice device : configured.devices()) {
-      if (targets.reaches(device, node).join()) {
-        DeviceActions.Result result = actions.perform(device, "status", node, TIMEOUT_MS).join();
-        Power power = DeviceActions.power(result);
-        answers.add(new Answer(device.id(), power, power == Power.UNKNOWN ? result.reason() : ""));
+      if (!isCandidate(configured, device, node)) {
+        continue;
+      }
+      DeviceTargets.Reach reach = targets.reach(device, node).join();
+      if (reach.reaches()) {
+        Answer answer = ask(device, node, online);
+        String other = answer.proves() ? confusedWith(configured, device, node, nodes) : null;
+        answers.add(
+            other == null
+                ? answer
+                : new Answer(
+                    device.id(),
+                    answer.power(),
+                    "it addresses the same machine for ["
+                        + other
+                        + "]; fix its pcmk_host_list, pcmk_host_map or plug"));
+      } else if (!reach.problem().isEmpty()) {
+        answers.add(new Answer(device.id(), Power.UNKNOWN, reach.problem()));
       }
     }
     return answers;
+  }
+
+  /** Returns whether answers prove a complete fencing level, or without levels any one device. */
+  public static boolean proves(FencingConfiguration configured, String node, List<Answer> answers) {
+    List<String> proven = answers.stream().filter(Answer::proves).map(Answer::device).toList();
+    List<FencingLevel> levels = configured.levels(node);
+    return levels.isEmpty()
+        ? !proven.isEmpty()
+        : levels.stream().anyMatch(level -> proven.containsAll(level.devices()));
+  }
+
+  private static boolean isCandidate(
+      FencingConfiguration configured, FenceDevice device, String node) {
+    List<FencingLevel> levels = configured.levels(node);
+    return levels.isEmpty()
+        || levels.stream().anyMatch(level -> level.devices().contains(device.id()));
+  }
+
+  private Answer ask(FenceDevice device, String node, boolean online) {
+    if (GlueAgents.contactsDevice(device.agent())) {
+      // "status" of a plugin only tests the connection to the device.
+      String problem = actions.perform(device, "status", node, TIMEOUT_MS).join().reason();
+      return new Answer(device.id(), Power.UNKNOWN, problem);
+    }
+    if (!actions.offers(device, "status").join() || !device.actionName("status").equals("status")) {
+      return new Answer(
+          device.id(),
+          Power.UNKNOWN,
+          "it cannot report the state of a node; test it with 'rulemaker fence node'");
+    }
+    DeviceActions.Result result = actions.perform(device, "status", node, TIMEOUT_MS).join();
+    Power power = DeviceActions.power(result);
+    String problem = power == Power.UNKNOWN ? result.reason() : "";
+    if (power == Power.OFF && online) {
+      problem =
+          actions.unfences(device).join()
+              ? "the node is online but not unfenced; check the meta attribute provides=unfencing"
+              : "it reports the node as off although it is online; it may address another machine";
+    }
+    return new Answer(device.id(), power, problem);
+  }
+
+  /** Returns another node for which a device would switch the same machine; null if none. */
+  private String confusedWith(
+      FencingConfiguration configured, FenceDevice device, String node, List<String> nodes) {
+    String address = actions.address(device, node).join();
+    for (String other : nodes) {
+      if (!other.equals(node)
+          && isCandidate(configured, device, other)
+          && address.equalsIgnoreCase(actions.address(device, other).join())
+          && targets.reaches(device, other).join()) {
+        return other;
+      }
+    }
+    return null;
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.fencing;
 
+import io.rulemaker.engine.fence.DeviceResources;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.port.Executor;
 import io.rulemaker.engine.port.ExitCode;
@@ -11,8 +12,8 @@ import java.util.function.Consumer;
 
 /**
  * Runs operations of resources of the class {@code stonith} (L-23): start registers the device on
- * this node, stop removes it, and monitor asks its agent. A device can be used without being
- * started.
+ * this node and monitors it once, stop removes it, and monitor asks its agent. A device can be used
+ * without being started.
  */
 public final class DeviceExecutor implements Executor {
   private final FenceAgents agents;
@@ -28,7 +29,7 @@ public final class DeviceExecutor implements Executor {
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
     String id = request.resource();
     switch (request.type()) {
-      case START -> whenDone.accept(register(request));
+      case START -> start(request, whenDone);
       case STOP -> {
         registered.remove(id);
         whenDone.accept(OperationResult.done(ExitCode.OK));
@@ -46,6 +47,16 @@ public final class DeviceExecutor implements Executor {
                   ExitCode.NOT_IMPLEMENTED,
                   ExecutionStatus.NOT_SUPPORTED,
                   "fence devices know no [" + request.task() + "]"));
+    }
+  }
+
+  /** A device that does not answer must not be shown as started. */
+  private void start(OperationRequest request, Consumer<OperationResult> whenDone) {
+    OperationResult registration = register(request);
+    if (registration.exitCode() == ExitCode.OK) {
+      monitor(request, whenDone);
+    } else {
+      whenDone.accept(registration);
     }
   }
 
@@ -68,7 +79,8 @@ public final class DeviceExecutor implements Executor {
   }
 
   private static FenceDevice device(OperationRequest request) {
-    return FenceDevice.of(request.resource(), request.agent().type(), request.parameters());
+    return FenceDevice.of(
+        DeviceResources.id(request.resource()), request.agent().type(), request.parameters());
   }
 
   private void monitor(OperationRequest request, Consumer<OperationResult> whenDone) {

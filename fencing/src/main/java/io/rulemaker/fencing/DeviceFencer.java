@@ -1,5 +1,7 @@
 package io.rulemaker.fencing;
 
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.fence.FencingLevel;
 import io.rulemaker.engine.port.FencingRequest;
 import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.FencingResult.Outcome;
@@ -53,6 +55,19 @@ public final class DeviceFencer {
   public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
     fence(configuration.get(), request)
         .handle((result, problem) -> problem == null ? result : broken(problem))
+        .thenAccept(whenDone);
+  }
+
+  /** Fences a node with the devices of a CIB that is not stored yet. */
+  void fenceWith(Element proposed, FencingRequest request, Consumer<FencingResult> whenDone) {
+    List<String> problems = new ArrayList<>();
+    fence(configuration.get().reread(proposed, problems::add), request)
+        .exceptionally(DeviceFencer::broken)
+        .thenApply(
+            result ->
+                result.succeeded() || problems.isEmpty()
+                    ? result
+                    : new FencingResult(result.outcome(), problems.get(0), result.device()))
         .thenAccept(whenDone);
   }
 

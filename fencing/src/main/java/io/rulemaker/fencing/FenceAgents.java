@@ -7,6 +7,7 @@ import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,11 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Runs the fence agents of this machine. They read {@code name=value} lines from standard input, so
- * that the list of processes shows no passwords.
+ * that the list of processes shows no passwords. For the plugins of cluster-glue see {@link
+ * GlueAgents}.
  */
 public final class FenceAgents {
   private static final long METADATA_TIMEOUT_MS = 10_000;
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  private static final Map<String, String> ENVIRONMENT =
+      Map.of("PATH", PATH, "HOME", "/root", "LC_ALL", "C.UTF-8");
 
   private final Path directory;
   private final AgentHost host;
@@ -42,6 +47,10 @@ public final class FenceAgents {
 
   /** Returns whether an agent is installed. */
   public boolean has(String agent) {
+    if (GlueAgents.isPlugin(agent)) {
+      return host.isProgram(directory.resolve(GlueAgents.PROGRAM))
+          && GlueAgents.isInstalled(agent, host);
+    }
     return agent.matches("[A-Za-z0-9_.-]+") && host.isProgram(directory.resolve(agent));
   }
 
@@ -61,7 +70,9 @@ public final class FenceAgents {
         .thenAccept(
             outcome -> {
               try {
-                AgentMetadata metadata = MetadataReader.read(agent, outcome.output());
+                AgentMetadata printed = MetadataReader.read(agent, outcome.output());
+                AgentMetadata metadata =
+                    GlueAgents.isPlugin(agent) ? GlueAgents.withFenceActions(printed) : printed;
                 known.put(agent, metadata);
                 answer.complete(metadata);
               } catch (MetadataException e) {
@@ -81,25 +92,38 @@ public final class FenceAgents {
    */
   CompletableFuture<ProcessOutcome> run(
       String agent, String action, Map<String, String> parameters, long timeoutMs) {
-    CompletableFuture<ProcessOutcome> answer = new CompletableFuture<>();
     if (!has(agent)) {
-      answer.complete(
-          new ProcessOutcome(
-              ProcessOutcome.Ending.NOT_STARTED,
-              -1,
-              "",
-              "fence agent [" + agent + "] is not installed: no " + directory.resolve(agent),
-              0));
-      return answer;
+      return notStarted("fence agent [" + agent + "] is not installed on this node");
     }
-    ProcessSpec spec =
-        new ProcessSpec(
-            List.of(directory.resolve(agent).toString()),
-            Map.of("PATH", PATH, "HOME", "/root", "LC_ALL", "C.UTF-8"),
-            input(action, parameters),
-            timeoutMs);
+    if (GlueAgents.isPlugin(agent)) {
+      return runPlugin(agent, action, parameters, timeoutMs);
+    }
+    List<String> command = List.of(directory.resolve(agent).toString());
+    return run(new ProcessSpec(command, ENVIRONMENT, input(action, parameters), timeoutMs));
+  }
+
+  private CompletableFuture<ProcessOutcome> runPlugin(
+      String plugin, String action, Map<String, String> parameters, long timeoutMs) {
+    List<String> command =
+        new ArrayList<>(List.of(directory.resolve(GlueAgents.PROGRAM).toString()));
+    if (!command.addAll(GlueAgents.arguments(plugin, action, parameters.get("nodename")))) {
+      return notStarted("fence agent [" + plugin + "] has no action [" + action + "]");
+    }
+    Map<String, String> environment = new TreeMap<>(parameters);
+    environment.keySet().removeIf(name -> name.contains("="));
+    environment.putAll(ENVIRONMENT);
+    return run(new ProcessSpec(command, environment, "", timeoutMs));
+  }
+
+  private CompletableFuture<ProcessOutcome> run(ProcessSpec spec) {
+    CompletableFuture<ProcessOutcome> answer = new CompletableFuture<>();
     host.run(spec, answer::complete);
     return answer;
+  }
+
+  private static CompletableFuture<ProcessOutcome> notStarted(String reason) {
+    return CompletableFuture.completedFuture(
+        new ProcessOutcome(ProcessOutcome.Ending.NOT_STARTED, -1, "", reason, 0));
   }
 
   private static String input(String action, Map<String, String> parameters) {

@@ -1,5 +1,6 @@
 package io.rulemaker.fencing;
 
+import io.rulemaker.engine.fence.HostMap;
 import io.rulemaker.engine.value.Durations;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +45,10 @@ public final class FenceDevice {
           boolean ours = name.startsWith("pcmk_") || name.equals("provides");
           (ours ? settings : parameters).put(name, value);
         });
+    // The deprecated way to keep a fenced node off.
+    if ("off".equals(parameters.get("action"))) {
+      settings.putIfAbsent("pcmk_reboot_action", "off");
+    }
     this.map = HostMap.parse(settings.getOrDefault("pcmk_host_map", ""));
     String list = settings.getOrDefault("pcmk_host_list", "");
     this.hosts = list.isBlank() ? List.of() : HostMap.hosts(list);

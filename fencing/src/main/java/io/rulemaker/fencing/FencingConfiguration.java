@@ -7,12 +7,12 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.config.Parameters;
 import io.rulemaker.engine.fence.DeviceResources;
+import io.rulemaker.engine.fence.FencingLevel;
+import io.rulemaker.engine.fence.FencingTopology;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,25 +26,25 @@ public final class FencingConfiguration {
   private final String node;
   private final List<FenceDevice> devices;
   private final List<FenceDevice> foreignDevices;
-  private final List<FencingLevel> levels;
-  private final Map<String, Map<String, String>> attributes;
+  private final FencingTopology topology;
+  private final long nowSeconds;
 
   private FencingConfiguration(
       String node,
       List<FenceDevice> devices,
       List<FenceDevice> foreignDevices,
-      List<FencingLevel> levels,
-      Map<String, Map<String, String>> attributes) {
+      FencingTopology topology,
+      long nowSeconds) {
     this.node = node;
     this.devices = List.copyOf(devices);
     this.foreignDevices = List.copyOf(foreignDevices);
-    this.levels = List.copyOf(levels);
-    this.attributes = Map.copyOf(attributes);
+    this.topology = topology;
+    this.nowSeconds = nowSeconds;
   }
 
   /** Makes a configuration of devices in order of preference, without topology. */
   public static FencingConfiguration ofDevices(List<FenceDevice> devices) {
-    return new FencingConfiguration("", devices, List.of(), List.of(), Map.of());
+    return new FencingConfiguration("", devices, List.of(), FencingTopology.NONE, 0);
   }
 
   /**
@@ -77,7 +77,7 @@ public final class FencingConfiguration {
       }
     }
     return new FencingConfiguration(
-        node, usable, foreign, levels(cluster, problems), attributes(cluster));
+        node, usable, foreign, FencingTopology.of(cluster, problems), cluster.now);
   }
 
   /**
@@ -103,28 +103,9 @@ public final class FencingConfiguration {
     return of(new Scheduler(PolicySet.builtIn()).observe(snapshot), node, problems);
   }
 
-  private static List<FencingLevel> levels(Cluster cluster, Consumer<String> problems) {
-    List<FencingLevel> levels = new ArrayList<>();
-    Element topology = cluster.document.configuration("fencing-topology");
-    if (topology != null) {
-      for (Element element : topology.children("fencing-level")) {
-        try {
-          levels.add(FencingLevel.read(element));
-        } catch (IllegalArgumentException e) {
-          problems.accept(e.getMessage());
-        }
-      }
-    }
-    levels.sort(Comparator.comparingInt(FencingLevel::index));
-    return levels;
-  }
-
-  private static Map<String, Map<String, String>> attributes(Cluster cluster) {
-    Map<String, Map<String, String>> attributes = new HashMap<>();
-    for (Node node : cluster.nodes) {
-      attributes.put(node.name, Map.copyOf(node.attributes));
-    }
-    return attributes;
+  /** Reads another CIB for the same node and time. */
+  FencingConfiguration reread(Element cib, Consumer<String> problems) {
+    return of(cib, nowSeconds, node, problems);
   }
 
   /** Returns all devices that this node may use, in order of preference. */
@@ -152,26 +133,8 @@ public final class FencingConfiguration {
     return null;
   }
 
-  /**
-   * Returns the levels for a node in ascending order; empty if any device may be tried. Levels that
-   * name the node take precedence over patterns, and patterns over attributes.
-   */
+  /** Returns the levels for a node in ascending order; empty if any device may be tried. */
   List<FencingLevel> levels(String target) {
-    for (FencingLevel.Kind kind : FencingLevel.Kind.values()) {
-      List<FencingLevel> found = new ArrayList<>();
-      for (FencingLevel level : levels) {
-        if (level.kind() == kind && level.isFor(target, attributesOf(target))) {
-          found.add(level);
-        }
-      }
-      if (!found.isEmpty()) {
-        return found;
-      }
-    }
-    return List.of();
-  }
-
-  private Map<String, String> attributesOf(String target) {
-    return attributes.getOrDefault(target, Map.of());
+    return topology.levels(target);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.fencing;
 
+import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.port.FencingResult;
@@ -27,8 +28,12 @@ public final class LocalFencer {
     this.results = results;
   }
 
-  /** Starts fencing on a timer thread, because reading the device configuration can be slow. */
-  public void fence(FenceNode action) {
+  /**
+   * Starts fencing on a timer thread, because reading the device configuration can be slow.
+   *
+   * @param proposed the CIB whose devices to use; null for the stored one
+   */
+  public void fence(FenceNode action, Element proposed) {
     Consumer<FencingResult> report =
         result -> results.accept(new FencingFinished(action.key(), action.request(), result));
     if (action.epoch() < highestTerm) {
@@ -37,6 +42,10 @@ public final class LocalFencer {
       return;
     }
     highestTerm = action.epoch();
-    timers.after(0, () -> devices.fence(action.request(), report));
+    if (proposed == null) {
+      timers.after(0, () -> devices.fence(action.request(), report));
+    } else {
+      timers.after(0, () -> devices.fenceWith(proposed, action.request(), report));
+    }
   }
 }

@@ -138,6 +138,16 @@ class AgentCallsTest {
   }
 
   @Test
+  void aPortOfAHostMapMayContainSeparators() {
+    assertCalls("off", POWER.strip() + " pcmk_host_map='n1:1;n2:rack\\ 2=b'", "power off rack 2=b");
+  }
+
+  @Test
+  void theDeprecatedParameterActionKeepsTheNodeOff() {
+    assertCalls("reboot", POWER.strip() + " action=off", "power off n2");
+  }
+
+  @Test
   void theListOfAnAgentIsComparedWithoutCase() {
     assertCalls("off", POWER, "power off n2");
   }

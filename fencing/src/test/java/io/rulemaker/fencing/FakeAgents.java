@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  * Fence agents that answer at once and record what they switch. The name selects the metadata:
  * {@code fence_power} can reboot, {@code fence_onoff} cannot, {@code fence_fabric} unfences, {@code
  * fence_local} unfences on the target, and {@code fence_self} switches off only on the target. The
- * parameter {@code fail} names an action that fails.
+ * parameter {@code fail} names an action that fails, and with the parameter {@code off} every
+ * target is off.
  */
 final class FakeAgents implements AgentHost {
   private static final Map<String, String> ACTIONS =
@@ -73,7 +74,10 @@ final class FakeAgents implements AgentHost {
       case "status", "monitor" -> {}
       default -> calls.add(input.get("label") + " " + action + " " + input.get("plug"));
     }
-    int exitCode = action.equals(input.get("fail")) ? 1 : 0;
+    int exitCode =
+        action.equals(input.get("fail"))
+            ? 1
+            : action.equals("status") && input.containsKey("off") ? 2 : 0;
     whenDone.accept(new ProcessOutcome(ProcessOutcome.Ending.EXITED, exitCode, output, "", 0));
   }
 }

@@ -161,12 +161,12 @@ class FencingTest {
   void aCheckAsksAndSwitchesNothing() throws IOException {
     DeviceCheck check = new DeviceCheck(agents, System::currentTimeMillis);
     FencingConfiguration configured = FencingConfiguration.ofDevices(List.of(device()));
-    assertTrue(check.ask(configured, "n1").get(0).proves());
-    assertEquals(List.of(), check.ask(configured, "n9"));
+    assertTrue(check.ask(configured, "n1", true, List.of()).get(0).proves());
+    assertEquals(List.of(), check.ask(configured, "n9", true, List.of()));
     assertEquals("on", power("p1"));
     FenceDevice broken = FenceDevice.of("gone", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
     DeviceCheck.Answer answer =
-        check.ask(FencingConfiguration.ofDevices(List.of(broken)), "n1").get(0);
+        check.ask(FencingConfiguration.ofDevices(List.of(broken)), "n1", true, List.of()).get(0);
     assertFalse(answer.proves());
     assertTrue(answer.problem().contains("fence_nosuch"), answer.problem());
   }
@@ -180,6 +180,13 @@ class FencingTest {
     assertEquals(0, operation(executor, "fence_test", "stop").exitCode());
     assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
     assertEquals(5, operation(executor, "fence_nosuch", "start").exitCode());
+  }
+
+  @Test
+  void aDeviceThatDoesNotAnswerFailsToStart() {
+    power = power.resolve("missing");
+    assertEquals(
+        1, operation(new DeviceExecutor(agents, actions), "fence_test", "start").exitCode());
   }
 
   private OperationResult operation(DeviceExecutor executor, String agent, String task) {

@@ -9,6 +9,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
+import io.rulemaker.fencing.DeviceActions;
 import io.rulemaker.fencing.DeviceCheck;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.FencingConfiguration;
@@ -168,25 +169,30 @@ final class FenceCommand {
               new FenceAgents(Path.of("/usr/sbin"), processes),
               () -> System.nanoTime() / 1_000_000,
               sbd);
-      for (Node node : cluster.nodes) {
-        if (!node.isGuest()) {
-          List<DeviceCheck.Answer> answers = check.ask(devices, node.name);
-          answers.forEach(answer -> session.line(line(node, answer)));
-          // Mostly a host may not use the device that switches it.
-          boolean others =
-              answers.isEmpty() && node.name.equals(state.node()) && !reach.isOutOfReach(node);
-          if (others) {
-            session.line(node.name + ": its device is for the other hosts; check there, too");
-          } else if (answers.isEmpty()) {
-            session.line(node.name + ": NO DEVICE, " + unreached(state.node(), node, reach));
-          }
-          boolean answered = answers.stream().anyMatch(DeviceCheck.Answer::proves);
-          proven &= answered || others;
-          if (answered && node.online()) {
-            String now = Long.toString(LiveSession.nowSeconds());
-            Event proof = new Event.AttributeChanged(node.name, FenceProofs.ATTRIBUTE, now);
-            LiveSession.expect(Reply.Done.class, session.ask(new Command.Happen(proof)));
-          }
+      List<Node> nodes = cluster.nodes.stream().filter(node -> !node.isGuest()).toList();
+      List<String> names = nodes.stream().map(node -> node.name).toList();
+      for (Node node : nodes) {
+        List<DeviceCheck.Answer> answers = check.ask(devices, node.name, node.online(), names);
+        answers.forEach(answer -> session.line(line(node, answer)));
+        boolean possible = !reach.isOutOfReach(node);
+        boolean verified = possible && DeviceCheck.proves(devices, node.name, answers);
+        // A host is usually banned from the device that switches it.
+        boolean others = possible && answers.isEmpty() && node.name.equals(state.node());
+        if (others) {
+          session.line(node.name + ": its device is for the other hosts; check there, too");
+        } else if (answers.isEmpty() || !possible) {
+          session.line(node.name + ": NO DEVICE, " + unreached(state.node(), node, reach));
+        } else if (!verified && answers.stream().anyMatch(DeviceCheck.Answer::proves)) {
+          session.line(node.name + ": NOT VERIFIED: no fencing level has all its devices verified");
+        }
+        proven &= verified || others;
+        if (node.online() && !answers.isEmpty()) {
+          String value =
+              verified
+                  ? FenceProofs.value(LiveSession.nowSeconds(), state.cib())
+                  : FenceProofs.failed(LiveSession.nowSeconds());
+          Event proof = new Event.AttributeChanged(node.name, FenceProofs.ATTRIBUTE, value);
+          LiveSession.expect(Reply.Done.class, session.ask(new Command.Happen(proof)));
         }
       }
     }
@@ -199,12 +205,14 @@ final class FenceCommand {
   }
 
   private static String line(Node node, DeviceCheck.Answer answer) {
-    return node.name
-        + ": "
-        + answer.device()
-        + (answer.proves()
-            ? " answers, it is " + answer.power().name().toLowerCase(Locale.ROOT)
-            : " DOES NOT ANSWER: " + answer.problem());
+    String prefix = node.name + ": " + answer.device();
+    boolean known = answer.power() != DeviceActions.Power.UNKNOWN;
+    if (!answer.proves()) {
+      return prefix + (known ? " IS NOT VERIFIED: " : " DOES NOT ANSWER: ") + answer.problem();
+    }
+    return known
+        ? prefix + " answers, it is " + answer.power().name().toLowerCase(Locale.ROOT)
+        : prefix + " answers; its agent cannot report the power state";
   }
 
   private static String unreached(String here, Node node, DeviceReach reach) {

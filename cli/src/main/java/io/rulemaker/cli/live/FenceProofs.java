@@ -1,5 +1,8 @@
 package io.rulemaker.cli.live;
 
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FencingDigest;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
@@ -9,35 +12,66 @@ import java.util.TreeMap;
 
 /** When it was last seen that a device can switch a node: by a check, or by a fencing. */
 public final class FenceProofs {
-  /** The transient attribute of a node that keeps when a device last answered for it. */
+  /**
+   * The transient attribute with the last check of a node: {@code SECONDS:DIGEST} with the {@link
+   * FencingDigest} of the devices that passed it, or {@code SECONDS:failed}.
+   */
   static final String ATTRIBUTE = "fence-proof";
 
   private FenceProofs() {}
 
+  /** The outcome of a check or of a fencing. */
+  private record Evidence(long atSeconds, boolean proves) {}
+
+  /** Returns the attribute's value for a check that passed. */
+  static String value(long nowSeconds, Element cib) {
+    return nowSeconds + ":" + FencingDigest.of(cib);
+  }
+
+  /** Returns the attribute's value for a check that failed. */
+  static String failed(long nowSeconds) {
+    return nowSeconds + ":failed";
+  }
+
   /**
    * The last proof for each node that is to be fenced by devices, in epoch seconds; 0 if there is
-   * none. Empty without fencing.
+   * none. A change of the devices, a failed check and a failed fencing each void earlier proofs.
+   * Empty without fencing.
    */
   public static Map<String, Long> of(Reply.State state, Cluster cluster) {
     Map<String, Long> proofs = new TreeMap<>();
     if (cluster.options().fencingEnabled && cluster.fencingAvailable()) {
+      String digest = FencingDigest.of(state.cib());
+      DeviceReach reach = new DeviceReach(cluster);
       for (Node node : cluster.nodes) {
         if (!node.isGuest()) {
-          String checked = TransientAttributes.of(state.cib(), node.name).get(ATTRIBUTE);
-          boolean known = checked != null && checked.matches("\\d{1,12}");
-          proofs.put(node.name, known ? Long.parseLong(checked) : 0);
+          Evidence last = lastEvidence(state, node.name, digest);
+          proofs.put(node.name, last.proves() && !reach.isOutOfReach(node) ? last.atSeconds() : 0);
         }
-      }
-    }
-    for (Reply.Fencing fencing : state.fencings()) {
-      if (fencing.outcome().equals("done") && !fencing.action().equals("on")) {
-        proofs.computeIfPresent(
-            fencing.target(), (node, at) -> Math.max(at, fencing.atMs() / 1000));
       }
     }
     // Whatever worked earlier is no evidence while the node cannot be fenced.
     SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> proofs.replace(node, 0L));
     return proofs;
+  }
+
+  private static Evidence lastEvidence(Reply.State state, String node, String digest) {
+    String checked = TransientAttributes.of(state.cib(), node).get(ATTRIBUTE);
+    Evidence last = new Evidence(0, false);
+    if (checked != null && checked.matches("\\d{1,12}:.+")) {
+      String[] parts = checked.split(":", 2);
+      last = new Evidence(Long.parseLong(parts[0]), parts[1].equals(digest));
+    }
+    for (Reply.Fencing fencing : state.fencings()) {
+      boolean ended = fencing.outcome().equals("done") || fencing.outcome().equals("failed");
+      boolean done = fencing.outcome().equals("done");
+      // Unfencing proves nothing, but a device that fails to unfence may fail to fence, too.
+      boolean counts = ended && !(done && fencing.action().equals("on"));
+      if (counts && fencing.target().equals(node) && fencing.atMs() / 1000 >= last.atSeconds()) {
+        last = new Evidence(fencing.atMs() / 1000, done && digest.equals(fencing.deviceDigest()));
+      }
+    }
+    return last;
   }
 
   /** How old a proof is, in words. */

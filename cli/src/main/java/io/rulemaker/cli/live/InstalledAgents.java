@@ -7,6 +7,7 @@ import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.engine.port.AgentId;
 import io.rulemaker.fencing.FenceAgents;
+import io.rulemaker.fencing.GlueAgents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,8 +72,14 @@ final class InstalledAgents implements AutoCloseable {
               settings.ocfRoot().resolve("resource.d").resolve(provider), AgentSettings::isProgram);
       case "lsb" -> names(settings.initDirectory(), AgentSettings::isProgram);
       case "stonith" ->
-          names(fenceFolder, AgentSettings::isProgram).stream()
-              .filter(name -> name.startsWith("fence_"))
+          Stream.concat(
+                  names(fenceFolder, AgentSettings::isProgram).stream()
+                      .filter(name -> name.startsWith("fence_")),
+                  GlueAgents.SCRIPT_DIRECTORIES.stream()
+                      .flatMap(folder -> names(folder, AgentSettings::isProgram).stream())
+                      .map(name -> GlueAgents.EXTERNAL + name)
+                      .filter(fenceAgents::has))
+              .distinct()
               .toList();
       default ->
           UNITS.stream()

@@ -8,6 +8,7 @@ import io.rulemaker.agents.StartedStore;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.executor.ConnectionAgent;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.engine.port.Executor;
@@ -124,8 +125,8 @@ final class LocalWorker implements AutoCloseable {
   }
 
   /** Fences a node. */
-  void fence(Effect.FenceNode order) {
-    fencer.fence(order);
+  void fence(MemberOutput.Fence action) {
+    fencer.fence(action.order(), action.proposed());
   }
 
   /** Drops the waiting orders of earlier epochs. */

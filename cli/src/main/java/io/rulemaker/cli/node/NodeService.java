@@ -463,7 +463,9 @@ final class NodeService implements ClusterLink.Listener {
       if (leave.clean()) {
         sbd.release();
       }
-      end(leave.clean() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER);
+      // After a restart a fenced node would be unfenced while its resources still run.
+      boolean fenced = leave.why().equals(MemberOutput.Leave.FENCED);
+      end(leave.clean() ? ExitCodes.OK : fenced ? ExitCodes.UNAVAILABLE : ExitCodes.NOT_IN_ORDER);
     } else {
       throw new IllegalStateException("no code for output " + output);
     }

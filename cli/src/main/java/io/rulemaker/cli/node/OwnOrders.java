@@ -30,7 +30,7 @@ record OwnOrders(
         wish,
         () -> {
           eventLogger.ordered(wish.order());
-          worker.fence(wish.order());
+          worker.fence(wish);
         });
   }
 

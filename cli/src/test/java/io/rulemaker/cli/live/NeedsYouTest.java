@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.cib.CibWriter;
+import io.rulemaker.engine.fence.FencingDigest;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.PeerLink;
 import java.util.List;
@@ -54,6 +55,23 @@ class NeedsYouTest extends LiveTest {
     assertTrue(ok("status", "--output-as=json").contains("fencing-disabled"), output);
     ok("property", "set", "--force", "stonith-enabled=true");
     assertFalse(ok("status").contains("WARNING"), output);
+  }
+
+  @Test
+  void onlyAFencingWithTheCurrentDevicesProvesThem() {
+    lostWithDeviceFor("n1 n2 n3");
+    long now = System.currentTimeMillis();
+    String digest = FencingDigest.of(cluster.cib);
+    cluster.fencings.add(new Reply.Fencing("n1", "on", "n2", now, "done", "", 0, digest, null));
+    assertTrue(ok("status").contains("n1 never"), output);
+    Reply.Fencing done = new Reply.Fencing("n1", "off", "n2", now, "done", "", 0, digest, null);
+    cluster.fencings.add(done);
+    assertFalse(ok("status").contains("n1 never"), output);
+    cluster.fencings.add(new Reply.Fencing("n1", "off", "n2", now, "failed", "", 0));
+    assertTrue(ok("status").contains("n1 never"), output);
+    cluster.fencings.add(done);
+    ok("resource", "param", "power", "password=other");
+    assertTrue(ok("status").contains("n1 never"), output);
   }
 
   @Test

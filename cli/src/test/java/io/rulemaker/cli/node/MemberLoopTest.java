@@ -111,7 +111,7 @@ class MemberLoopTest {
             new MemberOutput.Store(7, null),
             new MemberOutput.Decide(8, null, null),
             new MemberOutput.Perform(new Effect.PerformOperation(key, 1, "a", start)),
-            new MemberOutput.Fence(new Effect.FenceNode(key, 1, off)),
+            new MemberOutput.Fence(new Effect.FenceNode(key, 1, off), null),
             new MemberOutput.Obey(1));
     List<String> heard = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch all = new CountDownLatch(4);

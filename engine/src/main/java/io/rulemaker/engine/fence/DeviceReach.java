@@ -4,10 +4,14 @@ import io.rulemaker.engine.config.WrittenParameter;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
-import io.rulemaker.engine.model.Role;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Which nodes the fence devices reach, as far as the configuration says it. */
 public final class DeviceReach {
@@ -16,43 +20,150 @@ public final class DeviceReach {
       "'rulemaker stonith create ID AGENT …' makes one; 'rulemaker property set"
           + " stonith-enabled=false' does without, for a trial";
 
+  /** Agents that report success only in special situations, never for a node that lost power. */
+  private static final Set<String> AUXILIARY_AGENTS =
+      Set.of("fence_kdump", "fence_heuristics_ping", "external/kdumpcheck");
+
+  /** Actions of agents that succeed without switching a node off. */
+  private static final Set<String> HARMLESS_ACTIONS =
+      Set.of("on", "status", "monitor", "list", "metadata", "validate-all");
+
   private final Cluster cluster;
+  private List<Primitive> devices;
+  private FencingTopology topology;
+  private final Map<Primitive, List<String>> users = new HashMap<>();
 
   public DeviceReach(Cluster cluster) {
     this.cluster = cluster;
   }
 
   /**
-   * Whether there are devices, and each of them is certain not to reach a node. A device that looks
-   * for its hosts by itself may reach any node.
+   * Whether there are devices, and the configuration rules out that they fence a node. A device
+   * that looks for its hosts by itself may reach any node.
    */
   public boolean isOutOfReach(Node node) {
-    if (node.isGuest() || cluster.options().haveWatchdog) {
+    if (node.isGuest() || cluster.options().haveWatchdog || devices().isEmpty()) {
       return false;
     }
-    List<Primitive> devices = devices();
-    return !devices.isEmpty()
-        && devices.stream().noneMatch(device -> !isStopped(device) && mayReach(device, node));
+    List<FencingLevel> levels = levels(node);
+    return levels.isEmpty()
+        ? devices().stream().allMatch(device -> obstacle(List.of(device), node).isPresent())
+        : levels.stream().allMatch(level -> obstacle(level, node).isPresent());
   }
 
   /** What to do about a node that is out of reach. */
   public String remedy(Node node) {
-    return devices().stream()
-        .filter(device -> isStopped(device) && mayReach(device, node))
+    Stream<Optional<String>> obstacles =
+        levels(node).isEmpty()
+            ? reaching(node).stream().map(device -> obstacle(List.of(device), node))
+            : levels(node).stream().map(level -> obstacle(level, node));
+    return obstacles
+        .flatMap(Optional::stream)
         .findFirst()
-        .map(device -> "set target-role of its device [" + device.id + "] to Started")
         .orElse("name it in pcmk_host_list of a device, or remove the node if it is gone for good");
   }
 
-  private List<Primitive> devices() {
-    return cluster.resources.stream()
-        .flatMap(resource -> resource.primitives().stream())
-        .filter(primitive -> primitive.config.fenceDevice())
-        .toList();
+  /** Returns the devices, enabled or not, whose host list does not exclude a node. */
+  public List<Primitive> reaching(Node node) {
+    return devices().stream().filter(device -> mayReach(device, node)).toList();
   }
 
-  private static boolean isStopped(Primitive device) {
-    return device.config.requestedRole() == Role.STOPPED;
+  /** Returns the fencing levels of a node in ascending order. */
+  public List<FencingLevel> levels(Node node) {
+    if (topology == null) {
+      topology = FencingTopology.of(cluster, problem -> {});
+    }
+    return topology.levels(node.name);
+  }
+
+  private List<Primitive> devices() {
+    if (devices == null) {
+      devices = DeviceResources.all(cluster);
+    }
+    return devices;
+  }
+
+  private Optional<String> obstacle(FencingLevel level, Node node) {
+    List<Primitive> named = new ArrayList<>();
+    for (String id : level.devices()) {
+      Optional<Primitive> device =
+          devices().stream().filter(each -> DeviceResources.id(each).equals(id)).findFirst();
+      if (device.isEmpty()) {
+        return Optional.of(
+            "remove [" + id + "] from level [" + level.index() + "]: it is not a fence device");
+      }
+      named.add(device.get());
+    }
+    return obstacle(named, node);
+  }
+
+  /** Returns what must change before devices can fence a node together; empty if nothing must. */
+  private Optional<String> obstacle(List<Primitive> together, Node node) {
+    for (Primitive device : together) {
+      Optional<String> own = obstacle(device, node);
+      if (own.isPresent()) {
+        return own;
+      }
+    }
+    List<String> ids = together.stream().map(DeviceResources::id).toList();
+    if (together.stream()
+        .allMatch(device -> AUXILIARY_AGENTS.contains(device.config.agent().type()))) {
+      return Optional.of(
+          "add a power or storage fence device: " + ids + " cannot fence a node by itself");
+    }
+    List<String> others =
+        cluster.nodes.stream()
+            .filter(each -> !each.remote && each != node)
+            .map(each -> each.name)
+            .toList();
+    boolean usable =
+        others.isEmpty()
+            || others.stream()
+                .anyMatch(
+                    name -> together.stream().allMatch(device -> usersOf(device).contains(name)));
+    return usable
+        ? Optional.empty()
+        : Optional.of(
+            "change the location constraints of "
+                + ids
+                + ": a member other than the target must be allowed to use "
+                + (ids.size() == 1 ? "it" : "all of them"));
+  }
+
+  private Optional<String> obstacle(Primitive device, Node node) {
+    String id = DeviceResources.id(device);
+    if (!mayReach(device, node)) {
+      return Optional.of("name it in pcmk_host_list or pcmk_host_map of device [" + id + "]");
+    }
+    if (!DeviceResources.isEnabled(device)) {
+      return Optional.of("set target-role of its device [" + id + "] to Started");
+    }
+    String setting = "pcmk_" + cluster.options().fencingAction + "_action";
+    String action = WrittenParameter.of(cluster, device, setting);
+    if (HARMLESS_ACTIONS.contains(action)) {
+      return Optional.of(
+          "remove "
+              + setting
+              + "="
+              + action
+              + " from device ["
+              + id
+              + "]: it switches nothing off");
+    }
+    try {
+      hostMap(device);
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of("fix device [" + id + "]: " + e.getMessage());
+    }
+  }
+
+  private List<String> usersOf(Primitive device) {
+    return users.computeIfAbsent(device, each -> DeviceResources.users(cluster, each));
+  }
+
+  private HostMap hostMap(Primitive device) {
+    return HostMap.parse(WrittenParameter.of(cluster, device, "pcmk_host_map"));
   }
 
   private boolean mayReach(Primitive device, Node node) {
@@ -61,8 +172,8 @@ public final class DeviceReach {
     String check = WrittenParameter.of(cluster, device, "pcmk_host_check").toLowerCase(Locale.ROOT);
     boolean listed = check.isEmpty() ? !(hosts + map).isBlank() : check.equals("static-list");
     return !listed
-        || Arrays.stream(hosts.split("[,;\\s]+")).anyMatch(node.name::equalsIgnoreCase)
-        || Arrays.stream(map.split("[;\\s]+"))
+        || HostMap.hosts(hosts).stream().anyMatch(node.name::equalsIgnoreCase)
+        || HostMap.hosts(map).stream()
             .map(entry -> entry.split("[:=]", 2)[0])
             .anyMatch(node.name::equalsIgnoreCase);
   }

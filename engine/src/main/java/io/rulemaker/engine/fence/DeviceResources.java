@@ -37,7 +37,8 @@ public final class DeviceResources {
     return all(cluster).stream().filter(DeviceResources::isEnabled).toList();
   }
 
-  static boolean isEnabled(Primitive device) {
+  /** Returns whether the target-role of a device is not Stopped. */
+  public static boolean isEnabled(Primitive device) {
     return device.config.requestedRole() != Role.STOPPED;
   }
 
@@ -61,7 +62,7 @@ public final class DeviceResources {
   public static List<String> users(Cluster cluster, Primitive device) {
     List<String> users = new ArrayList<>();
     for (Node node : cluster.nodes) {
-      if (!node.isGuest() && !node.isRemoteNode() && isUsableBy(cluster, device, node.name)) {
+      if (!node.remote && isUsableBy(cluster, device, node.name)) {
         users.add(node.name);
       }
     }

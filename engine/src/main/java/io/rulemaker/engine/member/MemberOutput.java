@@ -85,8 +85,12 @@ public sealed interface MemberOutput {
     }
   }
 
-  /** Gives an order to the fencer of this node; answered by an event {@code FencingFinished}. */
-  record Fence(Effect.FenceNode order) implements MemberOutput {
+  /**
+   * Gives an order to the fencer of this node; answered by an event {@code FencingFinished}.
+   *
+   * @param proposed the CIB whose devices to use; null for the stored one
+   */
+  record Fence(Effect.FenceNode order, Element proposed) implements MemberOutput {
     @Override
     public MemberInput undone(String why) {
       FencingResult failed = new FencingResult(FencingResult.Outcome.FAILED, why, null);
@@ -109,7 +113,11 @@ public sealed interface MemberOutput {
    *
    * @param clean whether its resources have stopped; otherwise it has to go at once
    */
-  record Leave(boolean clean, String why) implements MemberOutput {}
+  record Leave(boolean clean, String why) implements MemberOutput {
+    /** The reason of a node that was fenced. Its service must not be restarted automatically. */
+    public static final String FENCED =
+        "this node was fenced, or confirmed to be down, and must not go on; reboot it";
+  }
 
   /**
    * Logs an internal error. The member goes on.

@@ -278,6 +278,9 @@ public sealed interface Reply extends Message {
    * @param atMs when it ended, or began if it did not end yet; ms since the epoch
    * @param outcome {@code pending}, {@code done}, {@code failed} or {@code confirmed}
    * @param tookMs how long it took, in ms; 0 if it did not end yet, or that is not known
+   * @param deviceDigest identifies the configuration of the devices that fenced the node; null if
+   *     none did
+   * @param instance the instance of the service that devices fenced; null if unknown or none
    */
   record Fencing(
       String target,
@@ -286,14 +289,28 @@ public sealed interface Reply extends Message {
       long atMs,
       String outcome,
       String detail,
-      long tookMs) {
+      long tookMs,
+      String deviceDigest,
+      String instance) {
+    /** Creates an entry that no device completed. */
+    public Fencing(
+        String target,
+        String action,
+        String origin,
+        long atMs,
+        String outcome,
+        String detail,
+        long tookMs) {
+      this(target, action, origin, atMs, outcome, detail, tookMs, null, null);
+    }
+
     public Fencing {
       Require.name(target, "target");
       Require.present(outcome, "outcome");
     }
 
     Fencing withoutDetail() {
-      return new Fencing(target, action, origin, atMs, outcome, "", tookMs);
+      return new Fencing(target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance);
     }
 
     /** How long fencings took on average that switched a node off, in ms; 0 if none is known. */

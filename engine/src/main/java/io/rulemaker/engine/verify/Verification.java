@@ -32,6 +32,7 @@ public final class Verification {
       checkRules(cluster, configuration);
     }
     new ClusterCheck(cluster).check();
+    new FenceDeviceCheck(cluster).check();
     new DefaultsCheck(cluster).check();
     new ResourceCheck(cluster).check();
     new UtilizationCheck(cluster).check();

@@ -7,6 +7,7 @@ import io.rulemaker.fencing.AgentHost;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ public final class SimulatedFenceDevices {
   private final Set<String> fenced = new HashSet<>();
   private long slowByMs;
   private long confirmMs;
+  private boolean cutsPower = true;
 
   SimulatedFenceDevices(VirtualCluster cluster, RandomChoices chance) {
     this.cluster = cluster;
@@ -62,8 +64,8 @@ public final class SimulatedFenceDevices {
   }
 
   private void runAgent(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-    Map<String, String> input = new HashMap<>();
-    spec.input().lines().map(line -> line.split("=", 2)).forEach(kv -> input.put(kv[0], kv[1]));
+    Map<String, String> input =
+        spec.command().size() == 1 ? agentInput(spec) : pluginInput(spec.command());
     String action = input.get("action");
     String target = input.get("nodename");
     switch (action) {
@@ -73,6 +75,21 @@ public final class SimulatedFenceDevices {
       case "on", "off", "reboot" -> switchPower(action, target, spec.timeoutMs(), whenDone);
       default -> whenDone.accept(exited(0, ""));
     }
+  }
+
+  private static Map<String, String> agentInput(ProcessSpec spec) {
+    Map<String, String> input = new HashMap<>();
+    spec.input().lines().map(line -> line.split("=", 2)).forEach(kv -> input.put(kv[0], kv[1]));
+    return input;
+  }
+
+  /** Translates a call of the program {@code stonith} of cluster-glue. */
+  private static Map<String, String> pluginInput(List<String> command) {
+    int operation = command.indexOf("-T");
+    String last = command.get(command.size() - 1);
+    return operation < 0
+        ? Map.of("action", Map.of("-m", "metadata", "-l", "list").getOrDefault(last, "monitor"))
+        : Map.of("action", command.get(operation + 1).replace("reset", "reboot"), "nodename", last);
   }
 
   /** Like the real agents for SCSI reservations, these unfence only the node that runs them. */
@@ -115,7 +132,9 @@ public final class SimulatedFenceDevices {
     if (!action.equals("on")) {
       fenced.add(target);
     }
-    cluster.switchPower(target, action);
+    if (cutsPower) {
+      cluster.switchPower(target, action);
+    }
     return exited(0, "");
   }
 
@@ -131,6 +150,11 @@ public final class SimulatedFenceDevices {
   /** Delays the agent's exit after it has switched the power, by a time in ms. */
   public void confirmAfter(long ms) {
     confirmMs = ms;
+  }
+
+  /** Makes the devices leave their targets running, as storage fencing does. */
+  public void keepPower() {
+    cutsPower = false;
   }
 
   /** Breaks or repairs the device of a node. */

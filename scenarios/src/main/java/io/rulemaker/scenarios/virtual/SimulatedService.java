@@ -462,7 +462,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       watcher.sent(this, fence.order());
     }
     watcher.fencing(this, fence.order());
-    fencer.fence(fence.order());
+    fencer.fence(fence.order(), fence.proposed());
   }
 
   private void fenced(Event.FencingFinished report) {

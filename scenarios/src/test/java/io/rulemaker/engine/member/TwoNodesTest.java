@@ -3,7 +3,6 @@ package io.rulemaker.engine.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.cib.Element;
@@ -71,13 +70,12 @@ class TwoNodesTest {
     assertEquals("a", a.state().leader());
     assertEquals("b", b.state().leader());
     assertEquals(together, b.disk().writtenIn(), "nothing is written before the other is down");
-    long request = a.ask(change(a, "mine"));
-    cluster.run(1_000);
-    assertNull(a.reply(request), "b may be changing its own copy");
+    assertInstanceOf(
+        Reply.Refused.class, a.answer(change(a, "mine")), "b may be changing its own copy");
+    assertFalse(has(a.disk(), "mine"));
     b.powerOff();
     a.answer(new Command.ConfirmDown("b"));
-    cluster.until(() -> a.reply(request) != null);
-    assertInstanceOf(Reply.Done.class, a.reply(request));
+    assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
     a.powerOff();
     cluster.heal();
     cluster.fencingWorks(true);

@@ -50,6 +50,17 @@ class UnfencingTest {
   }
 
   @Test
+  void aFencedNodeThatStillRunsIsNotUnfencedWhenItsLinkReturns() {
+    cluster.virtual.fencer().keepPower();
+    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.until(() -> history("c").contains("reboot done"));
+    cluster.heal();
+    cluster.until(() -> cluster.machine("c").left != null || history("c").size() > 2);
+    assertEquals(List.of("on done", "reboot done"), history("c"));
+    assertEquals("at once: " + MemberOutput.Leave.FENCED, cluster.machine("c").left);
+  }
+
+  @Test
   void noOtherNodeUnfencesANodeThatIsDown() {
     cluster.machine("c").powerOff();
     cluster.until(() -> history("c").contains("reboot done"));

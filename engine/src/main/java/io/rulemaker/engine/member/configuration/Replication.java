@@ -21,6 +21,7 @@ import io.rulemaker.engine.port.Require;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -256,6 +257,34 @@ public final class Replication {
   /** Whether no other leader can write now. */
   public boolean isSoleWriter() {
     return quorum.isSoleWriter();
+  }
+
+  /** Returns a client's oldest valid change that waits because the peer may write, too. */
+  public Optional<BlockedChange> blocked() {
+    for (ConfigurationChange change : List.copyOf(waiting)) {
+      if (!quorum.mayWrite() && change.client != null && change.configuration != null) {
+        Element requested = change.configuration;
+        Optional<Reply> refusal = builder.build(change, inForce.cib());
+        change.configuration = requested; // it is built again when its turn comes
+        if (refusal.isEmpty()) {
+          return Optional.of(
+              new BlockedChange(
+                  change.cib,
+                  why ->
+                      withdraw(
+                          change,
+                          new Reply.Refused(Kind.NO_QUORUM, "nothing was changed: " + why))));
+        }
+        withdraw(change, refusal.get());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void withdraw(ConfigurationChange change, Reply refusal) {
+    if (waiting.remove(change)) {
+      change.client.accept(refusal);
+    }
   }
 
   /** Takes the steps that are possible now, after followers, votes or disks changed. */

@@ -270,8 +270,13 @@ public final class Core {
 
   /** Gives an order to the fencer of this node. */
   public void fence(FenceNode order) {
+    fence(order, null);
+  }
+
+  /** Likewise, with the devices of a proposed CIB; null for those of the stored one. */
+  public void fence(FenceNode order, Element proposed) {
     fencings.add(new StartedFencing(order, instances.get(order.request().target())));
-    out.add(new MemberOutput.Fence(order));
+    out.add(new MemberOutput.Fence(order, proposed));
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.rulemaker.engine.member.fencing;
 
+import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.FencingFinished;
+import io.rulemaker.engine.fence.FencingDigest;
 import io.rulemaker.engine.member.Reply.Fencing;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.port.FencingRequest;
@@ -57,6 +59,24 @@ public final class FencingHistory {
    * @param tookMs how long it took, in ms; 0 if that is not known
    */
   void ended(FencingRequest request, String origin, FencingResult result, long tookMs) {
+    ended(request, origin, result, tookMs, null, null);
+  }
+
+  /**
+   * Likewise, with details.
+   *
+   * @param proposed the CIB whose devices were used; null for the stored one
+   * @param instance the instance that ran on the target; null if unknown
+   */
+  void ended(
+      FencingRequest request,
+      String origin,
+      FencingResult result,
+      long tookMs,
+      Element proposed,
+      String instance) {
+    Element cib = proposed != null ? proposed : core.disk.wanted().cib();
+    boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     add(
         new Fencing(
             request.target(),
@@ -65,7 +85,9 @@ public final class FencingHistory {
             core.wallMs(),
             result.succeeded() ? "done" : "failed",
             result.reason(),
-            tookMs));
+            tookMs,
+            byDevice && cib != null ? FencingDigest.of(cib) : null,
+            byDevice && !request.unfences() ? instance : null));
   }
 
   /** Adds a fencing that an earlier leader ordered. */

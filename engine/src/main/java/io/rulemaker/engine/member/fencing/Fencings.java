@@ -1,5 +1,6 @@
 package io.rulemaker.engine.member.fencing;
 
+import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.FencingFinished;
@@ -35,6 +36,9 @@ public final class Fencings {
   /** When each node last voided a wait for its watchdog by restarting its service, in ms. */
   private final Map<String, Long> restartedMs = new HashMap<>();
 
+  /** The last failed fencing of each node that has neither been fenced nor come up since. */
+  private final Map<String, FencingRequest> lastFailed = new HashMap<>();
+
   /** A fencing under way. */
   public final class Running {
     public final FenceNode order;
@@ -48,6 +52,9 @@ public final class Fencings {
     private FencingResult worst;
     private boolean forOneOnly;
     private boolean outlived;
+
+    /** The CIB whose devices are used; null for the stored one. */
+    private Element proposed;
 
     /** The request as the current fencer got it. */
     private FencingRequest sent;
@@ -155,6 +162,22 @@ public final class Fencings {
     next(one, able);
   }
 
+  /** Returns the last failed fencing of a node; null if it was fenced or came up since. */
+  public FencingRequest lastFailed(String node) {
+    return lastFailed.get(node);
+  }
+
+  /** Repeats a failed fencing on this node, with the devices of a CIB that is not committed. */
+  public void retry(
+      FenceNode order, Element proposed, String targetInstance, Consumer<FencingResult> client) {
+    Running one = new Running(order, "a configuration change", targetInstance, client);
+    one.proposed = proposed;
+    running.add(one);
+    history.changed();
+    next(one, List.of(core.node()));
+    one.forOneOnly = true;
+  }
+
   /** Passes no unfencing of a node on to another fencer, which could undo a later fencing. */
   private void stopUnfencing(String target) {
     for (Running one : running) {
@@ -189,7 +212,7 @@ public final class Fencings {
     one.sent = unfences ? one.order.request().limitedTo(one.remaining) : one.order.request();
     FenceNode order = new FenceNode(one.order.key(), one.order.epoch(), one.sent);
     if (one.fencer.equals(core.node())) {
-      core.fence(order);
+      core.fence(order, one.proposed);
     } else {
       core.out.send(one.fencer, order);
     }
@@ -237,7 +260,19 @@ public final class Fencings {
     }
     running.remove(one);
     FencingResult result = resultOf(one, event);
-    history.ended(one.order.request(), one.origin, result, core.nowMs() - one.beganMs);
+    history.ended(
+        one.order.request(),
+        one.origin,
+        result,
+        core.nowMs() - one.beganMs,
+        one.proposed,
+        one.targetInstance);
+    FencingRequest request = one.order.request();
+    if (one.makesDown(result)) {
+      lastFailed.remove(request.target());
+    } else if (!request.unfences() && !one.outlived) {
+      lastFailed.put(request.target(), request);
+    }
     if (one.makesDown(result) && !core.votes(one.order.request().target())) {
       isDown(one);
     }
@@ -283,6 +318,7 @@ public final class Fencings {
   /** Notes the instance that runs on a node: fencings of earlier instances do not concern it. */
   public void cameUp(String node, String instance) {
     down.remove(node);
+    lastFailed.remove(node);
     for (Running one : running) {
       boolean other = !instance.equals(one.targetInstance);
       one.outlived |= other && one.order.request().target().equals(node);
@@ -367,6 +403,7 @@ public final class Fencings {
     if (!core.votes(target)) {
       down.add(target);
     }
+    lastFailed.remove(target);
     history.confirmed(target);
     return over;
   }

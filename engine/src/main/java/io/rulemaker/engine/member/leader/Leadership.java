@@ -52,6 +52,7 @@ public final class Leadership implements WritingLeader {
   private final VoterChanges voterChanges;
   private final Orders orders;
   private final Admission admission;
+  private final BlockedChanges blockedChanges;
 
   /** Gives the orders that wait in parts that were made before {@link Orders}. */
   private final LateOrders late =
@@ -117,6 +118,7 @@ public final class Leadership implements WritingLeader {
     this.admission =
         new Admission(
             core, term, control, replication, fencings, registry, partition, reports, start);
+    this.blockedChanges = new BlockedChanges(core, term, control, replication, fencings);
     term.followers().add(core.node(), core.settings.instance());
     grants.forEach((node, grant) -> term.followers().add(node, grant.instance()));
   }
@@ -174,6 +176,7 @@ public final class Leadership implements WritingLeader {
     policies.usableBy(core.node(), core.policyProblem());
     policies.nobodyElse(term.followers().names());
     replication.agreement().look();
+    blockedChanges.check();
     voterChanges.consider();
     registry.consider();
   }

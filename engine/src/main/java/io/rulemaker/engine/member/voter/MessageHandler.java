@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.voter;
 
 import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.leader.Commands;
 import io.rulemaker.engine.member.leader.FromFollowers;
@@ -20,6 +21,8 @@ record MessageHandler(Core core, Commands commands, Role role) {
         core.sayHello(core.others());
         core.sayHello(List.of(sender));
       }
+    } else if (rejectsFenced(sender, message)) {
+      return;
     } else if (message instanceof MemberMessage.Hello hello) {
       hello(sender, hello);
     } else if (message instanceof MemberMessage.Claim claim) {
@@ -42,7 +45,7 @@ record MessageHandler(Core core, Commands commands, Role role) {
       }
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(core.settings.instance())) {
-        role.leave(false, "this node was fenced, or confirmed to be down, and must not go on");
+        role.leave(false, MemberOutput.Leave.FENCED);
       }
     } else if (message instanceof MemberMessage.Answered answer) {
       commands.answer(answer.id(), answer.reply());
@@ -53,6 +56,29 @@ record MessageHandler(Core core, Commands commands, Role role) {
     } else if (role.follower().take(sender, message)) {
       role.leave(true, "its resources are gone");
     }
+  }
+
+  /**
+   * Tells an instance that a device has fenced to exit, and returns whether to ignore its message.
+   * After storage fencing it still runs its resources: if it joined, it would be unfenced, and two
+   * nodes would write.
+   */
+  private boolean rejectsFenced(String sender, Message message) {
+    String named =
+        message instanceof MemberMessage.Hello hello
+            ? hello.instance()
+            : message instanceof MemberMessage.Grant grant ? grant.instance() : null;
+    boolean leads =
+        message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.Claim;
+    String instance = leads ? core.instances.get(sender) : named;
+    if (instance == null
+        || core.status.fencings().stream()
+            .noneMatch(past -> past.target().equals(sender) && instance.equals(past.instance()))) {
+      return false;
+    }
+    core.out.send(
+        sender, new MemberMessage.FencedInstance(core.disk.wanted().promised(), sender, instance));
+    return named != null; // otherwise the sender may be a newer instance
   }
 
   private void hello(String sender, MemberMessage.Hello hello) {

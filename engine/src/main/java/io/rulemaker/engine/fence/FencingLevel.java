@@ -1,4 +1,4 @@
-package io.rulemaker.fencing;
+package io.rulemaker.engine.fence;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.value.Integers;
@@ -17,11 +17,11 @@ import java.util.Map;
  * @param pattern of node names; null for other kinds
  * @param devices ids, in the order in which they are used
  */
-record FencingLevel(
+public record FencingLevel(
     Kind kind, int index, String name, String value, PosixPattern pattern, List<String> devices) {
 
   /** How a level selects its targets, in order of precedence. */
-  enum Kind {
+  public enum Kind {
     NAME,
     PATTERN,
     ATTRIBUTE

@@ -1,4 +1,4 @@
-package io.rulemaker.fencing;
+package io.rulemaker.engine.fence;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,20 +10,21 @@ import java.util.Map;
  *
  * @param ports by node, in the order written
  */
-record HostMap(Map<String, List<String>> ports) {
+public record HostMap(Map<String, List<String>> ports) {
 
   /**
-   * Reads {@code pcmk_host_map}. Entries are separated by {@code ;} or white space.
+   * Reads {@code pcmk_host_map}. Entries are separated by {@code ;} or white space. A backslash
+   * makes the next character part of the port.
    *
    * @throws IllegalArgumentException with a message for the user if an entry names no port
    */
-  static HostMap parse(String text) {
+  public static HostMap parse(String text) {
     Map<String, List<String>> ports = new LinkedHashMap<>();
-    for (String entry : text.trim().split("[;\\s]+")) {
+    for (String entry : text.trim().split("(?<!\\\\)[;\\s]+")) {
       if (entry.isEmpty()) {
         continue;
       }
-      int separator = Math.max(entry.indexOf(':'), entry.indexOf('='));
+      int separator = entry.replace('=', ':').indexOf(':');
       if (separator <= 0 || separator == entry.length() - 1) {
         throw new IllegalArgumentException(
             "pcmk_host_map entry [" + entry + "] names no port; write NODE:PORT;NODE2:PORT2");
@@ -32,7 +33,7 @@ record HostMap(Map<String, List<String>> ports) {
           ports.computeIfAbsent(entry.substring(0, separator), k -> new ArrayList<>());
       for (String port : entry.substring(separator + 1).split(",")) {
         if (!port.isEmpty()) {
-          list.add(port);
+          list.add(port.replaceAll("\\\\(.)", "$1"));
         }
       }
     }
@@ -40,7 +41,7 @@ record HostMap(Map<String, List<String>> ports) {
   }
 
   /** Reads a list of hosts, separated by commas, semicolons or white space. */
-  static List<String> hosts(String text) {
+  public static List<String> hosts(String text) {
     return List.of(text.trim().split("[,;\\s]+"));
   }
 }
