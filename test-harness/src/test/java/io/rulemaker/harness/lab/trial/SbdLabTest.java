@@ -139,7 +139,9 @@ class SbdLabTest {
     cluster.await("sbd is verified", () -> exists("node1", "/run/rulemaker/node.sock.sbd"));
 
     lab.script("node1", "touch /run/first-boot; systemctl stop rulemaker-sbd");
-    assertEquals("", lab.script("node1", "pgrep -x 'sbd|java' || true"));
+    assertEquals("", lab.script("node1", "pgrep -x sbd || true"));
+    assertEquals(
+        "inactive\n", lab.attempt("node1", "systemctl", "is-active", "rulemaker").output());
     assertTrue(exists("node1", "/run/first-boot"));
 
     lab.script("node1", "echo 'watchdog: /dev/watchdog' >> /etc/rulemaker/node.yaml");
