@@ -2,7 +2,6 @@ package io.rulemaker.fencing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,7 +11,6 @@ import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.member.Participant.Standing;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.port.AgentId;
 import io.rulemaker.engine.port.FencingRequest;
@@ -411,35 +409,5 @@ class FencingTest {
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
     fencer.fence(request, answer::complete);
     return answer.orTimeout(20, TimeUnit.SECONDS).join();
-  }
-
-  @Test
-  void aNodeThatRunsSomethingAndHasNoLeaderFeedsItsWatchdogForThreeSecondsOnly() {
-    SelfFencing duty = new SelfFencing();
-    assertFalse(
-        duty.feeds(1_000, Standing.ALONE, false, 3_000),
-        "an earlier service left something running");
-    assertTrue(duty.feeds(2_000, Standing.COUNTED_ON, false, 3_000));
-    assertTrue(duty.feeds(5_000, Standing.ALONE, false, 3_000));
-    assertFalse(duty.feeds(5_001, Standing.ALONE, false, 3_000));
-    assertTrue(duty.feeds(6_000, Standing.ALONE, true, 3_000), "all was stopped");
-    assertFalse(duty.feeds(9_001, Standing.FENCED, true, 3_000), "it is fenced, whatever runs");
-  }
-
-  @Test
-  void aWatchdogIsFedAndToldOfAnIntendedEnd() throws IOException {
-    Path device = Files.createFile(power.resolve("watchdog"));
-    try (Watchdog watchdog = Watchdog.open(device)) {
-      watchdog.feed();
-      watchdog.feed();
-    }
-    assertEquals("\0\0V", Files.readString(device));
-    Watchdog starved = Watchdog.open(device);
-    starved.starve();
-    starved.close();
-    assertEquals("\0\0V", Files.readString(device));
-    IOException missing =
-        assertThrows(IOException.class, () -> Watchdog.open(power.resolve("none")));
-    assertTrue(missing.getMessage().contains("none] cannot be opened"), missing.getMessage());
   }
 }

@@ -60,7 +60,7 @@ class ArchitectureTest {
           "Console",
           "SbdGuard",
           "StartedFiles",
-          "Watchdog",
+          "WatchdogStateFile",
           // Logs and diagnostics, which must not compete with the configuration for the disk.
           "AgentLog",
           "InputSeries",

@@ -101,6 +101,28 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
+  void appliesANewFailureTimeoutWhileConnected() throws Exception {
+    setFailureTimeout(60_000);
+    int mark = peer("a").mark();
+    peer("c").signal("STOP");
+    Thread.sleep(2_500); // more than twice the previous timeout
+    List<Peer.Line> seen = peer("a").since(mark);
+    peer("c").signal("CONT");
+    setFailureTimeout(LinkSettings.LOSS_DETECTION_MS);
+
+    assertEquals(List.of(), seen.stream().filter(line -> line.text().startsWith("VIEW")).toList());
+    seesWhoIsSilentAndReturns();
+  }
+
+  private void setFailureTimeout(int ms) throws Exception {
+    for (Peer peer : peers.values()) {
+      int mark = peer.mark();
+      peer.tell("timeout " + ms);
+      peer.await(mark, ("TIMEOUT " + ms)::equals, "the new timeout");
+    }
+  }
+
+  @Test
   void aFrozenMemberHoldsUpNobody() throws Exception {
     Peer a = peer("a");
     Peer b = peer("b");

@@ -22,8 +22,8 @@ import java.util.Map;
  * loss-detection time in ms, then {@code name=host:port,…} for each member. It prints what it sees
  * with the time in ms, and reads lines: {@code send MEMBER TEXT}, {@code burst COUNT} (broadcasts
  * and messages to each in turn), {@code big MEMBER BYTES}, {@code lead true|false}, {@code confirm
- * TEXT}, {@code close}. On the bus {@code kafka:BROKERS}, the member {@code key} is the key file,
- * and {@code role} may be {@code executor}.
+ * TEXT}, {@code timeout MS}, {@code close}. On the bus {@code kafka:BROKERS}, the member {@code
+ * key} is the key file, and {@code role} may be {@code executor}.
  */
 final class PeerMain implements ClusterLink.Listener {
   private static final String KAFKA = "kafka:";
@@ -84,6 +84,10 @@ final class PeerMain implements ClusterLink.Listener {
   private void obey(String[] words, ClusterLink link) {
     switch (words[0]) {
       case "lead" -> link.lead(Boolean.parseBoolean(words[1]));
+      case "timeout" -> {
+        link.setFailureTimeout(Integer.parseInt(words[1]));
+        print("TIMEOUT " + words[1]);
+      }
       case "confirm" -> link.confirm(() -> print("DID " + words[1]));
       case "send" -> link.send(words[1], new Effect.Note(words[2]));
       case "big" -> link.send(words[1], new Effect.Note("x".repeat(Integer.parseInt(words[2]))));

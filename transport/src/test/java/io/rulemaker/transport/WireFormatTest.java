@@ -140,7 +140,8 @@ class WireFormatTest {
             new DocumentOrder(0, 129, 7, 3),
             41,
             List.of("web3"),
-            1_000),
+            1_000,
+            false),
         new MemberMessage.Alive(
             129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact"),
         new MemberMessage.Resign(129, "it leaves"),

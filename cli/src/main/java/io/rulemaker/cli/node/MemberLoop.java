@@ -1,12 +1,11 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Participant;
-import io.rulemaker.engine.member.Participant.Standing;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.SelfFencing;
 import io.rulemaker.engine.member.StepHeartbeats;
 import io.rulemaker.engine.port.Clock;
 import io.rulemaker.engine.port.Message;
@@ -96,14 +95,9 @@ final class MemberLoop implements AutoCloseable {
         });
   }
 
-  /** Returns on what terms the watchdog may be fed; to be called on this loop's thread. */
-  Standing standing() {
-    return member.standing(clock.nowMs());
-  }
-
-  /** Returns the member's failure timeout; to be called on this loop's thread. */
-  FailureTimeout failureTimeout() {
-    return member.failureTimeout();
+  /** Returns what the cluster expects of the watchdog; to be called on this loop's thread. */
+  SelfFencing selfFencing() {
+    return member.selfFencing(clock.nowMs());
   }
 
   /** Runs a task on this loop's thread after all present inputs. */
@@ -170,7 +164,8 @@ final class MemberLoop implements AutoCloseable {
     }
   }
 
-  private void step(MemberInput input) {
+  /** Passes an input to the member at once; to be called on this loop's thread. */
+  void step(MemberInput input) {
     if (broken) {
       return;
     }

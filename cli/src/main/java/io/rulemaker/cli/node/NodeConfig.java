@@ -35,8 +35,7 @@ import java.util.stream.Collectors;
  * @param decisionTimeoutMs how long a decision may take before earlier policies take over, in ms
  * @param policies files and folders of the operator's policies
  * @param watchdog the device that resets this machine when the service hangs; null for none
- * @param watchdogTimeoutMs time after which the device resets the machine, in ms; 0 for the
- *     driver's value
+ * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's
  * @param logLevel {@code error}, {@code warn}, {@code info} or {@code debug}
  */
 public record NodeConfig(

@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,7 +104,7 @@ final class NodeService implements ClusterLink.Listener {
 
   private final ConnectionAgent connections = new ConnectionAgent(timers);
   private final ServiceManager manager = new ServiceManager(System.getenv());
-  private final Heartbeat heartbeat;
+  private final NodeWatchdog watchdog;
   private final ServiceShutdown end;
   private volatile boolean leads;
   private volatile FailureTimeout failureTimeout;
@@ -130,8 +131,6 @@ final class NodeService implements ClusterLink.Listener {
             config.data().resolve("policies"),
             ConfiguredPolicies.of(document == null ? null : document.cib()));
     SbdGuard.requireSeparateWatchdog(config.watchdog());
-    this.heartbeat = new Heartbeat(config, manager, clocks.monotonic());
-    this.end = new ServiceShutdown(manager, heartbeat);
     Participant member = participant(document);
     this.failureTimeout = member.failureTimeout();
     this.loop =
@@ -222,7 +221,6 @@ final class NodeService implements ClusterLink.Listener {
             ? null
             : new HttpsService(
                 config.http(), config.node(), gate::ask, this::proven, timers, config.hosts());
-    heartbeat.arm();
     this.storageProbe =
         new StorageProbe(
             config.data().resolve("cib"),
@@ -244,6 +242,10 @@ final class NodeService implements ClusterLink.Listener {
             timers,
             clocks.monotonic(),
             this::happened);
+    // An executor cannot know that it is idle before a leader has probed it.
+    BooleanSupplier runsNothing = config.role().isExecutor() ? () -> false : worker::isIdle;
+    this.watchdog = new NodeWatchdog(config, besideSocket("watchdog"), loop, runsNothing);
+    this.end = new ServiceShutdown(manager, watchdog);
     this.orders = new OwnOrders(link, loop, worker, eventLogger, () -> leads);
   }
 
@@ -261,7 +263,6 @@ final class NodeService implements ClusterLink.Listener {
             config.members(),
             config.lossDetectionMs(),
             config.bus().leastLossDetectionMs(),
-            heartbeat.timeoutMs(),
             instance);
     return config.role().isExecutor()
         ? new ExecutorNode(settings, config.role().withoutLeaderMs(), document)
@@ -309,6 +310,8 @@ final class NodeService implements ClusterLink.Listener {
    */
   void start() throws CommandFailure {
     LOG.info("Node {} of cluster {} starts", config.node(), config.cluster());
+    loop.start();
+    watchdog.start(timers);
     if (!config.role().isExecutor()) {
       WarmUp.run(proven());
       policies.start(timers, loop::offer);
@@ -321,7 +324,6 @@ final class NodeService implements ClusterLink.Listener {
     useFailureTimeout(failureTimeout);
     ThreadPriority.raise();
     disk.start();
-    loop.start();
     timers.every(NodeClocks.CHECK_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     server.start();
     tools.start();
@@ -342,7 +344,9 @@ final class NodeService implements ClusterLink.Listener {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
     pulse();
-    heartbeat.start(timers, loop, worker::isIdle);
+    if (manager.watchdogMs() > 0) {
+      timers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
+    }
     manager.ready();
   }
 
@@ -380,6 +384,7 @@ final class NodeService implements ClusterLink.Listener {
 
   @Override
   public void viewed(ClusterView view) {
+    watchdog.join();
     eventLogger.viewed(view);
     connections.see(view.members());
     manager.status(

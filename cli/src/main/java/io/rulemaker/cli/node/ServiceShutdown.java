@@ -25,13 +25,13 @@ final class ServiceShutdown {
   private static final int COMPLAIN_EVERY = 30;
 
   private final ServiceManager manager;
-  private final Heartbeat heartbeat;
+  private final NodeWatchdog watchdog;
   private final AtomicBoolean ending = new AtomicBoolean();
   private final CompletableFuture<Integer> end = new CompletableFuture<>();
 
-  ServiceShutdown(ServiceManager manager, Heartbeat heartbeat) {
+  ServiceShutdown(ServiceManager manager, NodeWatchdog watchdog) {
     this.manager = manager;
-    this.heartbeat = heartbeat;
+    this.watchdog = watchdog;
   }
 
   /**
@@ -72,7 +72,7 @@ final class ServiceShutdown {
         new Thread(
             () -> {
               parts.forEach(ServiceShutdown::close);
-              heartbeat.end(exitCode == ExitCodes.OK);
+              watchdog.stop(exitCode == ExitCodes.OK);
               end.complete(exitCode);
             },
             "closing");

@@ -29,7 +29,16 @@ class MemberLoopTest {
 
   private static Heartbeat beat(String... followers) {
     return new Heartbeat(
-        64, 0, List.of(followers), true, true, new DocumentOrder(0, 64, 1, 0), 7, List.of(), 1_000);
+        64,
+        0,
+        List.of(followers),
+        true,
+        true,
+        new DocumentOrder(0, 64, 1, 0),
+        7,
+        List.of(),
+        1_000,
+        false);
   }
 
   @Test

@@ -26,7 +26,7 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
    * this, because an isolated node could not stop its resources and would always be reset.
    */
   public boolean isActive() {
-    return isEnabled() && !noQuorumPolicyIs("ignore");
+    return isEnabled() && !inMaintenance() && !noQuorumPolicyIs("ignore");
   }
 
   /** Returns whether the whole cluster is in maintenance mode. */

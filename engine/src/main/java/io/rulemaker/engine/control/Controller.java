@@ -157,6 +157,13 @@ public final class Controller {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
+  /**
+   * Returns whether the last decision was made without watchdog fencing; false before the first.
+   */
+  public boolean ignoresWatchdogs() {
+    return decision != null && !settings.watchdog().isActive();
+  }
+
   /** The last decision; null before the first. */
   public Decision decision() {
     return decision;

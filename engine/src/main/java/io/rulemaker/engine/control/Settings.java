@@ -42,11 +42,15 @@ final class Settings {
 
   /** Returns how long to wait for a node's watchdog, in ms; 0 if watchdog fencing is inactive. */
   long watchdogWaitMs(WatchdogPromise promise) {
-    WatchdogOptions watchdog = new WatchdogOptions(options.texts::get);
+    WatchdogOptions watchdog = watchdog();
     // The node may have learned of a longer timeout from the previous leader.
     long leaseMs = FailureTimeout.configured(options.texts::get).map(FailureTimeout::ms).orElse(0L);
     long waitMs = Math.max(promise.covering(leaseMs).waitMs(), watchdog.minWaitMs());
     return watchdog.isActive() ? waitMs : 0;
+  }
+
+  WatchdogOptions watchdog() {
+    return new WatchdogOptions(options.texts::get);
   }
 
   int maxFencingAttempts() {

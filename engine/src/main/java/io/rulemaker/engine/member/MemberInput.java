@@ -87,6 +87,13 @@ public sealed interface MemberInput {
    */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
+  /**
+   * The watchdog of this machine is armed, so the member may promise to fence itself.
+   *
+   * @param timeoutMs the timeout that the device confirmed; 0 withdraws the promise
+   */
+  record WatchdogArmed(long timeoutMs) implements MemberInput {}
+
   /** A timer ran out. */
   record TimerFired(String timer) implements MemberInput {}
 }

@@ -119,6 +119,7 @@ public sealed interface MemberMessage extends Message {
    * @param status number of the last {@link StatusUpdate} in this epoch; 0 if none was sent yet
    * @param fenced the nodes that are being fenced: they stop to feed their watchdogs
    * @param leaseMs the cluster-wide failure timeout, which the receivers adopt
+   * @param watchdogsReleased whether a committed configuration turns watchdog fencing off
    */
   record Heartbeat(
       long epoch,
@@ -129,7 +130,8 @@ public sealed interface MemberMessage extends Message {
       DocumentOrder document,
       long status,
       List<String> fenced,
-      long leaseMs)
+      long leaseMs,
+      boolean watchdogsReleased)
       implements MemberMessage {
     public Heartbeat {
       if (!FailureTimeout.isValid(leaseMs)) {

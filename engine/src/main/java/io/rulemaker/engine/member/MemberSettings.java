@@ -16,7 +16,6 @@ import java.util.Map;
  * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
  *     It applies only while the configuration sets none.
  * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
- * @param watchdogMs the timeout of this machine's watchdog device, in ms; 0 if it has none
  * @param instance tells this run of the service from earlier ones; a UUID in a live cluster
  */
 public record MemberSettings(
@@ -26,18 +25,13 @@ public record MemberSettings(
     Map<String, List<String>> addresses,
     long leaseMs,
     long minLeaseMs,
-    long watchdogMs,
     String instance) {
 
   /** Creates settings for members without addresses. */
   public MemberSettings(
-      String node,
-      String cluster,
-      QuorumCounter.Settings quorum,
-      long leaseMs,
-      long watchdogMs,
-      String instance) {
-    this(node, cluster, quorum, Map.of(), leaseMs, FailureTimeout.MIN_MS, watchdogMs, instance);
+      String node, String cluster, QuorumCounter.Settings quorum, long leaseMs, String instance) {
+
+    this(node, cluster, quorum, Map.of(), leaseMs, FailureTimeout.MIN_MS, instance);
   }
 
   /** The members by the node's own file. */

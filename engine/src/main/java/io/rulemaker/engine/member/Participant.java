@@ -14,23 +14,13 @@ public interface Participant {
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
 
-  /** Whether the cluster counts on this node, as far as the node knows (L-32). */
-  enum Standing {
-    /** A quorate leader counts on it, or the cluster does not rely on its watchdog. */
-    COUNTED_ON,
-    /** No quorate leader counts on it, so that its resources may be started elsewhere. */
-    ALONE,
-    /** It is being fenced. */
-    FENCED
-  }
-
   /**
-   * Whether the watchdog of this machine may be fed.
+   * Returns what the cluster expects of this machine's watchdog.
    *
    * @param nowMs monotonic time, in ms
    */
-  default Standing standing(long nowMs) {
-    return Standing.COUNTED_ON;
+  default SelfFencing selfFencing(long nowMs) {
+    return SelfFencing.NEVER;
   }
 
   /** Returns the failure timeout that this node currently uses. */

@@ -63,6 +63,7 @@ public final class StepHeartbeats {
         last.document(),
         last.status(),
         last.fenced(),
-        last.leaseMs());
+        last.leaseMs(),
+        last.watchdogsReleased());
   }
 }

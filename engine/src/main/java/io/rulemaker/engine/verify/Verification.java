@@ -1,9 +1,11 @@
 package io.rulemaker.engine.verify;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.ClusterProperties;
 import io.rulemaker.engine.config.ConfigurationReader;
 import io.rulemaker.engine.config.Lifetime;
 import io.rulemaker.engine.config.Rules;
+import io.rulemaker.engine.config.WatchdogOptions;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.rules.PolicySet;
@@ -12,6 +14,16 @@ import java.util.List;
 
 /** Checks a whole configuration. */
 public final class Verification {
+  /** The configuration does not show whether the nodes are virtual machines. */
+  private static final Problem PAUSED_WATCHDOG =
+      new Problem(
+          Problem.Severity.WARNING,
+          "<crm_config>",
+          "watchdog fencing is unsafe on virtual machines: softdog and emulated watchdogs stop while"
+              + " the machine is paused, so its resources can be active twice when it resumes",
+          "on virtual machines, use a fence device for the hypervisor and set"
+              + " stonith-watchdog-timeout=0");
+
   private Verification() {}
 
   /**
@@ -56,6 +68,10 @@ public final class Verification {
   public static List<Problem> review(Element cib) {
     List<Problem> problems = new ArrayList<>(verify(cib));
     Element configuration = cib.child("configuration");
+    if (configuration != null
+        && new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
+      problems.add(PAUSED_WATCHDOG);
+    }
     Element constraints = configuration == null ? null : configuration.child("constraints");
     if (constraints != null) {
       for (Element location : constraints.children("rsc_location")) {

@@ -38,7 +38,6 @@ final class LoneExecutor {
               "test",
               new QuorumCounter.Settings(Set.of("a"), false, false, false, null),
               1_000,
-              0,
               INSTANCE),
           PATIENCE_MS,
           null);
@@ -65,7 +64,16 @@ final class LoneExecutor {
     step(new MemberInput.Viewed(new ClusterView(++views, List.of("a", "x"))));
     MemberMessage.Heartbeat beat =
         new MemberMessage.Heartbeat(
-            epoch, 0, List.of("a"), true, true, new DocumentOrder(0, 0, 0, 0), 0, List.of(), 1_000);
+            epoch,
+            0,
+            List.of("a"),
+            true,
+            true,
+            new DocumentOrder(0, 0, 0, 0),
+            0,
+            List.of(),
+            1_000,
+            false);
     hears(beat);
     hears(beat);
   }

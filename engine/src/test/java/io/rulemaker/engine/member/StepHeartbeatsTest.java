@@ -21,7 +21,8 @@ class StepHeartbeatsTest {
         new DocumentOrder(0, epoch, 1, 0),
         7,
         List.of("d"),
-        1_000);
+        1_000,
+        false);
   }
 
   @Test
@@ -52,7 +53,8 @@ class StepHeartbeatsTest {
             new DocumentOrder(0, 64, 1, 0),
             7,
             List.of(),
-            1_000);
+            1_000,
+            false);
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
     stepHeartbeats.began(1_200);
     assertEquals(

@@ -25,11 +25,6 @@ import java.util.function.Function;
 
 /** A machine with power, a disk and agents, on which the service may run. */
 public final class SimulatedMachine {
-  /** Time after which a watchdog resets its machine if it is not fed, in ms. */
-  public static final long WATCHDOG_TIMEOUT_MS = 5_000;
-
-  private static final long LOOK_MS = 250;
-
   /** Ten times the rate at which NTP may slew a clock. */
   private static final int MAX_DRIFT_PPM = 5_000;
 
@@ -37,6 +32,7 @@ public final class SimulatedMachine {
   private final String name;
   private final RandomChoices chance;
   private final SimulatedDisk disk;
+  private final SimulatedWatchdog watchdog;
   private final long clockErrorMs;
 
   /** How much faster than true time the clock runs, in parts per million. */
@@ -56,8 +52,6 @@ public final class SimulatedMachine {
   private boolean frozen;
   private int boots;
   private boolean broken;
-  private boolean armed;
-  private long fedMs;
   private long ownTimeoutMs = FailureTimeout.DEFAULT.ms();
 
   /** Makes a machine whose service is a member, with a document on its disk. */
@@ -89,6 +83,7 @@ public final class SimulatedMachine {
     this.votes = votes;
     this.chance = chance;
     this.disk = new SimulatedDisk(cluster.time(), chance.split(), document);
+    this.watchdog = new SimulatedWatchdog(this, chance.split());
     this.clockErrorMs = chance.percent(50) ? 0 : chance.between(-3_000, 3_000);
     this.driftPpm = clockErrorMs == 0 ? 0 : chance.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
   }
@@ -135,6 +130,10 @@ public final class SimulatedMachine {
   /** Sets {@code loss-detection} in this machine's own file, in ms, for the next start. */
   public void setOwnFailureTimeout(long ms) {
     ownTimeoutMs = ms;
+  }
+
+  public SimulatedWatchdog watchdog() {
+    return watchdog;
   }
 
   public SimulatedDisk disk() {
@@ -296,7 +295,7 @@ public final class SimulatedMachine {
     on = false;
     frozen = false;
     held.clear();
-    armed = false;
+    watchdog.losePower();
     disk.crash();
     started.clear();
     cluster.world().powerOff(name);
@@ -334,8 +333,7 @@ public final class SimulatedMachine {
     String instance = name + "-" + cluster.nextRun(name);
     cluster.trace().tell(name, () -> "the service starts as " + instance);
     MemberSettings settings =
-        new MemberSettings(
-            name, VirtualCluster.NAME, quorum, ownTimeoutMs, cluster.watchdogMs(), instance);
+        new MemberSettings(name, VirtualCluster.NAME, quorum, ownTimeoutMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
     if (wallOffsetMs != 0) {
       service.clockStepped(wallOffsetMs);
@@ -344,28 +342,8 @@ public final class SimulatedMachine {
       service.policiesLoaded();
     }
     service.lookForStarted();
-    if (votes && cluster.watchdogMs() > 0) {
-      fedMs = cluster.time().nowMs();
-      if (!armed) {
-        armed = true;
-        lookAtWatchdog();
-      }
-      feed(service);
-    }
-  }
-
-  private void feed(SimulatedService fed) {
-    if (fed.alive()) {
-      fed.feed(() -> fedMs = cluster.time().nowMs());
-      power().after(FailureTimeout.WATCHDOG_FEED_MS, () -> feed(fed));
-    }
-  }
-
-  private void lookAtWatchdog() {
-    if (armed && cluster.time().nowMs() - fedMs > WATCHDOG_TIMEOUT_MS) {
-      cluster.reset(this);
-    } else if (armed) {
-      power().after(LOOK_MS, this::lookAtWatchdog);
+    if (votes && cluster.hasWatchdogs()) {
+      service.startWatchdog();
     }
   }
 
@@ -382,7 +360,6 @@ public final class SimulatedMachine {
     cluster
         .trace()
         .tell(name, () -> "leaves " + (leave.clean() ? "clean" : "at once") + ": " + leave.why());
-    armed &= !leave.clean();
     cluster.watcher().left(name, leave);
   }
 }

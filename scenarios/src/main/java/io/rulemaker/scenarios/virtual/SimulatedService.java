@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.agents.LocalExecutor;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
@@ -26,7 +27,7 @@ import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.fencing.FenceAgents;
 import io.rulemaker.fencing.FencingConfiguration;
 import io.rulemaker.fencing.LocalFencer;
-import io.rulemaker.fencing.SelfFencing;
+import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import java.nio.file.Path;
@@ -52,7 +53,6 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Time after which the service manager restarts the service when it ended, in ms. */
   private static final long RESTART_MS = 1_000;
 
-  private final SelfFencing duty = new SelfFencing();
   private final SimulatedMachine machine;
   private final String instance;
   private final Participant member;
@@ -64,6 +64,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private final Deque<Runnable> inbox = new ArrayDeque<>();
   private final Map<String, Timer> timers = new HashMap<>();
   private final Map<Long, Consumer<Reply>> clients = new HashMap<>();
+  private WatchdogFeeder feeder;
+  private long watchdogMs;
   private long requests;
   private boolean alive = true;
   private boolean paused;
@@ -106,16 +108,23 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     this.end = machine.cluster().network().attach(machine.name(), this);
   }
 
-  /** Feeds the machine's watchdog, if allowed, as soon as the process runs. */
-  public void feed(Runnable watchdog) {
-    soon(
-        () -> {
-          long nowMs = machine.nowMs();
-          long graceMs = member.failureTimeout().selfFencingGraceMs(machine.cluster().watchdogMs());
-          if (duty.feeds(nowMs, member.standing(nowMs), executor.isIdle(), graceMs)) {
-            watchdog.run();
-          }
-        });
+  /** Starts to tend the machine's watchdog, which is armed with the first view. */
+  void startWatchdog() {
+    feeder = machine.watchdog().newFeeder(executor::isIdle);
+    soon(this::tickWatchdogRepeatedly);
+  }
+
+  private void tickWatchdogRepeatedly() {
+    tickWatchdog();
+    later().after(FailureTimeout.WATCHDOG_FEED_MS, this::tickWatchdogRepeatedly);
+  }
+
+  private void tickWatchdog() {
+    feeder.tick(member.selfFencing(machine.nowMs()));
+    if (feeder.confirmedMs() != watchdogMs) {
+      watchdogMs = feeder.confirmedMs();
+      step(new MemberInput.WatchdogArmed(watchdogMs));
+    }
   }
 
   /** Repeats the recurring operations of a recorded cluster, whose results are known. */
@@ -185,6 +194,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     soon(
         () -> {
           tell(() -> "sees " + view.members());
+          if (feeder != null && seen.isEmpty()) {
+            feeder.join();
+            tickWatchdog();
+          }
           seen = view.members();
           connections.see(seen);
           step(new MemberInput.Viewed(view));
@@ -238,6 +251,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     if (alive) {
       alive = false;
       inbox.clear();
+      machine.watchdog().release();
       end.detach(orderly);
     }
   }
@@ -411,6 +425,9 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       watcher.failed(machine.name(), failure);
     } else if (output instanceof MemberOutput.Leave leave) {
       executor.refuse("the node leaves");
+      if (feeder != null) {
+        feeder.stop(leave.clean());
+      }
       end(true);
       machine.left(leave);
     } else if (output instanceof MemberOutput.Tell tell) {

@@ -180,9 +180,9 @@ public final class VirtualCluster {
     return fencer;
   }
 
-  /** Returns the timeout of the members' watchdog devices, in ms; 0 if they have none. */
-  public long watchdogMs() {
-    return watchdogs ? SimulatedMachine.WATCHDOG_TIMEOUT_MS : 0;
+  /** Returns whether the members have watchdog devices. */
+  public boolean hasWatchdogs() {
+    return watchdogs;
   }
 
   /** Returns the longest failure timeout that a running service uses, in ms. */

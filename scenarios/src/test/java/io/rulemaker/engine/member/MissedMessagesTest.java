@@ -70,7 +70,7 @@ class MissedMessagesTest {
         new MemberInput.Heard(
             "a",
             new MemberMessage.Heartbeat(
-                epoch, cluster.nowMs(), rest, true, true, order, 0, List.of(), 1_000)));
+                epoch, cluster.nowMs(), rest, true, true, order, 0, List.of(), 1_000, false)));
   }
 
   /** The leader would otherwise wait for the answer until the operation's time-out. */

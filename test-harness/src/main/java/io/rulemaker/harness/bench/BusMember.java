@@ -53,7 +53,7 @@ final class BusMember {
     network.attach(
         name,
         new Member(
-            new MemberSettings(name, "bench", votes, leaseMs, 0, name + System.nanoTime()),
+            new MemberSettings(name, "bench", votes, leaseMs, name + System.nanoTime()),
             PolicySet.builtIn(),
             new MemberDocument(0, 0, ExecutorCluster.plain(RESOURCES))));
     network.open();

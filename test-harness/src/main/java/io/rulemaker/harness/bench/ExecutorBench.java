@@ -113,7 +113,7 @@ public final class ExecutorBench {
   static MemberSettings settings(String node, long leaseMs) {
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.of(LEADER), false, false, false, null);
-    return new MemberSettings(node, "bench", votes, leaseMs, 0, "run-1");
+    return new MemberSettings(node, "bench", votes, leaseMs, "run-1");
   }
 
   private Participant leader() {

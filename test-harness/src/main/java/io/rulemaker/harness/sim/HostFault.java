@@ -97,7 +97,7 @@ final class HostFault {
       }
       case SERVICE_PAUSED, HOST_FROZEN -> {
         // A software watchdog would freeze with its host: a documented limit of watchdog fencing.
-        machine.freeze(true, kind == Kind.HOST_FROZEN && cluster.watchdogMs() == 0);
+        machine.freeze(true, kind == Kind.HOST_FROZEN && !cluster.hasWatchdogs());
         repairs.add(() -> machine.freeze(false, true));
       }
       case CRASH_LOOP -> {

@@ -183,7 +183,12 @@ public final class LivenessRun {
    * waits, because a new leader starts the wait again.
    */
   private long boundMs() {
-    long watchdogMs = cluster.watchdogMs() == 0 ? 0 : timeout.watchdogWaitMs(cluster.watchdogMs());
+    long deviceMs =
+        cluster.machines().stream()
+            .mapToLong(machine -> machine.watchdog().armedTimeoutMs())
+            .max()
+            .orElseThrow();
+    long watchdogMs = cluster.hasWatchdogs() ? timeout.watchdogWaitMs(deviceMs) : 0;
     return 60_000 + 20 * timeout.ms() + 2 * watchdogMs;
   }
 

@@ -46,6 +46,9 @@ final class RandomFaults {
     for (int i = chance.between(0, 8); i > 0; i--) {
       cluster.time().after(chance.between(0, (int) withinMs), operator::actAtRandom);
     }
+    if (chance.percent(15)) {
+      cluster.time().after(chance.between(0, (int) withinMs), this::crashInLoop);
+    }
     if (!cluster.executors().isEmpty() && chance.percent(40)) {
       cluster.time().after(chance.between(0, (int) withinMs), this::restartMembers);
     }
@@ -170,6 +173,17 @@ final class RandomFaults {
     if (chance.percent(85)) {
       later(chance.mostlyShort(50, 20_000), machine::start);
     }
+  }
+
+  /** Makes a service crash repeatedly, usually while its node is isolated. */
+  private void crashInLoop() {
+    faults++;
+    SimulatedMachine machine = chance.pick(cluster.all());
+    long forMs = chance.between(5_000, 60_000);
+    if (chance.percent(70)) {
+      cutFromAll(machine, forMs);
+    }
+    new CrashLoop(machine, chance, cluster.time().nowMs() + forMs).crash();
   }
 
   private void pause(SimulatedMachine machine) {

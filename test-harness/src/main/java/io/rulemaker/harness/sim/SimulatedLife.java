@@ -219,7 +219,7 @@ public final class SimulatedLife {
             (cluster.witness() == null ? "" : " and a witness")
                 + (cluster.network().usesBrokers() ? " on Kafka" : ""),
             cluster.executors().size(),
-            fencing ? (cluster.watchdogMs() > 0 ? "watchdogs" : "fencing") : "no fencing",
+            fencing ? (cluster.hasWatchdogs() ? "watchdogs" : "fencing") : "no fencing",
             randomFaults.faults(),
             counts.leaders,
             counts.operations,

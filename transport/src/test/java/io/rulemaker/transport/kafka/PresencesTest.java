@@ -36,6 +36,19 @@ class PresencesTest {
   }
 
   @Test
+  void aLongerTimeoutAppliesOnlyToNodesThatAreStillPresent() {
+    presences.heard(joins("a"), 1, 10);
+    presences.heard(joins("b"), 2, 500);
+    presences.heard(joins("c"), 3, 1_000);
+    presences.heard(beats("c", 3), 4, 1_400);
+
+    presences.setLossDetection(10_000);
+    presences.heard(beats("c", 3), 5, 5_000);
+
+    assertEquals(List.of("b", "c"), presences.members());
+  }
+
+  @Test
   void whileNobodyCouldWriteNobodyWasSilent() {
     presences.heard(joins("a"), 1, 10);
     presences.heard(joins("b"), 2, 400);

@@ -3,6 +3,7 @@ package io.rulemaker.engine.member.core;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.ClusterProperties;
 import io.rulemaker.engine.config.WatchdogOptions;
+import io.rulemaker.engine.member.SelfFencing.Mode;
 
 /**
  * Fencing without a device (L-32). A member feeds its watchdog only while a quorate leader counts
@@ -14,6 +15,8 @@ public final class Watchdogs {
   private final Core core;
   private Element asked;
   private boolean reliedUpon;
+  private long deviceMs;
+  private boolean released;
 
   Watchdogs(Core core) {
     this.core = core;
@@ -25,8 +28,32 @@ public final class Watchdogs {
    * @return in ms; 0 for no promise: there is no watchdog, or the cluster does not use it
    */
   public long promisedMs() {
-    boolean armed = core.settings.watchdogMs() > 0 && !bothAreQuorate();
-    return armed && reliedUpon() ? core.settings.watchdogMs() : 0;
+    return mode() == Mode.REQUIRED ? deviceMs : 0;
+  }
+
+  /** Takes the timeout that the watchdog device confirmed, in ms; 0 if there is none. */
+  public void armed(long timeoutMs) {
+    deviceMs = timeoutMs;
+  }
+
+  /**
+   * Takes the leader's word on whether it has stopped relying on this node's watchdog. The document
+   * on this node's disk is not enough, because it may never be committed.
+   */
+  public void released(boolean byLeader) {
+    // A new leader cannot release anyone before it has committed a document, but binds nobody.
+    released = byLeader || (released && !reliedUpon());
+  }
+
+  /** Returns whether other nodes may rely on this node's watchdog. */
+  public Mode mode() {
+    if (bothAreQuorate()) {
+      return Mode.OFF;
+    }
+    if (reliedUpon()) {
+      return Mode.REQUIRED;
+    }
+    return released ? Mode.OFF : Mode.ENDING;
   }
 
   /** Whether two members that do not see each other may both be quorate. */

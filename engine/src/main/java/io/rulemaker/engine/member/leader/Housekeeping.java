@@ -1,7 +1,9 @@
 package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.ClusterProperties;
 import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.config.WatchdogOptions;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.model.LocalTime;
 import java.time.ZoneId;
@@ -31,11 +33,13 @@ public final class Housekeeping {
       Collection<String> executors,
       ControlLoop control,
       Core core) {
+    ClusterProperties options = core.options(control.cib());
+    // There are no promises before the status exists, and none during maintenance.
     boolean armed =
-        control.hasBegun()
+        control.hasBegun() && !new WatchdogOptions(options::value).inMaintenance()
             ? members.stream()
                 .anyMatch(node -> control.controller().watchdogPromise(node).isPresent())
-            : core.options(control.cib()).flag("have-watchdog", false); // there is no status yet
+            : options.flag("have-watchdog", false);
     complete(configuration, members, armed, core.settings.cluster());
     FailureTimeout own = new FailureTimeout(core.settings.leaseMs());
     if (!own.equals(FailureTimeout.DEFAULT)) {

@@ -183,11 +183,18 @@ public final class Leadership implements WritingLeader {
 
   private void sayThatItLeads() {
     partition.dropSilent();
+    considerWatchdogRelease();
     executors.remind();
     term.followers().beat(term.surelyQuorate(), replication.order());
     watchdogs.review();
     replication.copies().repeat();
     core.out.timer(Timers.HEARTBEAT, core.lease.heartbeatMs(core.nowMs()));
+  }
+
+  private void considerWatchdogRelease() {
+    if (watchdogs.considerRelease(replication.order().writtenIn() == epoch())) {
+      core.out.timer(Timers.HEARTBEAT, 0);
+    }
   }
 
   /** Takes a follower's answer to a heartbeat. */
@@ -255,6 +262,7 @@ public final class Leadership implements WritingLeader {
   /** Carries out the controller's effects. Refuses orders that wait if a new decision is due. */
   private void carryOut(Effects effects) {
     effects.all().forEach(orders::carryOut);
+    considerWatchdogRelease();
     executors.seeConnections();
     publish();
     replication.proceed();

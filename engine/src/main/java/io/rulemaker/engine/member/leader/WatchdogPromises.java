@@ -46,6 +46,18 @@ final class WatchdogPromises {
     }
   }
 
+  /**
+   * Releases the members from self-fencing once no leader can rely on it any more.
+   *
+   * @param committed whether the active configuration was committed in this leader's term
+   * @return whether the followers need a new heartbeat
+   */
+  boolean considerRelease(boolean committed) {
+    boolean released = committed && control.hasBegun() && control.controller().ignoresWatchdogs();
+    core.watchdogs.released(released);
+    return term.followers().releaseWatchdogs(released);
+  }
+
   private void promised(String node, long deviceMs) {
     if (!term.followers().isIntroduced(node) || term.guard().waits()) {
       return;
@@ -69,6 +81,9 @@ final class WatchdogPromises {
   private void update(String node, UnaryOperator<Optional<WatchdogPromise>> change) {
     Optional<WatchdogPromise> recorded = control.controller().watchdogPromise(node);
     Optional<WatchdogPromise> wanted = change.apply(recorded);
+    if (control.controller().ignoresWatchdogs()) {
+      wanted = Optional.empty(); // A node that is lost by now may have been released before.
+    }
     if (!wanted.equals(recorded)) {
       String value = wanted.map(WatchdogPromise::value).orElse(null);
       control.take(new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true));

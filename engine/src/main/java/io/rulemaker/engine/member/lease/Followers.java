@@ -20,6 +20,7 @@ public final class Followers {
   private final Map<String, Follower> all = new TreeMap<>();
   private final Map<String, Long> claimedAtMs = new HashMap<>();
   private long lastBeatMs;
+  private boolean watchdogsReleased;
 
   /** Answers to heartbeats sent before this time do not confirm the lease, in ms. */
   private long revalidatedMs = Long.MIN_VALUE;
@@ -175,7 +176,17 @@ public final class Followers {
         order,
         status,
         fenced.get(),
-        core.leaseMs());
+        core.leaseMs(),
+        watchdogsReleased);
+  }
+
+  /**
+   * Sets whether heartbeats release the followers from self-fencing; returns whether it changed.
+   */
+  public boolean releaseWatchdogs(boolean released) {
+    boolean changed = released != watchdogsReleased;
+    watchdogsReleased = released;
+    return changed;
   }
 
   /** Asks a member to follow, unless it was asked within the last quarter of a lease. */

@@ -80,6 +80,7 @@ final class Follower {
   void answer(String leader, MemberMessage.Heartbeat beat) {
     core.lease.use(new FailureTimeout(beat.leaseMs()), core.nowMs());
     boolean fenced = beat.fenced().contains(core.node());
+    core.watchdogs.released(beat.watchdogsReleased() && !fenced);
     long untilMs = core.nowMs() + core.leaseMs();
     following = new Following(leader, beat.epoch(), untilMs, beat.quorate(), fenced);
     core.out.timer(Timers.LEASE, core.leaseMs() + 1);

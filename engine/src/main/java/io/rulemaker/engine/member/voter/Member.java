@@ -9,8 +9,9 @@ import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.MemberSettings;
 import io.rulemaker.engine.member.Participant;
-import io.rulemaker.engine.member.Participant.Standing;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.SelfFencing;
+import io.rulemaker.engine.member.SelfFencing.Standing;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.election.Candidacy;
@@ -83,10 +84,11 @@ public final class Member implements Participant {
   }
 
   @Override
-  public Standing standing(long nowMs) {
-    if (core.watchdogs.promisedMs() == 0) {
-      return Standing.COUNTED_ON;
-    }
+  public SelfFencing selfFencing(long nowMs) {
+    return new SelfFencing(core.watchdogs.mode(), standing(nowMs), failureTimeout());
+  }
+
+  private Standing standing(long nowMs) {
     Leadership leading = role.leading();
     Following following = role.follower().following();
     boolean fenced;
@@ -146,6 +148,8 @@ public final class Member implements Participant {
     } else if (input instanceof MemberInput.WitnessAnswered news) {
       core.witness.answered(news.answer());
       role.witnessAnswered();
+    } else if (input instanceof MemberInput.WatchdogArmed armed) {
+      core.watchdogs.armed(armed.timeoutMs());
     } else if (input instanceof MemberInput.Stored stored) {
       core.disk.answered(stored.ticket(), null);
     } else if (input instanceof MemberInput.NotStored refused) {

@@ -1,0 +1,94 @@
+package io.rulemaker.cli.node;
+
+import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.fencing.watchdog.LinuxWatchdog;
+import io.rulemaker.fencing.watchdog.WatchdogFeeder;
+import io.rulemaker.fencing.watchdog.WatchdogStateFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link WatchdogFeeder} on the member's thread, after all waiting inputs, so that feeding
+ * stops when that thread hangs. Does nothing on a node without a watchdog.
+ */
+final class NodeWatchdog {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeWatchdog.class);
+
+  private final MemberLoop loop;
+  private final AtomicBoolean joined = new AtomicBoolean();
+
+  /** Null if node.yaml configures no watchdog. */
+  private final WatchdogFeeder feeder;
+
+  private long reportedMs;
+
+  /**
+   * Checks the device without arming it.
+   *
+   * @param stateFile survives a restart of the service
+   * @param idle returns whether this node runs nothing that another node could start
+   * @throws CommandFailure if the device is missing
+   */
+  NodeWatchdog(NodeConfig config, Path stateFile, MemberLoop loop, BooleanSupplier idle)
+      throws CommandFailure {
+    this.loop = loop;
+    try {
+      this.feeder =
+          config.watchdog() == null
+              ? null
+              : new WatchdogFeeder(
+                  new LinuxWatchdog(config.watchdog()),
+                  config.watchdogTimeoutMs(),
+                  new WatchdogStateFile(stateFile),
+                  // On Linux this is CLOCK_MONOTONIC, which all processes share.
+                  () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                  idle,
+                  LOG::warn);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+    }
+  }
+
+  /** Starts the timer. Until {@link #join}, it only tends a watchdog that is armed already. */
+  void start(NodeTimers timers) {
+    if (feeder != null) {
+      loop.later(this::tick);
+      timers.every(FailureTimeout.WATCHDOG_FEED_MS, () -> loop.later(this::tick));
+    }
+  }
+
+  /** Arms the watchdog before the member processes any later input. Only the first call counts. */
+  void join() {
+    if (feeder != null && joined.compareAndSet(false, true)) {
+      feeder.join();
+      loop.later(this::tick);
+    }
+  }
+
+  private void tick() {
+    feeder.tick(loop.selfFencing());
+    long confirmedMs = feeder.confirmedMs();
+    if (confirmedMs != reportedMs) {
+      reportedMs = confirmedMs;
+      if (confirmedMs > 0) {
+        LOG.info("The watchdog is armed with a timeout of {} ms", confirmedMs);
+      }
+      loop.step(new MemberInput.WatchdogArmed(confirmedMs));
+    }
+  }
+
+  /** Stops feeding; see {@link WatchdogFeeder#stop}. */
+  void stop(boolean clean) {
+    if (feeder != null) {
+      feeder.stop(clean);
+    }
+  }
+}

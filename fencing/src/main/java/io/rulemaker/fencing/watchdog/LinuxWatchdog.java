@@ -1,0 +1,150 @@
+package io.rulemaker.fencing.watchdog;
+
+import com.sun.jna.LastErrorException;
+import com.sun.jna.Library;
+import com.sun.jna.Native;
+import com.sun.jna.NativeLong;
+import com.sun.jna.Platform;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A watchdog of the Linux kernel, controlled through the ioctls of {@code linux/watchdog.h}.
+ *
+ * <p>An emulated watchdog, such as the named pipe of a lab host, has no ioctls. It declares its
+ * timeout in seconds in a file next to it, whose name ends in {@code .timeout}.
+ */
+public final class LinuxWatchdog implements WatchdogDevice {
+  private static final int O_WRONLY = 1;
+  private static final int O_CLOEXEC = 0x80000;
+  private static final int ENOTTY = 25;
+
+  /** The direction bits of an ioctl that only reads differ between architectures. */
+  private static final long IOR = Platform.isPPC() || Platform.isMIPS() ? 1L << 30 : 2L << 30;
+
+  private static final long WDIOC_GETSUPPORT = IOR | 0x285700;
+  private static final long WDIOC_SETTIMEOUT = 3L << 30 | 0x45706;
+  private static final long WDIOC_GETTIMEOUT = IOR | 0x45707;
+
+  /** The size of {@code struct watchdog_info}, in ints; the first one holds the options. */
+  private static final int INFO_INTS = 10;
+
+  /** Without this option, the driver stops the countdown when the process dies. */
+  private static final int WDIOF_MAGICCLOSE = 0x100;
+
+  private static final byte KEEPALIVE = 0;
+  private static final byte MAGIC_CLOSE = 'V';
+
+  private final Path path;
+  private final LibC libc;
+  private int descriptor = -1;
+
+  /** The functions of the C library. */
+  interface LibC extends Library {
+    int open(String path, int flags, Object... mode) throws LastErrorException;
+
+    int ioctl(int descriptor, NativeLong request, Object... argument) throws LastErrorException;
+
+    NativeLong write(int descriptor, byte[] data, NativeLong length) throws LastErrorException;
+
+    int close(int descriptor) throws LastErrorException;
+  }
+
+  /**
+   * Checks that the device can be used, without opening it.
+   *
+   * @param path usually {@code /dev/watchdog}
+   * @throws IOException with a message for the operator
+   */
+  public LinuxWatchdog(Path path) throws IOException {
+    this.path = path;
+    if (!Files.isWritable(path)) {
+      throw new IOException(
+          "watchdog ["
+              + path
+              + "] does not exist or is not writable; load a driver (modprobe softdog), or correct"
+              + " 'watchdog' in node.yaml");
+    }
+    try {
+      this.libc = Native.load("c", LibC.class);
+    } catch (LinkageError e) {
+      throw new IOException("cannot load the C library for watchdog [" + path + "]: " + e, e);
+    }
+  }
+
+  @Override
+  public long open(long requestedMs) throws IOException {
+    try {
+      descriptor = libc.open(path.toString(), O_WRONLY | O_CLOEXEC);
+    } catch (LastErrorException e) {
+      throw new IOException(e.getMessage() + "; stop any other program that uses the device", e);
+    }
+    try {
+      int options = ioctl(WDIOC_GETSUPPORT, new int[INFO_INTS]);
+      if (requestedMs > 0) {
+        trySetTimeout((int) ((requestedMs + 999) / 1000));
+      }
+      return (options & WDIOF_MAGICCLOSE) == 0 ? 0 : 1000L * ioctl(WDIOC_GETTIMEOUT, new int[1]);
+    } catch (LastErrorException e) {
+      return e.getErrorCode() == ENOTTY ? declaredTimeoutMs() : 0;
+    }
+  }
+
+  private void trySetTimeout(int seconds) {
+    try {
+      ioctl(WDIOC_SETTIMEOUT, new int[] {seconds});
+    } catch (LastErrorException e) {
+      // The device has a fixed timeout or another range. Only the value read back counts.
+    }
+  }
+
+  private int ioctl(long request, int[] data) {
+    libc.ioctl(descriptor, new NativeLong(request, true), (Object) data);
+    return data[0];
+  }
+
+  private long declaredTimeoutMs() {
+    try {
+      String seconds = Files.readString(Path.of(path + ".timeout")).strip();
+      return 1000L * Integer.parseUnsignedInt(seconds);
+    } catch (IOException | NumberFormatException e) {
+      return 0;
+    }
+  }
+
+  @Override
+  public void feed() throws IOException {
+    write(KEEPALIVE);
+  }
+
+  @Override
+  public void disarm() throws IOException {
+    write(MAGIC_CLOSE);
+    release();
+  }
+
+  private void write(byte value) throws IOException {
+    try {
+      libc.write(descriptor, new byte[] {value}, new NativeLong(1));
+    } catch (LastErrorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void release() throws IOException {
+    try {
+      libc.close(descriptor);
+    } catch (LastErrorException e) {
+      throw new IOException(e.getMessage(), e);
+    } finally {
+      descriptor = -1;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}

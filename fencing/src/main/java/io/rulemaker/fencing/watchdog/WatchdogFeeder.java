@@ -1,0 +1,201 @@
+package io.rulemaker.fencing.watchdog;
+
+import static io.rulemaker.fencing.watchdog.WatchdogState.NO_DEADLINE;
+
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.member.SelfFencing;
+import io.rulemaker.engine.member.SelfFencing.Mode;
+import io.rulemaker.engine.member.SelfFencing.Standing;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides when a node arms, feeds and disarms its watchdog (L-32).
+ *
+ * <ul>
+ *   <li>The device is armed only when the node joins the cluster, and disarmed when the service
+ *       exits while no resource runs. A start that fails or is slow cannot cause a reboot loop.
+ *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline advances
+ *       while a quorate leader counts on the node, or while the node runs no resources.
+ *   <li>The deadline outlives the process, and the device is not opened after it: opening feeds the
+ *       device, so a service that restarts in a loop would postpone the reset forever.
+ * </ul>
+ *
+ * <p>The caller provides the timer. Thread-safe.
+ */
+public final class WatchdogFeeder {
+  private final WatchdogDevice device;
+  private final long requestedMs;
+  private final WatchdogState.Store store;
+  private final LongSupplier clock;
+  private final BooleanSupplier idle;
+  private final Consumer<String> warnings;
+
+  /** Null while the device is not armed. */
+  private WatchdogState state;
+
+  private boolean joined;
+  private boolean open;
+  private boolean stopped;
+  private String lastWarning;
+
+  /**
+   * Takes over the watchdog from the previous process, without touching the device.
+   *
+   * @param requestedMs the timeout to set when the device is armed; 0 to keep the driver's
+   * @param clock a monotonic clock, in ms, that all processes of the machine share
+   * @param idle returns whether this node runs nothing that another node could start
+   * @param warnings takes messages for the operator
+   */
+  public WatchdogFeeder(
+      WatchdogDevice device,
+      long requestedMs,
+      WatchdogState.Store store,
+      LongSupplier clock,
+      BooleanSupplier idle,
+      Consumer<String> warnings) {
+    this.device = device;
+    this.requestedMs = requestedMs;
+    this.store = store;
+    this.clock = clock;
+    this.idle = idle;
+    this.warnings = warnings;
+    this.state = store.load().orElse(null);
+  }
+
+  /** Notes that the node is connected to the cluster. The next {@link #tick} arms the device. */
+  public synchronized void join() {
+    joined = true;
+  }
+
+  /** Returns the timeout that the node may promise to the cluster, in ms; 0 for no promise. */
+  public synchronized long confirmedMs() {
+    return state == null ? 0 : state.timeoutMs();
+  }
+
+  /**
+   * Feeds the device if that is allowed. Call it every {@link FailureTimeout#WATCHDOG_FEED_MS} on
+   * the member's thread, so that a member that hangs is reset.
+   */
+  public synchronized void tick(SelfFencing duty) {
+    if (stopped) {
+      return;
+    }
+    try {
+      if (!joined && idle.getAsBoolean()) {
+        disarm();
+      } else if (state != null) {
+        feedUntilDeadline(duty);
+      } else if (joined) {
+        arm();
+        feedUntilDeadline(duty);
+      }
+    } catch (IOException e) {
+      warn("Cannot use watchdog " + device + ": " + e.getMessage());
+    }
+  }
+
+  private void arm() throws IOException {
+    // Nothing is armed or promised unless the next process can learn of it.
+    store.save(new WatchdogState(0, NO_DEADLINE));
+    long confirmedMs = device.open(requestedMs);
+    open = true;
+    state = new WatchdogState(confirmedMs, NO_DEADLINE);
+    if (confirmedMs == 0) {
+      warn(
+          "Watchdog "
+              + device
+              + " does not report its timeout, or stops when the service dies."
+              + " It cannot fence this node; use another driver, such as softdog");
+    } else if (requestedMs != 0 && confirmedMs != requestedMs) {
+      warn(
+          "Watchdog %s has a timeout of %d ms, not the requested %d ms; failover waits accordingly"
+              .formatted(device, confirmedMs, requestedMs));
+    }
+  }
+
+  private void feedUntilDeadline(SelfFencing duty) throws IOException {
+    long nowMs = clock.getAsLong();
+    state = new WatchdogState(state.timeoutMs(), deadline(duty, nowMs));
+    if (nowMs <= state.feedUntilMs()) {
+      openIfClosed();
+      device.feed();
+      store.save(state);
+      lastWarning = null;
+    } else {
+      warn(
+          (duty.standing() == Standing.FENCED
+                  ? "This node is being fenced"
+                  : "This node runs resources without a quorate leader")
+              + ": the watchdog will reset the machine");
+      release(); // Otherwise a later crash would feed the device once more.
+    }
+  }
+
+  private long deadline(SelfFencing duty, long nowMs) {
+    boolean bound =
+        duty.mode() == Mode.REQUIRED
+            || (duty.mode() == Mode.ENDING && state.feedUntilMs() != NO_DEADLINE);
+    if (!bound || state.timeoutMs() == 0) {
+      return NO_DEADLINE;
+    }
+    boolean safe =
+        duty.standing() == Standing.COUNTED_ON
+            || (duty.standing() == Standing.ALONE && idle.getAsBoolean());
+    long afterGraceMs = nowMs + duty.timeout().selfFencingGraceMs(state.timeoutMs());
+    return safe ? afterGraceMs : Math.min(state.feedUntilMs(), afterGraceMs);
+  }
+
+  /**
+   * Stops feeding because the service exits. If resources may still run, the device stays armed.
+   *
+   * @param clean whether the cluster has confirmed that nothing runs here
+   */
+  public synchronized void stop(boolean clean) {
+    stopped = true;
+    try {
+      if (clean || idle.getAsBoolean()) {
+        disarm();
+      } else if (state != null) {
+        warn("Resources may still run here: watchdog " + device + " stays armed");
+        release();
+      }
+    } catch (IOException e) {
+      warn("Cannot close watchdog " + device + ": " + e.getMessage());
+    }
+  }
+
+  private void disarm() throws IOException {
+    if (state != null) {
+      openIfClosed();
+      device.disarm();
+      open = false;
+      state = null;
+      store.clear();
+    }
+  }
+
+  /** Keeps the timeout that was promised, even if node.yaml now requests another one. */
+  private void openIfClosed() throws IOException {
+    if (!open) {
+      state = new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs());
+      open = true;
+    }
+  }
+
+  private void release() throws IOException {
+    if (open) {
+      open = false;
+      device.release();
+    }
+  }
+
+  private void warn(String text) {
+    if (!text.equals(lastWarning)) {
+      lastWarning = text;
+      warnings.accept(text);
+    }
+  }
+}

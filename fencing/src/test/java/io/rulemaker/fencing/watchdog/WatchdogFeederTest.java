@@ -1,0 +1,142 @@
+package io.rulemaker.fencing.watchdog;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.member.SelfFencing;
+import io.rulemaker.engine.member.SelfFencing.Mode;
+import io.rulemaker.engine.member.SelfFencing.Standing;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the feeder with the real state file and device class; a file records the writes. */
+class WatchdogFeederTest {
+  private static final String FED = "\0";
+  private static final String DISARMED = "V";
+
+  @TempDir Path directory;
+  private Path device;
+  private final List<String> warnings = new ArrayList<>();
+  private String bootId = "first-boot";
+  private long nowMs;
+  private boolean idle;
+
+  @BeforeEach
+  void createDevice() throws IOException {
+    device = Files.createFile(directory.resolve("watchdog"));
+    Files.writeString(directory.resolve("watchdog.timeout"), "60\n");
+  }
+
+  @Test
+  void promisesTheTimeoutOfTheDeviceAndNotTheRequestedOne() throws IOException {
+    WatchdogFeeder feeder = joined();
+
+    assertEquals(60_000, feeder.confirmedMs());
+    assertTrue(warnings.get(0).contains("60000 ms, not the requested 5000 ms"), warnings.get(0));
+  }
+
+  @Test
+  void promisesNothingIfTheDeviceConfirmsNoTimeout() throws IOException {
+    Files.delete(directory.resolve("watchdog.timeout"));
+
+    assertEquals(0, joined().confirmedMs());
+  }
+
+  @Test
+  void doesNotArmTheDeviceIfTheServiceFailsToStart() throws IOException {
+    WatchdogFeeder feeder = newProcess();
+
+    assertEquals("", tick(feeder, Standing.ALONE));
+    feeder.stop(false);
+
+    assertEquals("", written());
+  }
+
+  @Test
+  void disarmsTheDeviceAfterAnErrorOnlyIfNothingRuns() throws IOException {
+    joined().stop(false);
+    assertEquals("", written());
+
+    idle = true;
+    joined().stop(false);
+    assertEquals(DISARMED, written());
+  }
+
+  @Test
+  void aRestartedServiceDisarmsTheDeviceOfAnIdleNodeUntilItHasJoined() throws IOException {
+    idle = true;
+    joined();
+
+    assertEquals(DISARMED, tick(newProcess(), Standing.ALONE));
+  }
+
+  @Test
+  void feedsWithoutALeaderOnlyDuringTheGracePeriodOrWhileIdle() throws IOException {
+    WatchdogFeeder feeder = joined();
+
+    nowMs = 3_000;
+    assertEquals(FED, tick(feeder, Standing.ALONE));
+    nowMs = 3_001;
+    assertEquals("", tick(feeder, Standing.ALONE));
+    idle = true;
+    assertEquals(FED, tick(feeder, Standing.ALONE));
+    nowMs = 6_002;
+    assertEquals("", tick(feeder, Standing.FENCED));
+  }
+
+  @Test
+  void theDeadlineOutlivesTheProcessButNotTheBoot() throws IOException {
+    joined();
+    nowMs = 4_000;
+
+    WatchdogFeeder restarted = newProcess();
+    restarted.join();
+    assertEquals("", tick(restarted, Standing.ALONE));
+    assertEquals(60_000, restarted.confirmedMs());
+
+    bootId = "second-boot";
+    assertEquals(0, newProcess().confirmedMs());
+  }
+
+  @Test
+  void reportsAMissingDevice() {
+    IOException error =
+        assertThrows(IOException.class, () -> new LinuxWatchdog(directory.resolve("none")));
+
+    assertTrue(error.getMessage().contains("none] does not exist"), error.getMessage());
+  }
+
+  private WatchdogFeeder newProcess() throws IOException {
+    WatchdogStateFile store = new WatchdogStateFile(directory.resolve("state"), bootId);
+    return new WatchdogFeeder(
+        new LinuxWatchdog(device), 5_000, store, () -> nowMs, () -> idle, warnings::add);
+  }
+
+  private WatchdogFeeder joined() throws IOException {
+    WatchdogFeeder feeder = newProcess();
+    feeder.join();
+    assertEquals(FED, tick(feeder, Standing.COUNTED_ON));
+    return feeder;
+  }
+
+  private String tick(WatchdogFeeder feeder, Standing standing) throws IOException {
+    feeder.tick(new SelfFencing(Mode.REQUIRED, standing, FailureTimeout.DEFAULT));
+    return written();
+  }
+
+  /** Returns the last byte written since the previous call; empty if there was none. */
+  private String written() throws IOException {
+    String all = Files.readString(device);
+    Files.write(device, new byte[0], StandardOpenOption.TRUNCATE_EXISTING);
+    return all.substring(Math.max(0, all.length() - 1));
+  }
+}

@@ -1,0 +1,117 @@
+package io.rulemaker.scenarios.virtual;
+
+import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.fencing.watchdog.WatchdogDevice;
+import io.rulemaker.fencing.watchdog.WatchdogFeeder;
+import io.rulemaker.fencing.watchdog.WatchdogState;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * The watchdog device of a machine, as a Linux driver behaves, and the state file in {@code /run}.
+ * Like softdog in a virtual machine, it cannot reset a host while that is frozen.
+ */
+public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.Store {
+  /** The {@code watchdog-timeout} of all simulated nodes, in ms. */
+  private static final long REQUESTED_MS = 5_000;
+
+  /** The timeout after a boot, in ms. */
+  private static final long DRIVER_DEFAULT_MS = 60_000;
+
+  private final SimulatedMachine machine;
+  private LongUnaryOperator driver;
+  private long timeoutMs = DRIVER_DEFAULT_MS;
+  private boolean open;
+  private TaskTimer.Timer countdown;
+  private WatchdogState state;
+
+  SimulatedWatchdog(SimulatedMachine machine, RandomChoices chance) {
+    this.machine = machine;
+    long fixedMs = chance.between(3, 20) * 1_000L;
+    this.driver = chance.percent(70) ? requestedMs -> requestedMs : requestedMs -> fixedMs;
+  }
+
+  /** Makes the device ignore the requested timeout and use this one, in ms. */
+  public void fixTimeout(long ms) {
+    driver = requestedMs -> ms;
+  }
+
+  /** Returns the timeout that the device has when the service has armed it, in ms. */
+  public long armedTimeoutMs() {
+    return driver.applyAsLong(REQUESTED_MS);
+  }
+
+  /** Creates the production logic for a new process of the service. */
+  WatchdogFeeder newFeeder(BooleanSupplier idle) {
+    VirtualCluster cluster = machine.cluster();
+    return new WatchdogFeeder(
+        this,
+        REQUESTED_MS,
+        this,
+        cluster.time()::nowMs,
+        idle,
+        warning -> cluster.trace().tell(machine.name(), () -> warning));
+  }
+
+  @Override
+  public long open(long requestedMs) {
+    open = true;
+    timeoutMs = requestedMs == 0 ? timeoutMs : driver.applyAsLong(requestedMs);
+    feed();
+    return timeoutMs;
+  }
+
+  @Override
+  public void feed() {
+    stopCountdown();
+    countdown = machine.power().after(timeoutMs, () -> machine.cluster().reset(machine));
+  }
+
+  /** Also called when the process dies, because the kernel then closes the device. */
+  @Override
+  public void release() {
+    if (open) {
+      feed();
+      open = false;
+    }
+  }
+
+  @Override
+  public void disarm() {
+    stopCountdown();
+    open = false;
+  }
+
+  void losePower() {
+    disarm();
+    clear();
+    timeoutMs = DRIVER_DEFAULT_MS;
+  }
+
+  private void stopCountdown() {
+    if (countdown != null) {
+      countdown.cancel();
+    }
+  }
+
+  @Override
+  public Optional<WatchdogState> load() {
+    return Optional.ofNullable(state);
+  }
+
+  @Override
+  public void save(WatchdogState newState) {
+    state = newState;
+  }
+
+  @Override
+  public void clear() {
+    state = null;
+  }
+
+  @Override
+  public String toString() {
+    return "/dev/watchdog";
+  }
+}
