@@ -3,7 +3,10 @@ package io.rulemaker.engine.control;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.simulate.StatusDocument;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A member's promise to fence itself (L-32). The configuration alone proves nothing: a node is only
@@ -17,12 +20,41 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
   /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
   public static final String ATTRIBUTE = "watchdog-ms";
 
+  /** The attribute of the CIB root that holds the committed promises, as {@code node=promise}. */
+  private static final String COMMITTED = "watchdog-promises";
+
+  /** Reads the promises from the root of a stored CIB, by node name; ignores invalid entries. */
+  public static Map<String, WatchdogPromise> readAll(Element cib) {
+    Map<String, WatchdogPromise> promises = new TreeMap<>();
+    for (String entry : cib.get(COMMITTED, "").split(" ")) {
+      int equals = entry.lastIndexOf('=');
+      if (equals > 0) {
+        parse(entry.substring(equals + 1))
+            .ifPresent(promise -> promises.put(entry.substring(0, equals), promise));
+      }
+    }
+    return promises;
+  }
+
+  /** Replaces the promises in the root of a CIB that is about to be stored. */
+  public static void writeAll(Element cib, Map<String, WatchdogPromise> promises) {
+    String entries =
+        promises.entrySet().stream()
+            .map(entry -> entry.getKey() + "=" + entry.getValue().value())
+            .sorted()
+            .collect(Collectors.joining(" "));
+    cib.set(COMMITTED, entries.isEmpty() ? null : entries);
+  }
+
   /** Reads the promise from a {@code node_state} element, which may be null. */
   static Optional<WatchdogPromise> of(Element state) {
-    String value =
+    return parse(
         state == null
             ? null
-            : StatusDocument.transientAttribute(state, StatusDocument.blockOf(true), ATTRIBUTE);
+            : StatusDocument.transientAttribute(state, StatusDocument.blockOf(true), ATTRIBUTE));
+  }
+
+  private static Optional<WatchdogPromise> parse(String value) {
     if (value == null || !value.matches("[0-9]{1,9}/[0-9]{1,9}")) {
       return Optional.empty();
     }
@@ -36,7 +68,7 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
   }
 
   /** Returns how long after the start of a fencing the member has been reset, in ms. */
-  long waitMs() {
+  public long waitMs() {
     return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs);
   }
 

@@ -7,6 +7,7 @@ import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.UnconfirmedChange;
 import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.control.Voters;
+import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Reply.Kind;
 import io.rulemaker.engine.member.core.Core;
@@ -68,6 +69,7 @@ record DocumentBuilder(Core core, WritingLeader leader) {
       return refused(Kind.INVALID, NOTHING + e.getMessage());
     }
     UpNodes.write(change.cib, leader.nodesToName());
+    WatchdogPromise.writeAll(change.cib, leader.watchdogPromises());
     leader.policyRecord().writeTo(change.cib);
     if (change.undoAfterMs != 0) {
       UnconfirmedChange.remove(change.cib);

@@ -9,6 +9,7 @@ import io.rulemaker.engine.control.PolicyRecord;
 import io.rulemaker.engine.control.TicketRecord;
 import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.control.Voters;
+import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.Reply;
@@ -218,13 +219,14 @@ public final class Replication {
   }
 
   /**
-   * Writes the nodes that may run something, the policy record and the ticket holders, if one of
-   * them changed.
+   * Writes the nodes that may run something, the watchdog promises, the policy record and the
+   * ticket holders, if one of them changed.
    */
   public void writeNodes() {
     if (idle()
         && isSoleWriter()
         && !(leader.nodesToName().equals(named())
+            && leader.watchdogPromises().equals(WatchdogPromise.readAll(inForce.cib()))
             && ticketsAfter(null).equals(TicketRecord.of(inForce.cib()))
             && leader.policyRecord().equals(PolicyRecord.of(inForce.cib())))) {
       add(new ConfigurationChange(null, "nodes came up or went down"));
@@ -250,8 +252,16 @@ public final class Replication {
   public boolean isNamed(String node) {
     boolean own = inForce.writtenIn() == epoch || core.votes.oneOfTwo();
     return own
+        && keepsStoredPromise(node)
         && UpNodes.of(inForce.cib()).contains(node)
         && (underWay == null || UpNodes.of(underWay.cib).contains(node));
+  }
+
+  /** A node that has withdrawn or weakened its promise starts nothing until that is stored. */
+  private boolean keepsStoredPromise(String node) {
+    WatchdogPromise stored = WatchdogPromise.readAll(inForce.cib()).get(node);
+    WatchdogPromise current = leader.watchdogPromises().get(node);
+    return stored == null || (current != null && current.waitMs() <= stored.waitMs());
   }
 
   /** Whether no other leader can write now. */

@@ -3,6 +3,8 @@ package io.rulemaker.engine.member.configuration;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.PolicyRecord;
+import io.rulemaker.engine.control.WatchdogPromise;
+import java.util.Map;
 import java.util.Set;
 
 /** The leader that {@link Replication} writes for. */
@@ -21,6 +23,9 @@ public interface WritingLeader {
 
   /** The nodes that may run something, which the document has to name. */
   Set<String> nodesToName();
+
+  /** The members' promises to fence themselves, by node name, which the document has to store. */
+  Map<String, WatchdogPromise> watchdogPromises();
 
   /** The record of the operator's policies, which is a part of the document. */
   PolicyRecord policyRecord();

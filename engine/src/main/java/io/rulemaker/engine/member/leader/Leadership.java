@@ -6,6 +6,7 @@ import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.PolicyRecord;
+import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage;
@@ -96,7 +97,7 @@ public final class Leadership implements WritingLeader {
             this::completed,
             this::carryOut);
     this.dampening = new Dampening(core, control, term::whenSure);
-    this.watchdogs = new WatchdogPromises(core, term, control);
+    this.watchdogs = new WatchdogPromises(core, term, control, start.document().cib());
     this.attending = new AttendingExecutors(core, new AwaitedExecutors(start.namedExecutors()));
     this.unsent = new UnsentOrders(core, attending);
     this.registry =
@@ -138,6 +139,7 @@ public final class Leadership implements WritingLeader {
     grants.forEach(reports::takenBefore);
     List<Event> events = new ArrayList<>();
     events.add(start.membership(quorate()));
+    events.addAll(watchdogs.restore());
     start.reports().forEach((node, open) -> events.addAll(reports.fresh(node, open)));
     grants.forEach(
         (node, grant) -> {
@@ -361,6 +363,11 @@ public final class Leadership implements WritingLeader {
   @Override
   public Set<String> nodesToName() {
     return registry.wanted();
+  }
+
+  @Override
+  public Map<String, WatchdogPromise> watchdogPromises() {
+    return watchdogs.toStore();
   }
 
   @Override

@@ -1,18 +1,22 @@
 package io.rulemaker.engine.member.leader;
 
+import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.MemberMessage.Alive;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.lease.Term;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Records each member's promise to fence itself ({@link Watchdogs}) in the status, where the next
- * leader finds it.
+ * Records each member's promise to fence itself ({@link Watchdogs}) in the status, where the
+ * controller reads it, and in the document, where it survives a restart of all other members.
  */
 final class WatchdogPromises {
   private final Core core;
@@ -22,10 +26,48 @@ final class WatchdogPromises {
   /** The members without a promise of which the operator was told. */
   private final Set<String> without = new HashSet<>();
 
-  WatchdogPromises(Core core, Term term, ControlLoop control) {
+  /** The last promise of each member. Unlike the status, this still has those of fenced members. */
+  private final Map<String, WatchdogPromise> latest;
+
+  WatchdogPromises(Core core, Term term, ControlLoop control, Element document) {
+    this.latest = WatchdogPromise.readAll(document);
     this.core = core;
     this.term = term;
     this.control = control;
+  }
+
+  /**
+   * Returns the events that restore the stored promises of absent members to a new leader's status.
+   */
+  List<Event> restore() {
+    List<Event> events = new ArrayList<>();
+    latest.forEach(
+        (node, stored) -> {
+          WatchdogPromise promise = stored.covering(core.leaseMs());
+          boolean covered =
+              control
+                  .controller()
+                  .watchdogPromise(node)
+                  .filter(known -> known.waitMs() >= promise.waitMs())
+                  .isPresent();
+          if (!covered
+              && !term.followers().has(node)
+              && core.votes(node)
+              && !core.watchdogs.bothAreQuorate()) {
+            events.add(
+                new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, promise.value(), true));
+          }
+        });
+    return events;
+  }
+
+  /** Returns the promises that the next document has to store, by node name. */
+  Map<String, WatchdogPromise> toStore() {
+    if (control.controller().ignoresWatchdogs()) {
+      latest.clear();
+    }
+    latest.keySet().retainAll(core.votes.members().names());
+    return Map.copyOf(latest);
   }
 
   /** Takes the promise in a follower's answer to a heartbeat. */
@@ -39,6 +81,7 @@ final class WatchdogPromises {
   /** Takes the leader's own promise, and extends all promises to the lease that it announces. */
   void review() {
     promised(core.node(), core.watchdogs.promisedMs());
+    latest.replaceAll((node, promise) -> promise.covering(core.leaseMs()));
     if (control.hasBegun() && !term.guard().waits()) {
       for (String node : core.votes.members().names()) {
         update(node, recorded -> recorded.map(promise -> promise.covering(core.leaseMs())));
@@ -75,6 +118,7 @@ final class WatchdogPromises {
                   + " set 'watchdog' in its node.yaml, or configure a fence device");
     }
     WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, core.leaseMs()) : null;
+    latest.compute(node, (name, previous) -> promise);
     update(node, recorded -> Optional.ofNullable(promise));
   }
 
