@@ -101,7 +101,7 @@ final class HostFault {
         repairs.add(() -> machine.freeze(false, true));
       }
       case CRASH_LOOP -> {
-        crashEvery(chance.between(1_500, 20_000));
+        crashEvery(chance.mostlyShort(1_200, 20_000));
         repairs.add(machine::start);
       }
       case FULL_DISK -> {
@@ -124,7 +124,7 @@ final class HostFault {
     }
   }
 
-  private void crashEvery(int periodMs) {
+  private void crashEvery(long periodMs) {
     machine.kill();
     unlessRepairedAfter(1_000, machine::start);
     unlessRepairedAfter(periodMs, () -> crashEvery(periodMs));

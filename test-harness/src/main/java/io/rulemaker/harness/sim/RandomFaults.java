@@ -183,7 +183,7 @@ final class RandomFaults {
     if (chance.percent(70)) {
       cutFromAll(machine, forMs);
     }
-    new CrashLoop(machine, chance, cluster.time().nowMs() + forMs).crash();
+    inject(HostFault.Kind.CRASH_LOOP, machine, forMs);
   }
 
   private void pause(SimulatedMachine machine) {
