@@ -113,11 +113,11 @@ public final class ControlLoop {
     return publisher.begin(cib(), before, settled());
   }
 
-  /** Whether nothing is under way, and nothing waits. */
+  /** Whether nothing is in progress. A write that lacks a quorum can make no progress. */
   boolean settled() {
     return controller.idle()
         && !controller.owesDecision()
-        && replication.idle()
+        && (replication.idle() || !term.quorate())
         && term.guard().nothingWaits();
   }
 
