@@ -102,7 +102,7 @@ public final class WitnessVote {
   /** Takes an answer of the witness. */
   public void answered(VoteAnswer answer) {
     core.heardOf(answer.promised());
-    if (last != null && answer.sentMs() < last.sentMs()) {
+    if (last != null && isOlder(answer, last)) {
       return;
     }
     last = answer;
@@ -113,6 +113,13 @@ public final class WitnessVote {
     } else if (answer.asked() >= epoch) {
       epoch = 0;
     }
+  }
+
+  /** A re-elected leader returns the old vote and requests the new one at the same instant. */
+  private static boolean isOlder(VoteAnswer answer, VoteAnswer other) {
+    return answer.sentMs() == other.sentMs()
+        ? answer.asked() < other.asked()
+        : answer.sentMs() < other.sentMs();
   }
 
   /** Notes that the vote is needed now: only later answers prove that it is given. */
