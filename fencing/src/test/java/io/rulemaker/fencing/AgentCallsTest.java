@@ -90,6 +90,11 @@ class AgentCallsTest {
   }
 
   @Test
+  void unfencingWithoutLevelsLeavesPowerDevicesAlone() {
+    assertCalls("on", POWER + FABRIC, "fabric on n2");
+  }
+
+  @Test
   void unfencingFailsIfOneDeviceFailsOrCannotBeAsked() {
     String broken = "primitive b stonith:fence_fabric params label=b fail=on\n";
     FencingResult result = fence("n1", FABRIC + broken, request("on"));
