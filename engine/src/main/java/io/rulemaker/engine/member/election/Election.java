@@ -19,6 +19,7 @@ import java.util.Set;
 public final class Election {
   private final Core core;
   private final long epoch;
+  private final long beganMs;
   private final Claim claim;
   private final Map<String, Grant> grants = new LinkedHashMap<>();
   private final Map<String, Deny> denials = new LinkedHashMap<>();
@@ -32,6 +33,7 @@ public final class Election {
   Election(Core core) {
     this.core = core;
     this.epoch = core.nextEpoch();
+    this.beganMs = core.nowMs();
     core.heardOf(epoch);
     DocumentOrder order = DocumentOrder.of(core.disk.durable());
     claim = new Claim(epoch, order, core.status.epoch(), core.status.number());
@@ -50,6 +52,11 @@ public final class Election {
 
   public long epoch() {
     return epoch;
+  }
+
+  /** Returns when this election began, in ms. No vote in it can be older. */
+  public long beganMs() {
+    return beganMs;
   }
 
   public Map<String, Grant> grants() {

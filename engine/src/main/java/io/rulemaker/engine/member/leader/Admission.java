@@ -7,6 +7,7 @@ import io.rulemaker.engine.member.configuration.Replication;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.fencing.Fencings;
+import io.rulemaker.engine.member.lease.Followers;
 import io.rulemaker.engine.member.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,15 +68,16 @@ public final class Admission {
     if (term.followers().has(node)) {
       fencings.abandon(node, term.followers().names()).forEach(control::take);
     }
-    term.followers().add(node, grant.instance());
+    term.followers().add(node, grant.instance(), Followers.LONG_AGO_MS);
     fencings.cameUp(node, grant.instance());
     registry.forget(node);
     if (grant.sawAll()) {
       core.votes.learnSawAll();
     }
     partition.count();
+    partition.checkFresh(); // a quorum that needs this node waits for its first heartbeat response
     reports.takenBefore(node, grant);
-    core.out.send(node, term.followers().sign(term.quorate(), replication.order()));
+    core.out.send(node, term.followers().sign(term.surelyQuorate(), replication.order()));
     term.whenSure(() -> begins(node, joining, grant));
   }
 

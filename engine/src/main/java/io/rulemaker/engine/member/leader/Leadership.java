@@ -18,6 +18,7 @@ import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.configuration.Replication;
 import io.rulemaker.engine.member.configuration.WritingLeader;
 import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.election.Election;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.executor.AwaitedExecutors;
 import io.rulemaker.engine.member.fencing.Fencings;
@@ -74,8 +75,9 @@ public final class Leadership implements WritingLeader {
    *
    * @param claimAgain claims a new epoch, because a node has promised a higher one
    */
-  public Leadership(
-      Core core, long epoch, Takeover start, Map<String, Grant> grants, Runnable claimAgain) {
+  public Leadership(Core core, Election won, Takeover start, Runnable claimAgain) {
+    long epoch = won.epoch();
+    Map<String, Grant> grants = won.grants();
     this.core = core;
     this.fencings = new Fencings(core, start.before().fencings());
     this.term = new Term(core, epoch, fencings::targets, this::run, this::publish, this::order);
@@ -120,8 +122,8 @@ public final class Leadership implements WritingLeader {
         new Admission(
             core, term, control, replication, fencings, registry, partition, reports, start);
     this.blockedChanges = new BlockedChanges(core, term, control, replication, fencings);
-    term.followers().add(core.node(), core.settings.instance());
-    grants.forEach((node, grant) -> term.followers().add(node, grant.instance()));
+    term.followers().add(core.node(), core.settings.instance(), core.nowMs());
+    grants.forEach((node, grant) -> term.followers().add(node, grant.instance(), won.beganMs()));
   }
 
   /** Takes the lead. */

@@ -14,6 +14,9 @@ import java.util.function.Supplier;
 
 /** The followers of a leader, and when each answered last. The leader is its own follower. */
 public final class Followers {
+  /** The time of a request that may be arbitrarily old, so that its answer gives no lease. */
+  public static final long LONG_AGO_MS = Long.MIN_VALUE;
+
   private final Core core;
   private final long epoch;
   private final Supplier<List<String>> fenced;
@@ -28,14 +31,17 @@ public final class Followers {
   private static final class Follower {
     final String instance;
 
-    /** When the leader sent the last heartbeat that was answered, by its own clock. */
+    final long addedMs;
+
+    /** When the leader sent the last request that was answered, by its own clock. */
     long answeredMs;
 
     /** Whether the controller was told of this follower. */
     boolean introduced;
 
-    Follower(String instance, long answeredMs) {
+    Follower(String instance, long addedMs, long answeredMs) {
       this.instance = instance;
+      this.addedMs = addedMs;
       this.answeredMs = answeredMs;
     }
   }
@@ -52,8 +58,14 @@ public final class Followers {
     this.lastBeatMs = core.nowMs();
   }
 
-  public void add(String node, String instance) {
-    all.put(node, new Follower(instance, core.nowMs()));
+  /**
+   * Adds a follower. Its lease does not count from now: its vote may have been delayed, and it may
+   * have voted for another leader since.
+   *
+   * @param askedMs a time before which this leader had not asked for that vote
+   */
+  public void add(String node, String instance, long askedMs) {
+    all.put(node, new Follower(instance, core.nowMs(), askedMs));
   }
 
   public void remove(String node) {
@@ -149,6 +161,7 @@ public final class Followers {
     }
     List<String> silent = new ArrayList<>(all.keySet());
     silent.removeAll(answeredSince(sinceMs));
+    silent.removeIf(name -> all.get(name).addedMs >= sinceMs);
     return silent;
   }
 

@@ -279,7 +279,7 @@ final class Role {
     }
     seniority.foundLeader();
     Takeover start = new Takeover(core, won.grants());
-    leading = new Leadership(core, won.epoch(), start, won.grants(), this::claim);
+    leading = new Leadership(core, won, start, this::claim);
     leading.begin(start, won.grants());
   }
 
