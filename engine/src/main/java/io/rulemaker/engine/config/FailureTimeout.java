@@ -75,13 +75,15 @@ public record FailureTimeout(long ms) {
    * Returns how long after the start of a fencing the target's watchdog has reset it, in ms.
    *
    * <p>A deposed leader can believe in its quorum for one lease, and the target can trust that
-   * leader's last heartbeat for another. The device timeout counts twice, because a process that is
-   * paused or killed can feed the device once more just before it expires.
+   * leader's last heartbeat for another. Until its reset the target can join another quorum, and
+   * the fencing leader may not notice that for a third lease. The device timeout counts twice,
+   * because a process that is paused or killed can feed the device once more just before it
+   * expires.
    *
    * @param deviceMs the timeout of the target's watchdog device
    */
   public long watchdogWaitMs(long deviceMs) {
-    return 2 * ms + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_MS + 2 * deviceMs;
+    return 3 * ms + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_MS + 2 * deviceMs;
   }
 
   /** Returns the timeout as a property value. */
