@@ -1,53 +1,89 @@
 package io.rulemaker.cli.adopt;
 
+import io.rulemaker.engine.admin.AgentUse;
 import io.rulemaker.engine.cib.Element;
-import java.util.ArrayList;
-import java.util.List;
+import io.rulemaker.engine.port.AgentId;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** Finds the parts of a configuration that cannot work without Pacemaker or Corosync. */
-public final class AdoptionBlockers {
-  /** Agents that need Corosync itself. */
-  private static final Set<String> NEEDS_COROSYNC = Set.of("controld", "o2cb", "clvm", "lvmlockd");
+/** Finds the resources of a configuration that cannot work under Rulemaker on this host. */
+final class AdoptionBlockers {
+  private static final String DLM = "needs the DLM, which works only with Corosync";
 
-  private final List<String> found = new ArrayList<>();
+  private static final Set<String> SUPPORTED_CLASSES =
+      Set.of("ocf", "lsb", "systemd", "service", "stonith");
 
-  private AdoptionBlockers() {}
+  /** Why an agent cannot work, by its type. */
+  private static final Map<String, String> UNSUPPORTED_TYPES =
+      Map.of(
+          "controld", DLM,
+          "dlm", DLM,
+          "o2cb", DLM,
+          "clvm", DLM,
+          "lvmlockd", DLM,
+          "booth-site", "needs booth, which is not supported: its tickets would not be renewed",
+          "remote", "is reached by pacemaker_remote: make it an executor (docs/node.md)",
+          "fence_watchdog",
+              "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
+                  + " 'watchdog' in node.yaml");
 
-  /** Returns all obstacles, one line each with the remedy. */
-  public static List<String> of(Element cib) {
-    AdoptionBlockers blockers = new AdoptionBlockers();
-    cib.childOrNew("configuration").walk(blockers::look);
-    return blockers.found;
+  /** Parameter values that select shared storage with distributed locks. */
+  private static final Set<String> DLM_PARAMETERS =
+      Set.of("fstype=gfs2", "vg_access_mode=lvmlockd", "vg_access_mode=clvmd");
+
+  private final Findings findings;
+
+  private AdoptionBlockers(Findings findings) {
+    this.findings = findings;
   }
 
-  private void look(Element element) {
-    String type = element.get("type", "");
-    if (element.is("primitive") && NEEDS_COROSYNC.contains(type)) {
-      add(element, "needs Corosync's own messages (" + type + "): its file systems cannot go on");
-    } else if (element.is("primitive") && type.equals("remote")) {
-      add(element, "is reached by pacemaker_remote: make it an executor (docs/node.md)");
-    } else if (element.is("bundle") && element.child("primitive") != null) {
-      add(element, "runs pacemaker_remote in its containers");
+  /**
+   * Reports all obstacles.
+   *
+   * @param isMissing whether an agent is not installed on this host
+   */
+  static void find(Element configuration, Predicate<AgentId> isMissing, Findings findings) {
+    AdoptionBlockers blockers = new AdoptionBlockers(findings);
+    for (AgentUse use : AgentUse.of(configuration)) {
+      if (!use.template()) {
+        blockers.checkAgent(use.resource() + " (" + use.agent() + ") ", use.agent(), isMissing);
+      }
+    }
+    configuration.walk(blockers::checkElement);
+  }
+
+  private void checkAgent(String subject, AgentId agent, Predicate<AgentId> isMissing) {
+    String type = agent.type().replaceFirst("\\.service$", "");
+    String reason = UNSUPPORTED_TYPES.get(type.startsWith("booth@") ? "booth-site" : type);
+    if (reason != null) {
+      findings.block(subject + reason);
+    } else if (!SUPPORTED_CLASSES.contains(agent.standard())) {
+      findings.block(subject + "has an unsupported class: use an OCF agent or a systemd unit");
+    } else if (isMissing.test(agent)) {
+      findings.block(subject + "needs an agent that is not installed on this host: install it");
+    }
+  }
+
+  private void checkElement(Element element) {
+    if (element.is("bundle") && element.child("primitive") != null) {
+      findings.block(element.id() + " runs pacemaker_remote in its containers");
     } else if (element.is("nvpair")) {
       String name = element.get("name", "");
       String value = element.get("value", "");
       if (name.equals("remote-node")) {
-        add(element, "makes a guest node, which is reached by pacemaker_remote");
+        block(element, "makes a guest node, which is reached by pacemaker_remote");
       } else if (value.startsWith("lrm://")) {
-        add(element, "is a secret in files of Pacemaker: write its value into the configuration");
-      } else if (name.equals("have-watchdog") && value.equals("true")) {
-        add(element, "sbd resets a host without Corosync: stop it first, and see docs/fencing.md");
+        block(element, "is a secret in files of Pacemaker: write its value into the configuration");
+      } else if (DLM_PARAMETERS.contains(name + "=" + value)) {
+        block(element, DLM);
       }
     }
   }
 
-  private void add(Element element, String why) {
-    Element owner = element;
-    while (owner.is("nvpair") || owner.is("meta_attributes") || owner.is("instance_attributes")) {
-      owner = owner.parent();
-    }
-    String what = element.is("nvpair") ? " [" + element.get("name") + "]" : "";
-    found.add((owner.id() == null ? owner.name() : owner.id()) + what + " " + why);
+  private void block(Element pair, String reason) {
+    Element owner = pair.parent().parent();
+    String subject = owner.id() == null ? owner.name() : owner.id();
+    findings.block(subject + " [" + pair.get("name") + "] " + reason);
   }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The agents of this machine, for authors of a configuration: OCF, LSB and fence agents. */
-final class InstalledAgents implements AutoCloseable {
+public final class InstalledAgents implements AutoCloseable {
   /** How long one agent may take to say what it is, in ms. */
   private static final long METADATA_MS = 5_000;
 
@@ -51,7 +51,7 @@ final class InstalledAgents implements AutoCloseable {
   }
 
   /** The agents in the places that every distribution uses. */
-  static InstalledAgents standard() {
+  public static InstalledAgents standard() {
     return new InstalledAgents(AgentSettings.standard(), Path.of("/usr/sbin"));
   }
 
@@ -105,7 +105,7 @@ final class InstalledAgents implements AutoCloseable {
   }
 
   /** Whether an agent is missing. Of units of systemd and the like only systemd knows: false. */
-  boolean lacks(AgentId agent) {
+  public boolean lacks(AgentId agent) {
     return switch (agent.standard()) {
       case "ocf", "lsb" -> !settings.has(agent);
       case "stonith" -> !fenceAgents.has(agent.type());

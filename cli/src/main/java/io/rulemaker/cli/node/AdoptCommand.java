@@ -1,25 +1,26 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.cli.adopt.AdoptionBlockers;
+import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.FormerCluster;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.ActingSession;
 import io.rulemaker.cli.live.Adoption;
-import io.rulemaker.cli.live.LiveSession;
+import io.rulemaker.cli.live.InstalledAgents;
 import io.rulemaker.cli.live.PacemakerCluster;
+import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.admin.NameValueBlocks;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.text.ClusterReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,13 @@ import picocli.CommandLine.ParentCommand;
       "  on every host:  rulemaker cluster adopt --switch",
       "  on the first:   rulemaker cluster adopt --finish",
       "The way back is the same with --back: --back --switch on every host, then --back --finish."
+    },
+    exitCodeListHeading = "Exit codes:%n",
+    exitCodeList = {
+      "0:the step succeeded; with --check, the cluster can be adopted",
+      "1:refused, because something would break or move; the reasons are printed",
+      "65:a file is unreadable or invalid",
+      "108:this host already belongs to a Rulemaker cluster"
     })
 public final class AdoptCommand implements Callable<Integer> {
   private static final String MAINTENANCE = "maintenance-mode";
@@ -52,6 +60,9 @@ public final class AdoptCommand implements Callable<Integer> {
 
   /** The file beside node.yaml with the state of this cluster when it was handed back. */
   private static final String LEFT = "handed-back.xml";
+
+  private static final List<Path> SBD_SETTINGS =
+      List.of(Path.of("/etc/default/sbd"), Path.of("/etc/sysconfig/sbd"));
 
   /** Time for the new cluster manager to find the running resources, in s. */
   private static final int PATIENCE_S = 60;
@@ -93,6 +104,12 @@ public final class AdoptCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "The CIB, if Pacemaker does not run here (default: it is asked).")
   private Path file;
+
+  @Option(
+      names = "--sbd",
+      paramLabel = "FILE",
+      description = "The settings of sbd (default: /etc/default/sbd or /etc/sysconfig/sbd).")
+  private Path sbd;
 
   @Option(names = "--node", paramLabel = "NODE", description = "This one (default: host name).")
   private String node;
@@ -142,17 +159,17 @@ public final class AdoptCommand implements Callable<Integer> {
       return back ? finishBack() : finish();
     }
     Element cib = running();
-    FormerCluster former = former(cib);
-    boolean possible = check(cib, former);
+    AdoptionPlan plan = plan(cib);
+    boolean possible = check(cib, plan);
     if (step.check) {
       return possible ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
     }
     if (!possible && !force) {
       throw new CommandFailure(
           ExitCodes.NOT_IN_ORDER,
-          "something cannot go on (above); --force prepares it all the same");
+          "adoption would break this cluster (see above); fix the causes, or use --force");
     }
-    prepare(cib, former);
+    prepare(cib, plan);
     return ExitCodes.OK;
   }
 
@@ -166,29 +183,31 @@ public final class AdoptCommand implements Callable<Integer> {
     }
   }
 
-  private FormerCluster former(Element cib) throws CommandFailure {
-    Map<String, String> names = new HashMap<>();
-    for (Element each : LiveSession.nodes(cib)) {
-      names.put(each.id(), each.get("uname"));
+  private AdoptionPlan plan(Element cib) throws CommandFailure {
+    Path settings =
+        sbd != null ? sbd : SBD_SETTINGS.stream().filter(Files::exists).findFirst().orElse(null);
+    try (InstalledAgents agents = InstalledAgents.standard()) {
+      return new AdoptionPlan(cib, membership, settings, agents::lacks);
     }
-    return FormerCluster.read(membership, names);
   }
 
   /** Lists what will be different; returns whether the takeover can go on. */
-  private boolean check(Element cib, FormerCluster former) throws CommandFailure {
-    line("Members of " + former.name() + ": " + former.members());
-    List<String> obstacles = AdoptionBlockers.of(cib);
-    obstacles.forEach(each -> line("cannot go on: " + each));
-    former.remarks().forEach(each -> line("differs: " + each));
+  private boolean check(Element cib, AdoptionPlan plan) throws CommandFailure {
+    line("Members of " + plan.former().name() + ": " + plan.former().members());
+    plan.carriedOver().forEach(each -> line("carried over: " + each));
+    plan.findings().differences().forEach(each -> line("differs: " + each));
+    List<String> blockers = plan.findings().blockers();
+    blockers.forEach(each -> line("cannot go on: " + each));
     List<String> actions = Adoption.actions(cib);
     actions.forEach(each -> line("would be done at once: " + each.strip()));
-    if (obstacles.isEmpty() && actions.isEmpty()) {
+    if (blockers.isEmpty() && actions.isEmpty()) {
       line("All resources can stay where they are.");
     }
-    return obstacles.isEmpty() && actions.isEmpty();
+    return blockers.isEmpty() && actions.isEmpty();
   }
 
-  private void prepare(Element cib, FormerCluster former) throws CommandFailure {
+  private void prepare(Element cib, AdoptionPlan plan) throws CommandFailure {
+    FormerCluster former = plan.former();
     Map<String, String> members = new LinkedHashMap<>();
     former
         .members()
@@ -198,11 +217,11 @@ public final class AdoptCommand implements Callable<Integer> {
                     name,
                     String.join(",", addresses.stream().map(each -> each + ":" + port).toList())));
     String self = ClusterCommand.member(node, members.keySet());
-    MemberDocument first = new MemberDocument(0, 0, document(cib));
+    MemberDocument first = new MemberDocument(0, 0, document(cib, plan.failureTimeout()));
     String yaml =
         ClusterFiles.nodeYaml(
             self, former.name(), members, data.toAbsolutePath(), new Bus.JGroups());
-    ClusterFiles.write(cluster.file(), withQuorum(yaml, former.quorum()), false);
+    ClusterFiles.write(cluster.file(), withSettings(yaml, plan), false);
     cluster.begin(data, first);
     line("This host is prepared as " + self + "; Pacemaker goes on. Next:");
     line("  rulemaker cluster invite           for the other hosts");
@@ -210,19 +229,25 @@ public final class AdoptCommand implements Callable<Integer> {
     line("  rulemaker cluster adopt --finish   here");
   }
 
-  private static String withQuorum(String yaml, Map<String, String> options) {
-    if (options.isEmpty()) {
-      return yaml;
-    }
-    StringBuilder quorum = new StringBuilder("quorum:\n");
-    options.forEach((name, value) -> quorum.append("  %s: %s\n".formatted(name, value)));
-    return yaml.replaceFirst("(?m)^quorum:\n(  .*\n)*", "") + quorum;
+  /** Replaces the quorum options of a new cluster by the adopted ones, and adds the watchdog. */
+  private static String withSettings(String yaml, AdoptionPlan plan) {
+    StringBuilder text = new StringBuilder(yaml.replaceFirst("(?m)^quorum:\n(  .*\n)*", ""));
+    plan.watchdog().forEach((name, value) -> text.append(name + ": " + value + "\n"));
+    Map<String, String> quorum = plan.former().quorum();
+    text.append(quorum.isEmpty() ? "" : "quorum:\n");
+    quorum.forEach((name, value) -> text.append("  " + name + ": " + value + "\n"));
+    return text.toString();
   }
 
-  private static Element document(Element cib) throws CommandFailure {
+  private static Element document(Element cib, FailureTimeout timeout) throws CommandFailure {
     Element document = cib.copy();
     document.removeChildren(child -> true);
-    Element configuration = Adoption.held(cib);
+    document.add(Adoption.held(cib).copy());
+    Element configuration =
+        new ConfigurationEdit(document)
+            .property(FailureTimeout.PROPERTY, timeout.toString())
+            .result();
+    document.removeChildren(child -> true);
     document.add(configuration.copy());
     return document.set("validate-with", SchemaUpgrade.NEWEST);
   }
@@ -244,6 +269,7 @@ public final class AdoptCommand implements Callable<Integer> {
   private int finish() throws CommandFailure {
     Path kept = cluster.beside(FORMER);
     Adoption.finish(session, read(kept), force, PATIENCE_S);
+    line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
     return ExitCodes.OK;
   }
 

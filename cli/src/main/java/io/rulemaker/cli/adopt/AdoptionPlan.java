@@ -1,0 +1,143 @@
+package io.rulemaker.cli.adopt;
+
+import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.ClusterProperties;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.config.TimeoutCheck;
+import io.rulemaker.engine.config.WatchdogOptions;
+import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.fencing.sbd.SbdDevice;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** The settings with which a cluster continues under Rulemaker, and what stands in the way. */
+public final class AdoptionPlan {
+  private static final int MIN_WATCHDOG_S = 2;
+  private static final int MAX_WATCHDOG_S = 600;
+
+  private final Findings findings = new Findings();
+  private final Map<String, String> watchdog = new LinkedHashMap<>();
+  private final FormerCluster former;
+  private final FailureTimeout failureTimeout;
+
+  /**
+   * Examines a cluster.
+   *
+   * @param membership {@code corosync.conf} or {@code ha.cf}
+   * @param sbd the environment file of sbd; null if there is none
+   * @param isMissing whether an agent is not installed on this host
+   * @throws CommandFailure if a file is unreadable or invalid
+   */
+  public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing)
+      throws CommandFailure {
+    Element configuration = cib.childOrNew("configuration");
+    Map<String, String> namesById = new HashMap<>();
+    for (Element node : configuration.childOrNew("nodes").children("node")) {
+      namesById.put(node.id(), node.get("uname"));
+    }
+    former = FormerCluster.read(membership, namesById, findings);
+    failureTimeout = supported(former.failureTimeoutMs());
+    if (former.watchdog() != null) {
+      watchdog.put("watchdog", former.watchdog());
+    }
+    AdoptionBlockers.find(configuration, isMissing, findings);
+    TimeoutCheck.errors(cib, FailureTimeout.MIN_MS).forEach(findings::block);
+    adoptSbd(cib, sbd);
+  }
+
+  private FailureTimeout supported(long ms) {
+    long nearestMs = Math.max(FailureTimeout.MIN_MS, Math.min(FailureTimeout.MAX_MS, ms));
+    if (nearestMs != ms) {
+      findings.block(
+          "the failure timeout of %dms is out of range: specify %dms to %dms"
+              .formatted(ms, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
+    }
+    return new FailureTimeout(nearestMs);
+  }
+
+  private void adoptSbd(Element cib, Path file) throws CommandFailure {
+    ClusterProperties properties = ClusterProperties.of(cib, 0);
+    WatchdogOptions options = new WatchdogOptions(properties::value);
+    boolean usesDisks = SbdDevice.isConfigured(cib);
+    boolean isRunning = properties.flag("have-watchdog", false);
+    if (!usesDisks && !isRunning && !options.isEnabled()) {
+      return;
+    }
+    SbdSettings sbd = SbdSettings.read(file);
+    if (isRunning) {
+      findings.block(
+          "sbd is running, and may reset a host whose Pacemaker stops: disable it first, as"
+              + " docs/adopt.md describes");
+    }
+    if (!sbd.disks().isEmpty()) {
+      findings.note("rulemaker-sbd.service will run sbd with the settings in " + file);
+      if (options.isEnabled()) {
+        findings.block(
+            options.property()
+                + " cannot be used while sbd owns the watchdog: set it to 0, so that the SBD fence"
+                + " device is used alone");
+      }
+    } else if (usesDisks) {
+      findings.block("an SBD fence device needs the sbd daemon: set SBD_DEVICE in its settings");
+    } else {
+      adoptWatchdog(sbd, options);
+    }
+  }
+
+  /** The node service takes the place of diskless sbd. */
+  private void adoptWatchdog(SbdSettings sbd, WatchdogOptions options) {
+    String text = sbd.watchdogSeconds();
+    int seconds = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+    if (seconds < MIN_WATCHDOG_S
+        || seconds > MAX_WATCHDOG_S
+        || sbd.watchdog().equals("/dev/null")) {
+      findings.block(
+          "watchdog [%s] with timeout [%s] cannot be used: sbd must have a device, and %d to %d s"
+              .formatted(sbd.watchdog(), text, MIN_WATCHDOG_S, MAX_WATCHDOG_S));
+      return;
+    }
+    watchdog.put("watchdog", sbd.watchdog());
+    watchdog.put("watchdog-timeout", seconds + "s");
+    if (options.isEnabled() && former.quorum().containsKey("two_node")) {
+      findings.block(
+          "watchdogs cannot fence with two_node, because both nodes keep quorum: use a fence device"
+              + " and set "
+              + options.property()
+              + " to 0, or add a witness (docs/two-servers.md)");
+    }
+  }
+
+  /** Returns the name, members and quorum options of the cluster. */
+  public FormerCluster former() {
+    return former;
+  }
+
+  /** Returns the value for the cluster property {@link FailureTimeout#PROPERTY}. */
+  public FailureTimeout failureTimeout() {
+    return failureTimeout;
+  }
+
+  /** Returns the watchdog options of {@code node.yaml}; empty if no watchdog is carried over. */
+  public Map<String, String> watchdog() {
+    return watchdog;
+  }
+
+  /** Returns what is not carried over. */
+  public Findings findings() {
+    return findings;
+  }
+
+  /** Returns the settings that are carried over, each as {@code name: value}. */
+  public List<String> carriedOver() {
+    List<String> lines = new ArrayList<>(List.of(FailureTimeout.PROPERTY + ": " + failureTimeout));
+    former.quorum().forEach((name, value) -> lines.add(name + ": " + value));
+    watchdog.forEach((name, value) -> lines.add(name + ": " + value));
+    return lines;
+  }
+}

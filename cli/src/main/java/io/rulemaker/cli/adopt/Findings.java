@@ -1,0 +1,30 @@
+package io.rulemaker.cli.adopt;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Collects everything about a cluster that adoption cannot carry over unchanged. */
+public final class Findings {
+  private final List<String> blockers = new ArrayList<>();
+  private final List<String> differences = new ArrayList<>();
+
+  /** Records something that adoption would break. The line includes the remedy. */
+  void block(String line) {
+    blockers.add(line);
+  }
+
+  /** Records a difference that affects neither quorum, fencing nor resources. */
+  void note(String line) {
+    differences.add(line);
+  }
+
+  /** Returns the reasons to refuse the cluster, one line each. */
+  public List<String> blockers() {
+    return List.copyOf(blockers);
+  }
+
+  /** Returns the harmless differences, one line each. */
+  public List<String> differences() {
+    return List.copyOf(differences);
+  }
+}
