@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 public final class DeviceReach {
   /** What to do if fencing is enabled and there is no device at all. */
   public static final String NO_DEVICE_REMEDY =
-      "'rulemaker stonith create ID AGENT …' makes one; 'rulemaker property set"
-          + " stonith-enabled=false' does without, for a trial";
+      "create one with 'rulemaker stonith create ID AGENT …', or use watchdogs (docs/fencing.md)";
 
   /** Agents that report success only in special situations, never for a node that lost power. */
   private static final Set<String> AUXILIARY_AGENTS =

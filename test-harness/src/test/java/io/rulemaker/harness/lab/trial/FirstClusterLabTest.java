@@ -81,7 +81,9 @@ class FirstClusterLabTest {
       lab.write(
           host.name(), "/root/" + packaged.getFileName(), "644", Files.readAllBytes(packaged));
     }
-    measure("Rulemaker", DocumentedCommands.of(Path.of("..", "docs", "first-cluster.md")));
+    // Both stacks are measured without fencing. GuidesLabTest covers the steps with the witness.
+    List<Typed> commands = DocumentedCommands.of(Path.of("..", "docs", "first-cluster.md"));
+    measure("Rulemaker", commands.stream().takeWhile(each -> !each.host().equals("w")).toList());
   }
 
   @Test

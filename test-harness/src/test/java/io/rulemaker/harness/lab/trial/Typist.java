@@ -29,7 +29,8 @@ final class Typist {
       String quiet = " > /tmp/typed 2>&1 || { tr '\\n' ' ' < /tmp/typed >&2; false; }";
       lab.script(
           command.host(),
-          "cd; export DEBIAN_FRONTEND=noninteractive; yes | " + asPrinted(command) + quiet);
+          "cd; export DEBIAN_FRONTEND=noninteractive; yes | { %s; }%s"
+              .formatted(asPrinted(command), quiet));
     }
   }
 

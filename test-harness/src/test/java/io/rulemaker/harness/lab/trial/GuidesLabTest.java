@@ -1,0 +1,132 @@
+package io.rulemaker.harness.lab.trial;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabHost;
+import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.harness.lab.LabRequirements;
+import io.rulemaker.harness.lab.trial.DocumentedCommands.Typed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Types the commands of the guides on lab hosts, then unplugs the active host. The service address
+ * must move, and must never be on two hosts.
+ */
+@Tag("long")
+class GuidesLabTest {
+  private static final Path FIRST_CLUSTER = Path.of("..", "docs", "first-cluster.md");
+  private static final Path TWO_SERVERS = Path.of("..", "docs", "two-servers.md");
+  private static final String ADDRESS = "10.0.0.100";
+  private static final long LIMIT_MS = 120_000;
+
+  private Lab lab;
+
+  @AfterEach
+  void down() throws LabException {
+    if (lab != null) {
+      lab.close();
+    }
+  }
+
+  @Test
+  void firstCluster() throws LabException, IOException {
+    boot("s1", "s2", "w");
+    follow(DocumentedCommands.of(FIRST_CLUSTER), "s2");
+  }
+
+  @Test
+  void trialOfTheFirstClusterAndThenTwoServers() throws LabException, IOException {
+    boot("s1", "s2", "w");
+    List<Typed> commands = new ArrayList<>();
+    DocumentedCommands.of(FIRST_CLUSTER).stream()
+        .takeWhile(command -> !command.host().equals("w"))
+        .forEach(commands::add);
+    commands.add(DocumentedCommands.of(TWO_SERVERS).get(0)); // starts the witness
+    commands.addAll(DocumentedCommands.of(TWO_SERVERS, "A cluster that exists already"));
+    commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Test fencing"));
+    follow(commands, "s2");
+  }
+
+  @Test
+  void readme() throws LabException, IOException {
+    boot("n1", "n2", "n3");
+    follow(DocumentedCommands.of(Path.of("..", "README.md"), "Run a cluster"), "n3");
+  }
+
+  /** Boots hosts that run this checkout under the package's units. They have a watchdog already. */
+  private void boot(String... names) throws LabException, IOException {
+    assumeTrue(LabRequirements.whyNot().isEmpty(), () -> LabRequirements.whyNot().orElseThrow());
+    assumeTrue(Files.exists(Path.of("/usr/sbin/apache2")), "apache2 is not installed");
+    List<LabHost> hosts = new ArrayList<>();
+    for (String name : names) {
+      hosts.add(new LabHost(name, "10.0.0." + (hosts.size() + 1)));
+    }
+    Lab.removeAbandoned();
+    long process = ProcessHandle.current().pid();
+    lab = Lab.create(new LabPlan("guides" + process, hosts, 256, LiveCluster.program(), process));
+    for (String host : names) {
+      for (String unit : List.of("rulemaker.service", "rulemaker-witness.service")) {
+        String text = Files.readString(Path.of("..", "cli", "src", "main", "packaging", unit));
+        lab.write(host, "/etc/systemd/system/" + unit, "644", text);
+      }
+      WebCluster.installWebServer(lab, host);
+      lab.script(
+          host,
+          """
+          ln -s /usr/local/bin/rulemaker /usr/bin
+          ln -sf /bin/true /usr/local/sbin/apt
+          ln -sf /bin/true /usr/local/sbin/modprobe
+          ln -sf /bin/true /usr/sbin/apache2ctl
+          mkdir -p /etc/apache2 /etc/modules-load.d
+          ln -sf /etc/httpd/conf/httpd.conf /etc/apache2/apache2.conf
+          printf '[Service]\\nExecStart=true\\n' > /etc/systemd/system/apache2.service
+          """);
+      lab.useSystemd(host);
+    }
+  }
+
+  private void follow(List<Typed> commands, String testedHost) throws LabException {
+    try (AddressWatch watch = new AddressWatch(lab, ADDRESS)) {
+      int powerEvents = lab.powerLog().size();
+      Typist typist = new Typist(lab);
+      for (Typed command : commands) {
+        typist.type(command);
+      }
+      assertTrue(
+          lab.powerLog().stream().skip(powerEvents).anyMatch(e -> e.endsWith("off " + testedHost)),
+          "the guide's test of fencing resets " + testedHost);
+      awaitRejoined(testedHost);
+
+      WebCluster.await("one active host", LIMIT_MS, () -> watch.holders().size() == 1);
+      String active = watch.holders().get(0);
+      lab.network().unplug(active);
+      WebCluster.await(
+          "the address on another host",
+          LIMIT_MS,
+          () -> watch.holders().stream().anyMatch(host -> !host.equals(active)));
+      assertEquals(List.of(), watch.doubleHoldings(0));
+    }
+  }
+
+  private void awaitRejoined(String host) throws LabException {
+    String first = lab.plan().hosts().get(0).name();
+    WebCluster.await(
+        host + " rejoins",
+        LIMIT_MS,
+        () ->
+            lab.attempt(first, "rulemaker", "status")
+                .output()
+                .matches("(?s).*Online: \\[[^]]* " + host + " .*"));
+  }
+}
