@@ -160,11 +160,10 @@ public final class DeviceActions {
   private static Map<String, String> withTarget(
       FenceDevice device, String target, AgentMetadata metadata) {
     Map<String, String> parameters = new TreeMap<>(device.parameters());
-    if (GlueAgents.isPlugin(device.agent())) {
-      parameters.put("nodename", device.portOf(target)); // a plugin has no parameter for the plug
-      return parameters;
-    }
     parameters.put("nodename", target);
+    if (GlueAgents.isPlugin(device.agent())) {
+      return parameters; // a plugin takes the node's name, and has no parameter for the plug
+    }
     String argument = device.hostArgument();
     if (argument == null) {
       argument = usualArgument(metadata);

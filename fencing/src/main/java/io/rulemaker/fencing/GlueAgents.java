@@ -59,7 +59,7 @@ public final class GlueAgents {
   /**
    * Returns the arguments of {@link #PROGRAM} for an action; empty if plugins have no such action.
    *
-   * @param target the device's name for the node; null for actions on the device itself
+   * @param target the name of the node; null for actions on the device itself
    */
   static List<String> arguments(String plugin, String action, String target) {
     List<String> operation =
