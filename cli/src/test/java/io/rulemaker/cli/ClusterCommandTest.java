@@ -9,6 +9,7 @@ import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.node.Bus;
 import io.rulemaker.cli.node.NodeConfig;
 import io.rulemaker.cli.node.NodeConfigReader;
+import io.rulemaker.engine.store.DocumentFile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -121,7 +123,10 @@ class ClusterCommandTest {
     assertTrue(Arrays.equals(key, Files.readAllBytes(restored.key())));
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(restored.key())));
-    assertTrue(Files.isDirectory(data().resolve("cib")));
+    try (Stream<Path> files = Files.list(data().resolve("cib"))) {
+      byte[] stored = Files.readAllBytes(files.findFirst().orElseThrow());
+      assertTrue(DocumentFile.read(stored).recovering(), "a restored member must not vote yet");
+    }
   }
 
   @Test

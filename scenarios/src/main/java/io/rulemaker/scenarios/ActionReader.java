@@ -1,6 +1,7 @@
 package io.rulemaker.scenarios;
 
 import io.rulemaker.engine.port.ExitCode;
+import io.rulemaker.scenarios.StepAction.Backup;
 import io.rulemaker.scenarios.StepAction.Ban;
 import io.rulemaker.scenarios.StepAction.BreakFencing;
 import io.rulemaker.scenarios.StepAction.BreakService;
@@ -9,6 +10,7 @@ import io.rulemaker.scenarios.StepAction.CleanUp;
 import io.rulemaker.scenarios.StepAction.Clear;
 import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.Cut;
+import io.rulemaker.scenarios.StepAction.DiskContent;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
 import io.rulemaker.scenarios.StepAction.FlapLinks;
@@ -18,7 +20,9 @@ import io.rulemaker.scenarios.StepAction.JoinNodes;
 import io.rulemaker.scenarios.StepAction.LeaveNodes;
 import io.rulemaker.scenarios.StepAction.LoseNodes;
 import io.rulemaker.scenarios.StepAction.Move;
+import io.rulemaker.scenarios.StepAction.Recover;
 import io.rulemaker.scenarios.StepAction.Repair;
+import io.rulemaker.scenarios.StepAction.ReplaceDisks;
 import io.rulemaker.scenarios.StepAction.SetMeta;
 import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
@@ -100,6 +104,11 @@ final class ActionReader {
         "disk-slow",
         fields(part -> new SlowDisks(nodes(part, "node"), part.duration("by", 1_000))));
     words.put("disk-works", (step, word) -> new FillDisks(nodes(step, word), false));
+    words.put("backup", (step, word) -> new Backup(step.required(word)));
+    words.put("wipe", (step, word) -> new ReplaceDisks(nodes(step, word), DiskContent.EMPTY));
+    words.put("restore", (step, word) -> new ReplaceDisks(nodes(step, word), DiskContent.RESTORED));
+    words.put("roll-back", (step, word) -> new ReplaceDisks(nodes(step, word), DiskContent.IMAGE));
+    words.put("recover", (step, word) -> new Recover(step.required(word)));
     words.put("node-joined", (step, word) -> new JoinNodes(nodes(step, word)));
     words.put("node-leaves", (step, word) -> new LeaveNodes(nodes(step, word)));
     words.put("standby", (step, word) -> attribute(step, word, "standby", "on"));

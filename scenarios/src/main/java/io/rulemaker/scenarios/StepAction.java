@@ -35,6 +35,25 @@ public sealed interface StepAction {
   /** Nodes are isolated for {@code downMs}, connected for {@code upMs}, and then stay isolated. */
   record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
 
+  /** A backup is taken on a node; it replaces the previous backup. */
+  record Backup(String node) implements StepAction {}
+
+  /** Nodes lose their power, and their disks are replaced. They stay off. */
+  record ReplaceDisks(List<String> nodes, DiskContent content) implements StepAction {}
+
+  /** The content of a replaced disk. */
+  enum DiskContent {
+    /** Nothing. */
+    EMPTY,
+    /** The backup, as {@code cluster restore} writes it. */
+    RESTORED,
+    /** An exact image from the time of the backup, such as a snapshot of a virtual machine. */
+    IMAGE
+  }
+
+  /** The operator runs {@code cluster recover} on a node. */
+  record Recover(String node) implements StepAction {}
+
   /** Nodes come up. */
   record JoinNodes(List<String> nodes) implements StepAction {}
 

@@ -20,6 +20,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.member.WitnessMessage;
 import io.rulemaker.engine.port.AgentId;
 import io.rulemaker.engine.port.ExecutionStatus;
@@ -96,6 +97,7 @@ class WireFormatTest {
         new Command.AddMembers(List.of(new Command.Place("web4", List.of("10.0.0.4:7800")))),
         new Command.RemoveMember("web4"),
         new Command.ConfirmChange(),
+        new Command.Recover(),
         new Command.Collect("web1", 5, 7, 0),
         new Reply.Part("YQ==", true),
         new Command.AskedBy("alice", List.of("ops"), new Command.ConfirmDown("web1")),
@@ -143,7 +145,9 @@ class WireFormatTest {
             1_000,
             false),
         new MemberMessage.Alive(
-            129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact"),
+            129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact", true),
+        new MemberMessage.Recovering("web2#1", new DocumentOrder(0, 65, 7, 0)),
+        new MemberMessage.Readmit(129, "web2#1", new DocumentOrder(0, 129, 7, 3)),
         new MemberMessage.Resign(129, "it leaves"),
         new MemberMessage.StoredBy(129, 4, null),
         new MemberMessage.PoliciesChecked(129, 5, "site.drl:3: unknown fact"),
@@ -232,7 +236,8 @@ class WireFormatTest {
             List.of(new Reply.Fencing("web3", "off", "web2", 12, "done", "by ipmi", 0)),
             List.of(new PeerLink("web2", 1, "10.0.0.2:7800", false, 12)),
             List.of(new PolicySource("site.drl", "package site;")),
-            FINDINGS),
+            FINDINGS,
+            new Voting(List.of("web3"), Voting.WitnessVerdict.OUTDATED)),
         new MemberMessage.Replicate(129, 4, 129, cib),
         new MemberMessage.CheckPolicies(129, 5, configuration),
         SEGMENT_OF.apply(cib),
@@ -274,7 +279,8 @@ class WireFormatTest {
             5,
             List.of(
                 new MemberMessage.Report("web2#1", 6, new Event.ShutdownRequested("web2"), null)),
-            List.of(KEY.toString())));
+            List.of(KEY.toString()),
+            true));
   }
 
   private static MemberMessage.StatusCopy status(Element cib) {

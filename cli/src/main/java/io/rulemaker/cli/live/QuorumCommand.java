@@ -6,6 +6,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.port.PeerLink;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +55,11 @@ public final class QuorumCommand extends AskingCommand implements Callable<Integ
     Set<String> voters = Voters.of(state.cib(), known).members();
     List<String> present = new ArrayList<>(state.members());
     present.removeIf(member -> !voters.contains(member));
+    present.removeAll(state.voting().recovering());
     boolean witness = voters.stream().anyMatch(Voters::isWitness);
-    if (witness && state.links().stream().anyMatch(QuorumCommand::isWitnessHeard)) {
+    if (witness
+        && state.voting().witness() == Voting.WitnessVerdict.WOULD_GRANT
+        && state.links().stream().anyMatch(QuorumCommand::isWitnessHeard)) {
       present.add(PeerLink.WITNESS);
     }
     session.line("");

@@ -61,6 +61,7 @@ final class StatusDocuments {
     json.set("policiesUnusableBy", mapper.valueToTree(policies.unusableBy()));
     ArrayNode notes = json.putArray("notes");
     state.notes().forEach(notes::add);
+    json.set("voting", mapper.valueToTree(state.voting()));
     json.set("links", LinkLines.json(mapper, state.links()));
     Survival survival = state.findings().survival();
     if (survival != null) {

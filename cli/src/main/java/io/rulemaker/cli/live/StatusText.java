@@ -69,6 +69,7 @@ record StatusText(
     }
     List<String> hints = new ArrayList<>(Hints.of(cluster));
     awaited().ifPresent(hints::add);
+    hints.addAll(new VotingText(state).problems());
     hints.addAll(unfenced());
     Integrations.problems(state.cib())
         .forEach((id, problem) -> hints.add("integration " + id + " fails: " + problem));
@@ -208,7 +209,11 @@ record StatusText(
     LinkLines.awaited(state).forEach(line -> out.item("Waits for", line));
     state.links().stream()
         .filter(link -> link.node().equals(PeerLink.WITNESS) && link.up())
-        .forEach(link -> out.item("Witness", link.address() + " has a vote"));
+        .forEach(
+            link -> out.item("Witness", link.address() + " " + new VotingText(state).witness()));
+    if (!state.voting().recovering().isEmpty()) {
+      out.item("Recovering (no vote yet)", String.join(", ", state.voting().recovering()));
+    }
     List<PeerLink> down = state.links().stream().filter(PeerLink::down).toList();
     if (!down.isEmpty()) {
       out.item("Links DOWN, as " + state.node() + " sees", LinkLines.inOne(down));

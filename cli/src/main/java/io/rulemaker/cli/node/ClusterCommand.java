@@ -8,6 +8,7 @@ import io.rulemaker.cli.https.HttpsSettings;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.cli.live.LinksCommand;
 import io.rulemaker.cli.live.MemberRemovalCommand;
+import io.rulemaker.cli.live.RecoverCommand;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Option;
       AdoptCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
+      RecoverCommand.class,
       LinksCommand.class,
       ClusterWitnessCommand.class,
       UserCommand.class,

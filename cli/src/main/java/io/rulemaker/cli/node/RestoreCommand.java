@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Makes this host a member of a cluster by an archive that 'cluster backup' wrote on any of"
           + " its hosts: in place of a host that is lost for good, or of all of them.",
-      "What was changed since the backup it learns from the others, if there are any."
+      "The restored member does not vote until it has caught up from a quorum of other members. If too few of them are left, run 'cluster recover' after starting it."
     })
 public final class RestoreCommand implements Callable<Integer> {
   private final Console console;
@@ -76,10 +76,12 @@ public final class RestoreCommand implements Callable<Integer> {
       NodeConfig config = config(file);
       if (parts.containsKey(BackupCommand.DOCUMENT)) {
         ClusterFiles.storeFirst(
-            config.data(), DocumentFile.read(parts.get(BackupCommand.DOCUMENT)));
+            config.data(), DocumentFile.read(parts.get(BackupCommand.DOCUMENT)).restored());
       }
       console.line("This host is " + config.node() + " of cluster " + config.cluster() + ".");
       console.line("Start it: systemctl enable --now rulemaker");
+      console.line(
+          "It votes after it has caught up. If most or all members were restored, start them and then run: rulemaker cluster recover");
       return ExitCodes.OK;
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot be restored: " + e, e);

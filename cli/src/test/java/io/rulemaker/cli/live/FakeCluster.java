@@ -14,6 +14,7 @@ import io.rulemaker.engine.history.Timeline;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.engine.port.AgentId;
 import io.rulemaker.engine.port.ExecutionStatus;
@@ -48,6 +49,7 @@ public final class FakeCluster implements Live {
   public final List<Command> heard = new ArrayList<>();
   public final List<Reply.Fencing> fencings = new ArrayList<>();
   final List<PeerLink> links = new ArrayList<>();
+  Voting voting = Voting.NONE;
 
   /** The versions of the configuration, the newest first. */
   private final List<Reply.Past> past = new ArrayList<>(List.of(version("made", cib)));
@@ -241,7 +243,8 @@ public final class FakeCluster implements Live {
           fencings,
           links,
           policies,
-          findings);
+          findings,
+          voting);
     }
     if (command instanceof Command.LookBack wish) {
       heard.remove(command);

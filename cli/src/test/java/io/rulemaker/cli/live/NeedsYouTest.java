@@ -1,11 +1,13 @@
 package io.rulemaker.cli.live;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.fence.FencingDigest;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.port.PeerLink;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,27 @@ class NeedsYouTest extends LiveTest {
     cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT);
     assertFalse(ok("status").contains(command), "the word for one of three does not help");
     assertTrue(output.contains("no quorum without n2, n3"), output);
+  }
+
+  @Test
+  void statusReportsWhetherTheWitnessWouldGrantItsVote() {
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", true, 0));
+    for (Voting.WitnessVerdict verdict : Voting.WitnessVerdict.values()) {
+      cluster.voting = new Voting(List.of(), verdict);
+      boolean grants = ok("status").contains("w:7820 has a vote");
+      assertEquals(verdict == Voting.WitnessVerdict.WOULD_GRANT, grants, output);
+      assertEquals(
+          verdict == Voting.WitnessVerdict.OUTDATED, output.contains("cluster recover"), output);
+    }
+  }
+
+  @Test
+  void statusAdvisesDisasterRecoveryOnlyWithoutQuorum() {
+    cluster.voting = new Voting(List.of("n2", "n3"), null);
+    assertTrue(ok("status").contains("Recovering (no vote yet): n2, n3"), output);
+    assertFalse(output.contains("cluster recover"), output);
+    cluster.quorate = false;
+    assertTrue(ok("status").contains("rulemaker cluster recover"), output);
   }
 
   @Test

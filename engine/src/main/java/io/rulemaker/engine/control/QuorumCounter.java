@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 public final class QuorumCounter {
   private final PolicySet policies;
   private final Settings settings;
+  private final Set<String> recovering = new HashSet<>();
   private Members members;
   private Voters voters;
   private boolean sawAll;
@@ -112,6 +113,15 @@ public final class QuorumCounter {
     voters = others;
   }
 
+  /** Records whether a member is recovering. Its vote is then expected, but not counted. */
+  public void setRecovering(String member, boolean isRecovering) {
+    if (isRecovering) {
+      recovering.add(member);
+    } else {
+      recovering.remove(member);
+    }
+  }
+
   /** Whether these members are quorate. Notes whether they are all members. */
   public boolean quorate(Collection<String> present) {
     sawAll |= present.containsAll(established());
@@ -153,6 +163,7 @@ public final class QuorumCounter {
   private boolean enough(Collection<String> present, Set<String> counted) {
     Set<String> seen = new HashSet<>(present);
     seen.retainAll(counted);
+    seen.removeAll(recovering);
     int expected = settings.votesOf(counted);
     if (expected == 0) {
       return false;

@@ -212,6 +212,13 @@ public sealed interface Command extends Message {
     }
   }
 
+  /**
+   * Declares the configuration of the receiving member authoritative, and returns the vote to all
+   * connected members that are recovering. Changes that only other members have stored are lost.
+   * This command is not forwarded, and it is refused in a partition with quorum.
+   */
+  record Recover() implements Command {}
+
   /** Confirms that a node is down, on the operator's responsibility (L-32). */
   record ConfirmDown(String node) implements Command {
     public ConfirmDown {

@@ -21,6 +21,9 @@ public record DocumentOrder(long adminEpoch, long writtenIn, long epoch, long nu
           .thenComparingLong(DocumentOrder::epoch)
           .thenComparingLong(DocumentOrder::numUpdates);
 
+  /** A version that no document is older than. */
+  public static final DocumentOrder OLDEST = new DocumentOrder(0, 0, 0, 0);
+
   /** The version of a document. */
   public static DocumentOrder of(MemberDocument document) {
     CibVersion version = CibVersion.of(document.cib());

@@ -65,6 +65,7 @@ public sealed interface MemberMessage extends Message {
    * @param taken the number of its last report that a leader took, as far as it knows
    * @param reports the reports of its executor and fencer that no leader took yet, oldest first
    * @param underWay keys of orders that its executor has not answered; null from an older version
+   * @param recovering whether it follows without a vote, because it has not caught up yet
    */
   record Grant(
       long epoch,
@@ -78,7 +79,8 @@ public sealed interface MemberMessage extends Message {
       StatusCopy status,
       long taken,
       List<Report> reports,
-      List<String> underWay)
+      List<String> underWay,
+      boolean recovering)
       implements MemberMessage {
     public Grant {
       Require.name(instance, "instance");
@@ -150,11 +152,45 @@ public sealed interface MemberMessage extends Message {
    * @param watchdogMs the timeout of its armed watchdog, in ms; 0 if it does not promise to fence
    *     itself
    * @param policyProblem why it cannot use the policies of its configuration; null if it can
+   * @param recovering whether it follows without a vote, because it has not caught up yet
    */
-  record Alive(long epoch, long sentMs, String instance, long watchdogMs, String policyProblem)
+  record Alive(
+      long epoch,
+      long sentMs,
+      String instance,
+      long watchdogMs,
+      String policyProblem,
+      boolean recovering)
       implements MemberMessage {
     public Alive {
       Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * Announces that the sender has no vote, because its disk was empty or restored from a backup.
+   *
+   * @param document the version of the configuration on its disk
+   */
+  record Recovering(String instance, DocumentOrder document) implements MemberMessage {
+    public Recovering {
+      Require.name(instance, "instance");
+      Require.present(document, "document");
+    }
+  }
+
+  /**
+   * Returns the vote to a recovering member.
+   *
+   * @param epoch the sender's epoch
+   * @param instance the receiver's instance; a later one may have lost its disk again
+   * @param document the oldest version that the receiver must have on its disk
+   */
+  record Readmit(long epoch, String instance, DocumentOrder document) implements MemberMessage {
+    public Readmit {
+      Require.epoch(epoch, "epoch");
+      Require.name(instance, "instance");
+      Require.present(document, "document");
     }
   }
 

@@ -70,6 +70,7 @@ public sealed interface Reply extends Message {
    * @param links from this member to the others, where members have several addresses each
    * @param policies the operator's, as they are in force at this member
    * @param findings what was found out beside the decisions
+   * @param voting the votes that this member cannot count on
    */
   record State(
       String node,
@@ -83,7 +84,8 @@ public sealed interface Reply extends Message {
       List<Fencing> fencings,
       List<PeerLink> links,
       List<PolicySource> policies,
-      Findings findings)
+      Findings findings,
+      Voting voting)
       implements Reply {
     public State {
       members = Require.all(members, "members");
@@ -92,6 +94,7 @@ public sealed interface Reply extends Message {
       links = Require.allOrNone(links, "links"); // an older service names none
       policies = Require.allOrNone(policies, "policies");
       findings = findings == null ? Findings.NONE : findings;
+      voting = voting == null ? Voting.NONE : voting;
     }
 
     /** Creates the state as a member knows it, without what only its service knows. */
@@ -117,7 +120,8 @@ public sealed interface Reply extends Message {
           fencings,
           List.of(),
           List.of(),
-          Findings.NONE);
+          Findings.NONE,
+          Voting.NONE);
     }
 
     /** What is known of the cluster beside its document. */
@@ -129,14 +133,14 @@ public sealed interface Reply extends Message {
     public State on(String other) {
       return new State(
           other, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
-          findings);
+          findings, voting);
     }
 
     /** The same with another document and other notes. */
     public State with(Element other, List<String> others) {
       return new State(
           node, leader, epoch, quorate, members, settled, other, others, fencings, links, policies,
-          findings);
+          findings, voting);
     }
 
     /** The same without what fence devices said, and without findings. */
@@ -154,21 +158,29 @@ public sealed interface Reply extends Message {
           bare,
           links,
           policies,
-          Findings.NONE);
+          Findings.NONE,
+          voting);
     }
 
     /** The same with what was found out beside the decisions. */
     public State with(Findings known) {
       return new State(
           node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
-          known);
+          known, voting);
+    }
+
+    /** The same with the state of the votes. */
+    public State with(Voting votes) {
+      return new State(
+          node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
+          findings, votes);
     }
 
     /** The same with links, and with the operator's policies. */
     public State with(List<PeerLink> known, List<PolicySource> inForce) {
       return new State(
           node, leader, epoch, quorate, members, settled, cib, notes, fencings, known, inForce,
-          findings);
+          findings, voting);
     }
   }
 

@@ -23,5 +23,8 @@ public final class Timers {
   /** The leader has not answered a farewell. */
   public static final String FAREWELL = "farewell";
 
+  /** A recovering member announces its state again. */
+  public static final String RECOVERY = "recovery";
+
   private Timers() {}
 }

@@ -10,7 +10,7 @@ public sealed interface WitnessMessage extends Message {
    * Asks the witness for its vote, prolongs it, or gives it back.
    *
    * @param node the member
-   * @param epoch the epoch in which it leads or claims
+   * @param epoch the epoch in which it leads or claims, or {@link #POLL}
    * @param leaseMs how long no other member gets the vote, in ms; 0 to give it back
    * @param document the version of the member's configuration
    * @param keep the oldest configuration with which a member may get the vote later; null for no
@@ -25,6 +25,9 @@ public sealed interface WitnessMessage extends Message {
       DocumentOrder keep,
       long sentMs)
       implements WitnessMessage {
+    /** In place of an epoch: the member only asks for the witness's state, and gets no vote. */
+    public static final long POLL = 0;
+
     public AskVote {
       Require.name(node, "node");
       Require.epoch(epoch, "epoch");
@@ -69,6 +72,8 @@ public sealed interface WitnessMessage extends Message {
     /** The member's configuration is older than one that came into force by this vote. */
     OUTDATED,
     /** It was given in a higher epoch. */
-    OUTBID
+    OUTBID,
+    /** The request contains an epoch that no cluster can have reached. */
+    IMPLAUSIBLE
   }
 }

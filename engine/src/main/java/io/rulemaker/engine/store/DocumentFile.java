@@ -15,11 +15,12 @@ import java.util.HexFormat;
 
 /**
  * The format of a member's document on disk: a line with the digest of all that follows, a line
- * with the promise and the epoch in which the configuration was written, and the configuration, if
- * there is one, as XML.
+ * with the promise, the epoch in which the configuration was written and whether the member is
+ * recovering, and the configuration, if there is one, as XML.
  */
 public final class DocumentFile {
   private static final String MAGIC = "rulemaker-document 1 sha256 ";
+  private static final String RECOVERING = "recovering";
 
   private DocumentFile() {}
 
@@ -34,7 +35,13 @@ public final class DocumentFile {
 
   /** Returns the content of the file for a document. */
   public static byte[] write(MemberDocument document) {
-    String body = "promised " + document.promised() + " written-in " + document.writtenIn() + "\n";
+    String body =
+        "promised "
+            + document.promised()
+            + " written-in "
+            + document.writtenIn()
+            + (document.recovering() ? " " + RECOVERING : "")
+            + "\n";
     if (document.cib() != null) {
       body += CibWriter.write(document.cib());
     }
@@ -69,7 +76,11 @@ public final class DocumentFile {
           xml.length == 0
               ? null
               : CibReader.read(new ByteArrayInputStream(xml), "the stored configuration");
-      return new MemberDocument(Long.parseLong(words[1]), Long.parseLong(words[3]), cib);
+      return new MemberDocument(
+          Long.parseLong(words[1]),
+          Long.parseLong(words[3]),
+          cib,
+          words.length > 4 && words[4].equals(RECOVERING));
     } catch (CibException | RuntimeException e) {
       throw new Damaged("written by another version: " + e.getMessage(), e);
     }

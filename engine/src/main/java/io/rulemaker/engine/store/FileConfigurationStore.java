@@ -58,12 +58,16 @@ public final class FileConfigurationStore implements ConfigurationStore {
     for (Version version : versions) {
       try {
         MemberDocument document = DocumentFile.read(directory.read(version.file()));
-        if (version != versions.get(0)) {
+        boolean rolledBack = version != versions.get(0);
+        if (rolledBack) {
           warnings.accept("configuration taken from the older version [" + path(version) + "]");
         }
         return Optional.of(
             new MemberDocument(
-                Math.max(promised, document.promised()), document.writtenIn(), document.cib()));
+                Math.max(promised, document.promised()),
+                document.writtenIn(),
+                document.cib(),
+                document.recovering() || rolledBack));
       } catch (DocumentFile.Damaged | IOException e) {
         warnings.accept("version [" + path(version) + "] is not whole: " + e.getMessage());
       }

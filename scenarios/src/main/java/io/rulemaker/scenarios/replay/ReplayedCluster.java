@@ -15,6 +15,7 @@ import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.leader.Housekeeping;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.place.ScoreListener;
+import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.trial.Oscillation;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
@@ -53,6 +54,8 @@ final class ReplayedCluster {
   private final Consumer<String> notes;
   private final Map<Decision, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
   private final Set<Problem> known = new HashSet<>();
+  private final Element initial;
+  private MemberDocument backup;
   private int decisions;
 
   /** The cluster does not come to rest. The message is one line for the operator. */
@@ -83,6 +86,7 @@ final class ReplayedCluster {
     // Adds what a running cluster has, or the cluster would decide twice at its start.
     Housekeeping.complete(
         configured.childOrNew("configuration"), quorum.members(), false, VirtualCluster.NAME);
+    this.initial = configured;
     this.cluster =
         new VirtualCluster(
             quorum, policies, configured, startMs, new RandomChoices.None(timing), null);
@@ -135,7 +139,25 @@ final class ReplayedCluster {
   /** Returns the leader's CIB; without a leader, the one on the disks. */
   Element cib() {
     Reply.State state = state();
-    return state != null ? state.cib() : cluster.machines().get(0).disk().durable().cib();
+    if (state != null) {
+      return state.cib();
+    }
+    return cluster.machines().stream()
+        .map(machine -> machine.disk().durable())
+        .filter(document -> document != null && document.writtenIn() > 0)
+        .map(MemberDocument::cib)
+        .findFirst()
+        .orElse(initial);
+  }
+
+  /** Copies the document of a machine, as {@code cluster backup} does. */
+  void backUp(SimulatedMachine machine) {
+    backup = machine.disk().durable();
+  }
+
+  /** Returns the last backup; null if none was taken. */
+  MemberDocument backup() {
+    return backup;
   }
 
   boolean quorate() {
@@ -193,7 +215,6 @@ final class ReplayedCluster {
 
   /** Sends a command to the leader, as soon as there is one, and waits for the answer. */
   void ask(Command command) {
-    Reply[] answer = new Reply[1];
     long endMs = cluster.time().nowMs() + PATIENCE_MS;
     Reply.State state = state();
     while (state == null && !up().isEmpty() && cluster.next(endMs)) {
@@ -203,7 +224,14 @@ final class ReplayedCluster {
       notes.accept("no node is there to be told of it");
       return;
     }
-    cluster.machine(state.node()).service().ask(command, reply -> answer[0] = reply);
+    ask(cluster.machine(state.node()), command);
+  }
+
+  /** Sends a command to a member, and waits for the answer. */
+  void ask(SimulatedMachine member, Command command) {
+    Reply[] answer = new Reply[1];
+    long endMs = cluster.time().nowMs() + PATIENCE_MS;
+    member.service().ask(command, reply -> answer[0] = reply);
     while (answer[0] == null && cluster.next(endMs)) {
       // it is on its way to the disks
     }
@@ -239,12 +267,17 @@ final class ReplayedCluster {
       }
       if (machine.votes() && machine.serves() && machine.service().responds()) {
         Reply.State state = machine.state();
-        if (state.leader() == null || !state.settled()) {
+        if (!waitsForRecovery(state) && (state.leader() == null || !state.settled())) {
           return false;
         }
       }
     }
     return true;
+  }
+
+  /** Returns whether no leader can be elected, because all connected members are recovering. */
+  private static boolean waitsForRecovery(Reply.State state) {
+    return !state.members().isEmpty() && state.voting().recovering().containsAll(state.members());
   }
 
   /** Lets time pass, and then runs until the cluster is at rest. */

@@ -6,9 +6,11 @@ import io.rulemaker.engine.admin.MoveTarget;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.StepAction;
+import io.rulemaker.scenarios.StepAction.Backup;
 import io.rulemaker.scenarios.StepAction.Ban;
 import io.rulemaker.scenarios.StepAction.BreakFencing;
 import io.rulemaker.scenarios.StepAction.BreakService;
@@ -17,6 +19,7 @@ import io.rulemaker.scenarios.StepAction.CleanUp;
 import io.rulemaker.scenarios.StepAction.Clear;
 import io.rulemaker.scenarios.StepAction.Configure;
 import io.rulemaker.scenarios.StepAction.Cut;
+import io.rulemaker.scenarios.StepAction.DiskContent;
 import io.rulemaker.scenarios.StepAction.FailOperation;
 import io.rulemaker.scenarios.StepAction.FillDisks;
 import io.rulemaker.scenarios.StepAction.FlapLinks;
@@ -26,7 +29,9 @@ import io.rulemaker.scenarios.StepAction.JoinNodes;
 import io.rulemaker.scenarios.StepAction.LeaveNodes;
 import io.rulemaker.scenarios.StepAction.LoseNodes;
 import io.rulemaker.scenarios.StepAction.Move;
+import io.rulemaker.scenarios.StepAction.Recover;
 import io.rulemaker.scenarios.StepAction.Repair;
+import io.rulemaker.scenarios.StepAction.ReplaceDisks;
 import io.rulemaker.scenarios.StepAction.SetMeta;
 import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
 import io.rulemaker.scenarios.StepAction.SetParameters;
@@ -86,13 +91,43 @@ record StepRunner(
         happened.accept("time passes: " + a.ms() / 1000 + " s");
         return a.ms();
       }
-      if (!machine(action) && !node(action) && !world(action)) {
+      if (!recovery(action) && !machine(action) && !node(action) && !world(action)) {
         configuration(action);
       }
       return 0;
     } catch (EditException e) {
       throw new SenselessStepException(e.getMessage());
     }
+  }
+
+  /** Applies an action on backups and disks; returns whether it was one. */
+  private boolean recovery(StepAction action) throws SenselessStepException {
+    if (action instanceof Backup a) {
+      cluster.backUp(up(List.of(a.node()), "backed up").get(0));
+    } else if (action instanceof ReplaceDisks a) {
+      MemberDocument content = diskContent(a.content());
+      happened.accept(named(a.nodes()) + (content == null ? " wiped" : " returned to the backup"));
+      for (String node : a.nodes()) {
+        SimulatedMachine machine = cluster.virtual().machine(node);
+        machine.powerOff("its disk is replaced");
+        machine.disk().replace(content);
+      }
+    } else if (action instanceof Recover a) {
+      cluster.ask(up(List.of(a.node()), "runs disaster recovery").get(0), new Command.Recover());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private MemberDocument diskContent(DiskContent content) throws SenselessStepException {
+    if (content == DiskContent.EMPTY) {
+      return null;
+    }
+    if (cluster.backup() == null) {
+      throw new SenselessStepException("there is no backup; add an earlier step [backup: NODE]");
+    }
+    return content == DiskContent.RESTORED ? cluster.backup().restored() : cluster.backup();
   }
 
   private boolean node(StepAction action) throws SenselessStepException {

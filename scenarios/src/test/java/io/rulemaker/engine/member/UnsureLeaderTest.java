@@ -73,7 +73,7 @@ class UnsureLeaderTest {
     cluster.performed.clear();
     leader.step(
         new MemberInput.Heard(
-            "b", new MemberMessage.Alive(epoch, cluster.nowMs(), "b#2", 0, null)));
+            "b", new MemberMessage.Alive(epoch, cluster.nowMs(), "b#2", 0, null, false)));
     leader.step(
         new MemberInput.Happened(new Event.AttributeChanged("a", "standby", "on"))); // db moves
     cluster.run(100);

@@ -78,6 +78,19 @@ class WitnessTest {
   }
 
   @Test
+  void bothMembersKnowWhetherTheWitnessWouldVoteForThem() {
+    ScriptedCluster cluster = two();
+    cluster.run(5_000);
+    for (String node : List.of("a", "b")) {
+      assertEquals(
+          Voting.WitnessVerdict.WOULD_GRANT, cluster.machine(node).state().voting().witness());
+    }
+    cluster.virtual.witness().cut("b", false, false);
+    cluster.run(20_000);
+    assertEquals(Voting.WitnessVerdict.UNKNOWN, cluster.machine("b").state().voting().witness());
+  }
+
+  @Test
   void ofTwoThatDoNotSeeEachOtherOneHasTheVote() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
@@ -104,6 +117,7 @@ class WitnessTest {
     cluster.machine("b").start();
     cluster.run(60_000);
     assertFalse(isQuorate(cluster, "b"), "it has an old configuration");
+    assertEquals(Voting.WitnessVerdict.OUTDATED, cluster.machine("b").state().voting().witness());
     cluster.machine("a").start();
     cluster.settle();
     assertTrue(isQuorate(cluster, "b"));

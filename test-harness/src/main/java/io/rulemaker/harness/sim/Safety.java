@@ -85,6 +85,22 @@ class Safety implements Watcher {
     leadersOnly = true;
   }
 
+  /** Forgets the epochs used so far, because all members have returned to a backup. */
+  void forgetEpochs() {
+    controllers.clear();
+    newestEpoch.clear();
+  }
+
+  /**
+   * Forgets what only a lost disk knew: its promises, and epochs that no other member promised.
+   *
+   * @param remembered the highest epoch on the disks of the other members
+   */
+  void diskLost(String node, long remembered) {
+    newestEpoch.remove(node);
+    controllers.keySet().removeIf(epoch -> epoch > remembered);
+  }
+
   Counts counts() {
     return counts;
   }

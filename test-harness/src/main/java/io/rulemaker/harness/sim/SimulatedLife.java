@@ -40,6 +40,9 @@ public final class SimulatedLife {
   /** Makes the failure timeout independent of other random choices. */
   private static final long TIMEOUT = 0x1ea5e;
 
+  /** Makes disk losses independent of other random choices. */
+  private static final long DISKS = 0xd15c;
+
   private final long seed;
   private final List<String> nodes;
   private final boolean fencing;
@@ -51,6 +54,7 @@ public final class SimulatedLife {
   private final Operator operator;
   private final RandomFaults randomFaults;
   private final MembershipTrial membership;
+  private final DiskLossFaults diskLosses;
 
   private SimulatedLife(long seed, boolean two, Consumer<String> trace) {
     this.seed = seed;
@@ -103,6 +107,8 @@ public final class SimulatedLife {
     this.operator = new Operator(cluster, chance.split());
     this.randomFaults = new RandomFaults(cluster, operator, chance.split());
     this.membership = new MembershipTrial(cluster, new RandomChoices(seed ^ MEMBERS));
+    this.diskLosses =
+        new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISKS));
   }
 
   /** Adds executors to every third cluster, which changes nothing in the others. */
@@ -179,13 +185,20 @@ public final class SimulatedLife {
     operator.bringBackAll();
     settle("after the faults ended");
     tickets.check();
+    new DisasterDrill(cluster, operator, safety, new RandomChoices(~seed ^ DISKS), this::settle)
+        .runSometimes();
   }
 
-  /** Changes members in every other cluster, unless both of two may write their own copies. */
+  /**
+   * Changes members in every other cluster, unless both of two may write their own copies. In the
+   * other clusters a member may lose its disk.
+   */
   private void changeMembers(RandomChoices chance) {
     boolean each = cluster.quorum().twoNode() && !fencing;
     if (!each && chance.percent(50)) {
       membership.plan(chance.between(1, 4), mayhemMs);
+    } else {
+      diskLosses.plan(mayhemMs);
     }
   }
 
@@ -203,6 +216,7 @@ public final class SimulatedLife {
   /** Does what an operator does while the cluster does not come to rest. */
   private void care() {
     randomFaults.bringBack();
+    diskLosses.recoverIfStuck();
     operator.bringBackAll();
     operator.cleanUp(true);
   }

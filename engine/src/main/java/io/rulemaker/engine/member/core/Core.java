@@ -213,6 +213,11 @@ public final class Core {
     return votes.members().all().containsKey(node());
   }
 
+  /** Whether this member has no vote because its disk was empty or restored from a backup. */
+  public boolean isRecovering() {
+    return disk.durable().recovering();
+  }
+
   /** Whether this node was a member, and was removed. */
   public boolean wasRemoved() {
     return wasMember && !known.has(node());
@@ -222,7 +227,8 @@ public final class Core {
     if (document != null && document.cib() != null) {
       return document;
     }
-    return new MemberDocument(document == null ? 0 : document.promised(), 0, emptyCib());
+    // An empty disk may be a new one or a wiped one; only the other members can tell.
+    return new MemberDocument(document == null ? 0 : document.promised(), 0, emptyCib(), true);
   }
 
   private static Element emptyCib() {
@@ -371,6 +377,11 @@ public final class Core {
   /** The members in touch except this one. */
   public List<String> others() {
     return view.stream().filter(name -> !name.equals(node())).toList();
+  }
+
+  /** The highest epoch that this member has promised or heard of. */
+  public long highestEpoch() {
+    return highestEpoch;
   }
 
   /** Notes an epoch, so that later claims of this member are higher. */

@@ -62,7 +62,7 @@ public final class Disk {
   public void promise(long epoch, Waiting whenDone) {
     Invariant.holds(epoch >= wanted.promised(), "no epoch is promised after a higher one");
     out.add(new MemberOutput.Obey(epoch));
-    keep(new MemberDocument(epoch, wanted.writtenIn(), wanted.cib()), whenDone);
+    keep(wanted.withPromise(epoch), whenDone);
   }
 
   /**
@@ -72,12 +72,17 @@ public final class Disk {
   public void vote(long epoch, Waiting whenDone) {
     Invariant.holds(epoch >= wanted.promised(), "no epoch is promised after a higher one");
     voting = true;
-    keep(new MemberDocument(epoch, wanted.writtenIn(), wanted.cib()), whenDone);
+    keep(wanted.withPromise(epoch), whenDone);
   }
 
   /** Stores a configuration; the caller does not change it any more. */
   public void keep(long writtenIn, Element cib, Waiting whenDone) {
-    keep(new MemberDocument(wanted.promised(), writtenIn, cib), whenDone);
+    keep(new MemberDocument(wanted.promised(), writtenIn, cib, wanted.recovering()), whenDone);
+  }
+
+  /** Stores that this member has caught up, so that its vote counts again. */
+  public void endRecovery(Waiting whenDone) {
+    keep(new MemberDocument(wanted.promised(), wanted.writtenIn(), wanted.cib()), whenDone);
   }
 
   private void keep(MemberDocument document, Waiting whenDone) {
@@ -107,7 +112,7 @@ public final class Disk {
       }
       durable = underWay;
     } else if (voting && waiting.isEmpty()) {
-      wanted = new MemberDocument(durable.promised(), wanted.writtenIn(), wanted.cib());
+      wanted = wanted.withPromise(durable.promised());
     }
     underWay = null;
     if (!waiting.isEmpty()) {

@@ -4,6 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberOutput;
+import io.rulemaker.engine.member.Voting.WitnessVerdict;
 import io.rulemaker.engine.member.WitnessMessage.AskVote;
 import io.rulemaker.engine.member.WitnessMessage.Refusal;
 import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
@@ -27,6 +28,12 @@ public final class WitnessVote {
 
   /** The last answer of the witness, whether or not it gave its vote. */
   private VoteAnswer last;
+
+  /** The last answer to a vote request or a poll; null if there is none. */
+  private VoteAnswer observed;
+
+  /** When this member may poll the witness again, ms since the epoch. */
+  private long nextPollMs;
 
   /** The epoch in which this member has the vote; 0 if it does not. */
   private long epoch;
@@ -63,6 +70,7 @@ public final class WitnessVote {
     if (!Objects.equals(named, address) && (address == null || !isNeeded())) {
       address = named;
       last = null; // that was another witness
+      observed = null;
       epoch = 0;
     }
     return address;
@@ -90,6 +98,41 @@ public final class WitnessVote {
     }
   }
 
+  /** Asks the witness for its state without requesting the vote, at most once per vote lease. */
+  public void poll() {
+    if (core.nowMs() >= nextPollMs && address() != null) {
+      nextPollMs = core.nowMs() + leaseMs();
+      ask(AskVote.POLL, 0);
+    }
+  }
+
+  /** Whether the witness would vote for this member if the other failed; null without a witness. */
+  public WitnessVerdict verdict() {
+    if (address() == null) {
+      return null;
+    }
+    if (!isObservedRecently()) {
+      return WitnessVerdict.UNKNOWN;
+    }
+    if (core.isRecovering()) {
+      return WitnessVerdict.RECOVERING;
+    }
+    if (!core.votes.voters().members().contains(Voters.witness(observed.witness()))) {
+      return WitnessVerdict.NOT_A_VOTER;
+    }
+    boolean outdated = DocumentOrder.of(core.disk.durable()).compareTo(observed.kept()) < 0;
+    return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
+  }
+
+  private boolean isObservedRecently() {
+    return observed != null && core.nowMs() - observed.sentMs() <= 3 * leaseMs();
+  }
+
+  /** Whether the witness recently reported that another member holds its vote. */
+  public boolean isHeldByAnother() {
+    return isObservedRecently() && observed.heldMs() > 0 && !core.node().equals(observed.holder());
+  }
+
   /** Gives the vote back, so that the next leader need not wait. */
   public void giveBack(long inEpoch) {
     keep = null;
@@ -99,11 +142,17 @@ public final class WitnessVote {
     }
   }
 
-  /** Takes an answer of the witness. */
-  public void answered(VoteAnswer answer) {
+  /** Processes an answer of the witness, and returns whether it answers a vote request. */
+  public boolean answered(VoteAnswer answer) {
     core.heardOf(answer.promised());
+    if (observed == null || answer.sentMs() >= observed.sentMs()) {
+      observed = answer;
+    }
+    if (answer.asked() == AskVote.POLL) {
+      return false;
+    }
     if (last != null && isOlder(answer, last)) {
-      return;
+      return true;
     }
     last = answer;
     if (answer.refusal() == null) {
@@ -113,6 +162,7 @@ public final class WitnessVote {
     } else if (answer.asked() >= epoch) {
       epoch = 0;
     }
+    return true;
   }
 
   /** A re-elected leader returns the old vote and requests the new one at the same instant. */
@@ -149,8 +199,8 @@ public final class WitnessVote {
   /** These members, and the witness, whether or not it gives its vote. */
   public Set<String> withAny(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
-    if (last != null) {
-      all.add(Voters.witness(last.witness()));
+    if (observed != null) {
+      all.add(Voters.witness(observed.witness()));
     }
     return all;
   }
@@ -170,6 +220,13 @@ public final class WitnessVote {
   /** Whether the witness gives its vote in a higher epoch only. */
   public boolean isOutbid(long inEpoch) {
     return hasAnswered(inEpoch) && last.refusal() == Refusal.OUTBID;
+  }
+
+  /** Whether the witness refuses its vote for a document that no write in this epoch supersedes. */
+  public boolean keepsLaterHistory(long inEpoch) {
+    return hasAnswered(inEpoch)
+        && last.refusal() == Refusal.OUTDATED
+        && last.kept().writtenIn() >= inEpoch;
   }
 
   /** Whether the witness has answered a question in this epoch. */

@@ -31,6 +31,7 @@ final class Grants {
         known ? null : core.status.copy(),
         core.reports.taken(),
         core.reports.open(),
-        List.copyOf(core.underWay));
+        List.copyOf(core.underWay),
+        core.isRecovering());
   }
 }

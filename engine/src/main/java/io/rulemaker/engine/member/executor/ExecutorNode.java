@@ -14,6 +14,7 @@ import io.rulemaker.engine.member.MemberSettings;
 import io.rulemaker.engine.member.Participant;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.EpochFilter;
 import io.rulemaker.engine.member.core.KnownMembers;
 import io.rulemaker.engine.member.core.Lease;
 import io.rulemaker.engine.member.core.Outbox;
@@ -48,6 +49,7 @@ public final class ExecutorNode implements Participant {
   private final MemberSettings settings;
   private final KnownMembers members;
   private final Outbox out = new Outbox();
+  private final EpochFilter epochs = new EpochFilter(out);
   private final Disk disk;
   private final Lease lease;
   private final LocalResources here;
@@ -139,7 +141,9 @@ public final class ExecutorNode implements Participant {
     if (input instanceof MemberInput.Viewed news) {
       viewed(news.view().members());
     } else if (input instanceof MemberInput.Heard heard) {
-      if (!heard.sender().equals(settings.node())) {
+      if (!heard.sender().equals(settings.node())
+          && epochs.accepts(
+              heard.sender(), heard.message(), EpochFilter.voterLimit(disk.promised()))) {
         heard(heard.sender(), heard.message());
       }
     } else if (input instanceof MemberInput.Stored stored) {

@@ -204,6 +204,7 @@ public final class Leadership implements WritingLeader {
   /** Takes a follower's answer to a heartbeat. */
   void alive(String node, MemberMessage.Alive message) {
     term.followers().alive(node, message);
+    new Readmission(core, term, replication, partition).reported(node, message);
     term.guard().answered();
     watchdogs.answered(node, message);
     policies.usableBy(node, message.policyProblem());

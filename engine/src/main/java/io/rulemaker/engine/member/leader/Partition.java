@@ -36,7 +36,10 @@ public record Partition(
   /** Takes an answer of the witness. */
   public void witnessAnswered() {
     term.guard().answered();
-    if (core.witness.isOutbid(term.epoch())) {
+    // After a rollback of both members, only a document of a later epoch satisfies the witness.
+    boolean rolledBack =
+        core.enough(term.followers().names()) && core.witness.keepsLaterHistory(term.epoch());
+    if (rolledBack || core.witness.isOutbid(term.epoch())) {
       claimAgain.run();
       return;
     }
@@ -52,6 +55,14 @@ public record Partition(
     if (registry.othersAreDown()) {
       core.votes.learnSawAll();
       countAgain();
+    }
+  }
+
+  /** Counts the votes again, because a follower may have finished its recovery. */
+  void voteReturned() {
+    if (!term.quorate() && core.enough(term.followers().names())) {
+      countAgain();
+      replication.proceed();
     }
   }
 

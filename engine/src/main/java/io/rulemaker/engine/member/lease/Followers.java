@@ -138,6 +138,11 @@ public final class Followers {
     core.witness.prove();
   }
 
+  /** Whether a quorum has answered a heartbeat that was sent after a follower joined. */
+  public boolean quorumAnsweredSinceJoinOf(String node) {
+    return core.enough(core.witness.with(answeredSince(all.get(node).addedMs + 1), epoch));
+  }
+
   private List<String> answeredSince(long sinceMs) {
     List<String> names = new ArrayList<>();
     all.forEach(

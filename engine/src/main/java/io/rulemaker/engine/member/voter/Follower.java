@@ -96,7 +96,9 @@ final class Follower {
             beat.sentMs(),
             core.settings.instance(),
             core.watchdogs.promisedMs(),
-            core.policyProblem()));
+            core.policyProblem(),
+            core.isRecovering()));
+    core.witness.poll();
     missed.compare(leader, beat);
     if (departing) {
       sayFarewell(); // until the leader dismisses this node

@@ -13,7 +13,9 @@ import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.SelfFencing;
 import io.rulemaker.engine.member.SelfFencing.Standing;
 import io.rulemaker.engine.member.Timers;
+import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.EpochFilter;
 import io.rulemaker.engine.member.election.Candidacy;
 import io.rulemaker.engine.member.election.Following;
 import io.rulemaker.engine.member.election.Seniority;
@@ -23,6 +25,7 @@ import io.rulemaker.engine.member.leader.Leadership;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.value.Booleans;
 import io.rulemaker.rules.PolicySet;
 import java.util.List;
@@ -42,6 +45,7 @@ public final class Member implements Participant {
   private final Seniority seniority;
   private final Role role;
   private final MessageHandler messages;
+  private final EpochFilter epochs;
 
   /**
    * Starts with the document on disk.
@@ -50,6 +54,7 @@ public final class Member implements Participant {
    */
   public Member(MemberSettings settings, PolicySet policies, MemberDocument document) {
     this.core = new Core(settings, policies, document);
+    this.epochs = new EpochFilter(core.out);
     this.commands = new Commands(core);
     this.seniority = new Seniority(core);
     this.role = new Role(core, commands, seniority);
@@ -142,12 +147,14 @@ public final class Member implements Participant {
     } else if (input instanceof MemberInput.Outranked news) {
       role.resign(news.why());
     } else if (input instanceof MemberInput.Heard heard) {
-      if (!heard.sender().equals(core.node())) {
+      if (!heard.sender().equals(core.node()) && isPlausible(heard.sender(), heard.message())) {
         messages.take(heard.sender(), heard.message());
       }
     } else if (input instanceof MemberInput.WitnessAnswered news) {
-      core.witness.answered(news.answer());
-      role.witnessAnswered();
+      if (epochs.accepts("the witness", news.answer(), EpochFilter.voterLimit(core.highestEpoch()))
+          && core.witness.answered(news.answer())) {
+        role.witnessAnswered();
+      }
     } else if (input instanceof MemberInput.WatchdogArmed armed) {
       core.watchdogs.armed(armed.timeoutMs());
     } else if (input instanceof MemberInput.Stored stored) {
@@ -179,6 +186,13 @@ public final class Member implements Participant {
     }
   }
 
+  private boolean isPlausible(String sender, Message message) {
+    long known = core.highestEpoch();
+    long limit =
+        core.votes(sender) ? EpochFilter.voterLimit(known) : EpochFilter.executorLimit(known);
+    return epochs.accepts(sender, message, limit);
+  }
+
   private void happened(MemberInput.Happened happened) {
     String about = null;
     if (happened.event() instanceof Event.FencingFinished fencing) {
@@ -201,7 +215,21 @@ public final class Member implements Participant {
     Leadership leading = role.leading();
     Following following = role.follower().following();
     if (command instanceof Command.Query) {
-      core.out.add(new MemberOutput.Answer(request, commands.state(leading, following)));
+      Voting voting = new Voting(role.recovery().members(), core.witness.verdict());
+      core.out.add(
+          new MemberOutput.Answer(request, commands.state(leading, following).with(voting)));
+      return;
+    }
+    if (command instanceof Command.Recover) {
+      new DisasterRecovery(core, role)
+          .run(reply -> core.out.add(new MemberOutput.Answer(request, reply)));
+      return;
+    }
+    if (command.asksToLeave(core.node()) && core.isRecovering() && !role.follower().isBound()) {
+      // It cannot elect itself to stop resources, and a leader may never come.
+      core.out.add(new MemberOutput.Answer(request, new Reply.Done(core.node() + " exits")));
+      boolean neverConfigured = core.disk.durable().writtenIn() == 0;
+      role.leave(neverConfigured && core.runsNothing(), "it is recovering and has no leader");
       return;
     }
     if (command.asksToLeave(core.node())) {

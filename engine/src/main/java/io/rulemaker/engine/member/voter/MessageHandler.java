@@ -38,6 +38,10 @@ record MessageHandler(Core core, Commands commands, Role role) {
       denied(sender, denial);
     } else if (message instanceof MemberMessage.Heartbeat beat) {
       heartbeat(sender, beat);
+    } else if (message instanceof MemberMessage.Recovering announcement) {
+      role.recovery().announced(sender, announcement);
+    } else if (message instanceof MemberMessage.Readmit readmission) {
+      role.recovery().readmitted(readmission);
     } else if (message instanceof MemberMessage.Resign resignation) {
       if (role.follower().following() != null
           && role.follower().isBoundTo(sender, resignation.epoch())) {
@@ -99,6 +103,9 @@ record MessageHandler(Core core, Commands commands, Role role) {
 
   private void granted(String sender, MemberMessage.Grant grant) {
     core.instances.put(sender, grant.instance());
+    if (grant.epoch() == core.disk.promised()) {
+      core.votes.setRecovering(sender, grant.recovering());
+    }
     if (role.candidacy().lasts()) {
       role.candidacy().take(sender, grant);
     } else if (role.leading() != null && core.view().contains(sender)) {

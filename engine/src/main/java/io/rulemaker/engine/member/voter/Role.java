@@ -38,6 +38,7 @@ final class Role {
   private final Vote vote;
   private final Follower follower;
   private final Candidacy candidacy;
+  private final Recovery recovery;
   private Leadership leading;
   private boolean gone;
 
@@ -48,6 +49,7 @@ final class Role {
     this.seniority = seniority;
     this.vote = new Vote(core);
     this.follower = new Follower(core);
+    this.recovery = new Recovery(core, this::seek);
     this.candidacy =
         new Candidacy(core, this::lead, () -> resign("not all members are ready to follow"));
   }
@@ -72,6 +74,11 @@ final class Role {
   /** What this member does for its leader, if it has one. */
   Follower follower() {
     return follower;
+  }
+
+  /** Withholds this member's vote after its disk was emptied or restored. */
+  Recovery recovery() {
+    return recovery;
   }
 
   /** Whether this member has left for good. */
@@ -159,6 +166,7 @@ final class Role {
       leading.executors().viewed();
     }
     candidacy.viewed();
+    recovery.announce();
     seek();
   }
 
@@ -174,6 +182,7 @@ final class Role {
           claim();
         }
       }
+      case Timers.RECOVERY -> recovery.announce();
       case Timers.CLAIM -> candidacy.timeIsOver();
       case Timers.PROVE -> {
         if (leading != null && leading.term().guard().timeOut()) {
@@ -231,11 +240,12 @@ final class Role {
     follower.grant(sender);
     commands.leaderLost();
     core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
+    recovery.voteRequested(claim);
     vote.grant(sender, claim);
   }
 
   /** Claims when it is this member's turn, if it knows of no leader and waits for none. */
-  private void seek() {
+  void seek() {
     if (leading == null && !candidacy.lasts() && !follower.isBound()) {
       long delayMs = core.cutOff() ? CUT_OFF_LEASES * core.leaseMs() : seniority.delayMs();
       if (delayMs == 0) {
@@ -251,8 +261,8 @@ final class Role {
     if (candidacy.lasts() || follower.following() != null || !core.view().contains(core.node())) {
       return;
     }
-    if (!core.isMember()) {
-      return; // it waits to be added
+    if (!core.isMember() || core.isRecovering()) {
+      return; // it waits to be added or readmitted
     }
     if (core.cutOff() && seniority.ignoresQuorum()) {
       return; // it would start what other members run; its own resources go on without a leader

@@ -4,6 +4,7 @@ import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.WitnessMessage.AskVote;
 import io.rulemaker.engine.member.WitnessMessage.Refusal;
 import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
+import io.rulemaker.engine.member.core.EpochFilter;
 import io.rulemaker.engine.port.Require;
 import java.util.function.Consumer;
 
@@ -94,12 +95,15 @@ public final class Witness {
   }
 
   private Refusal refusal(AskVote ask, long nowMs) {
+    if (EpochFilter.highestIn(ask) > EpochFilter.voterLimit(ballot.epoch())) {
+      return Refusal.IMPLAUSIBLE;
+    }
     if (!ask.node().equals(ballot.holder()) && nowMs < heldUntilMs) {
       return Refusal.HELD;
     }
     if (ask.document().compareTo(ballot.kept()) < 0) {
       return Refusal.OUTDATED;
     }
-    return ask.epoch() < ballot.epoch() ? Refusal.OUTBID : null;
+    return ask.epoch() == AskVote.POLL || ask.epoch() < ballot.epoch() ? Refusal.OUTBID : null;
   }
 }

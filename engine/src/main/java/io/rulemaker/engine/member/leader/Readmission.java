@@ -1,0 +1,35 @@
+package io.rulemaker.engine.member.leader;
+
+import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.configuration.Replication;
+import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.lease.Term;
+
+/**
+ * Returns the vote to followers whose disks were empty or restored from a backup.
+ *
+ * <p>Such a follower may have forgotten a change that it helped to commit. The leader's document
+ * contains every committed change once a quorum of the other members has stored it in this term. A
+ * follower that has stored this document can therefore no longer cause a change to be lost.
+ */
+record Readmission(Core core, Term term, Replication replication, Partition partition) {
+  /** Processes the state that a follower reports in its heartbeat response. */
+  void reported(String node, MemberMessage.Alive response) {
+    if (!response.instance().equals(term.followers().instance(node))) {
+      return;
+    }
+    core.votes.setRecovering(node, response.recovering());
+    if (!response.recovering()) {
+      partition.voteReturned();
+    } else if (isDocumentComplete() && term.followers().quorumAnsweredSinceJoinOf(node)) {
+      core.out.send(
+          node, new MemberMessage.Readmit(term.epoch(), response.instance(), replication.order()));
+    }
+  }
+
+  private boolean isDocumentComplete() {
+    return term.surelyQuorate()
+        && replication.idle()
+        && replication.order().writtenIn() == term.epoch();
+  }
+}

@@ -1,0 +1,127 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.List;
+
+/**
+ * Wipes the disk of one member, or restores it from a backup, while other faults are active. All
+ * other disks stay intact, so no acknowledged change may be lost.
+ */
+final class DiskLossFaults {
+  /** How long a cluster that may need disaster recovery gets to converge without it, in ms. */
+  private static final long RECOVER_AFTER_MS = 100_000;
+
+  private final VirtualCluster cluster;
+  private final Operator operator;
+  private final Safety safety;
+  private final RandomChoices chance;
+  private SimulatedMachine victim;
+  private MemberDocument backup;
+
+  /** When the victim lost its disk last; negative if it has not. */
+  private long lostMs = -1;
+
+  private long untilMs;
+
+  DiskLossFaults(VirtualCluster cluster, Operator operator, Safety safety, RandomChoices chance) {
+    this.cluster = cluster;
+    this.operator = operator;
+    this.safety = safety;
+    this.chance = chance;
+  }
+
+  /** Takes a backup, and schedules disk losses within a period, in ms. */
+  void plan(long withinMs) {
+    if (cluster.machines().size() < 2 || !chance.percent(50)) {
+      return;
+    }
+    untilMs = cluster.time().nowMs() + withinMs;
+    victim = chance.pick(cluster.machines());
+    backup = chance.pick(cluster.machines()).disk().durable();
+    for (int i = chance.between(1, 2); i > 0; i--) {
+      later(
+          chance.between(0, (int) withinMs),
+          chance.percent(40) ? this::loseDisk : this::loseDiskAfterChange);
+    }
+  }
+
+  /** Commits a change that one member misses. That member and the victim then restart first. */
+  private void loseDiskAfterChange() {
+    List<SimulatedMachine> others = others();
+    SimulatedMachine outdated = chance.pick(others);
+    outdated.powerOff("power loss");
+    later(
+        chance.between(0, 4_000),
+        () ->
+            operator.changeNothing(
+                () ->
+                    later(
+                        1_000,
+                        () -> {
+                          others.forEach(member -> member.powerOff("power loss"));
+                          loseDisk();
+                          cluster.boot(outdated);
+                          for (SimulatedMachine member : others) {
+                            later(chance.between(15_000, 45_000), () -> cluster.boot(member));
+                          }
+                        })));
+  }
+
+  private void loseDisk() {
+    victim.powerOff("its disk fails");
+    // With two members or lowered expected votes, a single disk can commit a change.
+    if (others().stream().anyMatch(this::hasVictimsChanges)) {
+      boolean wipe = chance.percent(50);
+      cluster.trace().tell(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
+      victim.disk().replace(wipe ? null : backup.restored());
+      lostMs = cluster.time().nowMs();
+      safety.diskLost(victim.name(), highestPromiseOfOthers());
+    }
+    later(chance.mostlyShort(500, 20_000), () -> cluster.boot(victim));
+  }
+
+  private boolean hasVictimsChanges(SimulatedMachine other) {
+    MemberDocument own = victim.disk().durable();
+    return own == null
+        || DocumentOrder.of(other.disk().durable()).compareTo(DocumentOrder.of(own)) >= 0;
+  }
+
+  private long highestPromiseOfOthers() {
+    return others().stream().mapToLong(each -> each.disk().durable().promised()).max().orElse(0);
+  }
+
+  private List<SimulatedMachine> others() {
+    return cluster.machines().stream().filter(member -> member != victim).toList();
+  }
+
+  /**
+   * Requests disaster recovery if the intact members may not be a quorum. Three or more members
+   * with fixed votes get no such help: their victim has to catch up by itself.
+   */
+  void recoverIfStuck() {
+    boolean fixedMajority =
+        cluster.machines().size() >= 3
+            && cluster.quorum().lastManStandingMs() == 0
+            && !cluster.quorum().allowDownscale();
+    if (lostMs >= 0
+        && !fixedMajority
+        && cluster.time().nowMs() > untilMs + RECOVER_AFTER_MS
+        && cluster.machines().stream().allMatch(SimulatedMachine::serves)) {
+      cluster
+          .machines()
+          .forEach(member -> member.service().ask(new Command.Recover(), reply -> {}));
+    }
+  }
+
+  /** Schedules a step, unless the period of faults is over by then. */
+  private void later(long delayMs, Runnable step) {
+    if (cluster.time().nowMs() + delayMs < untilMs) {
+      cluster.time().after(delayMs, step);
+    }
+  }
+}
