@@ -23,6 +23,10 @@ public final class Candidacy {
   private Election election;
   private int attempts;
   private int rounds;
+  private int viewSize;
+
+  /** When a member last appeared in the view, in ms. */
+  private long viewGrewMs = Long.MIN_VALUE;
 
   /** When the votes were first requested in this election, in ms. */
   private long requestedMs;
@@ -90,6 +94,10 @@ public final class Candidacy {
 
   /** Takes a change of the view. */
   public void viewed() {
+    if (core.view().size() > viewSize) {
+      viewGrewMs = core.nowMs();
+    }
+    viewSize = core.view().size();
     if (election != null) {
       election.viewed();
       conclude(false);
@@ -148,7 +156,7 @@ public final class Candidacy {
   }
 
   private void conclude(boolean timeIsOver) {
-    if (election == null || (!election.complete() && !timeIsOver)) {
+    if (election == null || (!timeIsOver && (!election.complete() || mayMissMembers()))) {
       return;
     }
     boolean again = election.outbid() || election.otherLeader() != null;
@@ -167,6 +175,16 @@ public final class Candidacy {
     Election won = election;
     over();
     lead.accept(won);
+  }
+
+  /**
+   * A member that has just reconnected sees the others one by one. It must not lead the first as a
+   * minority, and stop their resources, before the rest had time to appear.
+   */
+  private boolean mayMissMembers() {
+    return viewGrewMs > core.nowMs() - core.leaseMs()
+        && !election.grants().isEmpty()
+        && !election.enough();
   }
 
   private void retryAfter(long delayMs) {
