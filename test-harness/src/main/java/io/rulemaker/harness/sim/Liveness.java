@@ -101,6 +101,11 @@ final class Liveness implements Watcher {
 
   @Override
   public void called(String node, OperationRequest request) {
+    if (!cluster.fences()
+        && !request.meta().containsKey("clone_max")
+        && cluster.world().nodesOf(request.resource()).size() > 1) {
+      forbidsDisruption = false; // without fencing, recovery from multiple active stops both copies
+    }
     if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
       disrupted(node, "stopped " + request.resource());
     }
