@@ -142,6 +142,18 @@ public final class WitnessVote {
     }
   }
 
+  /**
+   * Returns a vote that an earlier process of this member still holds. A follower must do so, or
+   * its leader would lose quorum if the follower failed again.
+   */
+  public void returnAbandonedVote(VoteAnswer answer) {
+    if (core.node().equals(answer.holder())
+        && answer.heldMs() > 0
+        && answer.asked() == AskVote.POLL) {
+      ask(answer.promised(), 0);
+    }
+  }
+
   /** Processes an answer of the witness, and returns whether it answers a vote request. */
   public boolean answered(VoteAnswer answer) {
     core.heardOf(answer.promised());

@@ -151,6 +151,9 @@ public final class Member implements Participant {
         messages.take(heard.sender(), heard.message());
       }
     } else if (input instanceof MemberInput.WitnessAnswered news) {
+      if (role.follower().following() != null) {
+        core.witness.returnAbandonedVote(news.answer());
+      }
       if (epochs.accepts("the witness", news.answer(), EpochFilter.voterLimit(core.highestEpoch()))
           && core.witness.answered(news.answer())) {
         role.witnessAnswered();
