@@ -298,6 +298,16 @@ public final class Fencings {
         .toList();
   }
 
+  /** The nodes that are being fenced and may be reset by their watchdogs. */
+  public List<String> watchdogTargets() {
+    return running.stream()
+        .filter(one -> !one.outlived)
+        .map(one -> one.order.request())
+        .filter(request -> request.watchdogMs() > 0 && !request.unfences())
+        .map(FencingRequest::target)
+        .toList();
+  }
+
   /**
    * Whether a node must not join until its watchdog has reset it. A service that restarts once may
    * rejoin and keep its resources. One that keeps crashing would void every wait in this way, and
@@ -307,12 +317,7 @@ public final class Fencings {
     Long lastMs = restartedMs.get(node);
     return lastMs != null
         && core.nowMs() - lastMs < CRASH_LOOP_MS
-        && running.stream()
-            .anyMatch(
-                one ->
-                    !one.outlived
-                        && one.order.request().target().equals(node)
-                        && one.order.request().watchdogMs() > 0);
+        && watchdogTargets().contains(node);
   }
 
   /** Notes the instance that runs on a node: fencings of earlier instances do not concern it. */

@@ -122,7 +122,8 @@ record MessageHandler(Core core, Commands commands, Role role) {
         && denial.epoch() == leading.epoch()
         && denial.promised() > leading.epoch()
         && denial.leader() == null) {
-      role.claim(); // the sender waits for a leader, and promised an epoch in which no member leads
+      role.campaignToAdmit(); // the sender waits for a leader, and promised an epoch in which no
+      // member leads
     }
   }
 

@@ -21,6 +21,7 @@ import io.rulemaker.engine.member.leader.Leadership;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -41,6 +42,9 @@ final class Role {
   private final Recovery recovery;
   private Leadership leading;
   private boolean gone;
+
+  /** The nodes whose watchdog waits were restarted by the last {@link #campaignToAdmit}. */
+  private List<String> interruptedWaits = List.of();
 
   /** Creates a member without a leader; it looks for one when the first view comes. */
   Role(Core core, Commands commands, Seniority seniority) {
@@ -271,6 +275,18 @@ final class Role {
       leading.term().guard().freeze();
     }
     candidacy.begin();
+  }
+
+  /**
+   * Campaigns again to admit a member that has voted in a higher epoch. A new epoch restarts every
+   * watchdog wait, so a wait is not interrupted twice: a flapping member would block it forever.
+   */
+  void campaignToAdmit() {
+    List<String> waits = leading.fencings().watchdogTargets();
+    if (!leading.term().surelyQuorate() || Collections.disjoint(waits, interruptedWaits)) {
+      interruptedWaits = waits;
+      claim();
+    }
   }
 
   private void lead(Election won) {
