@@ -11,6 +11,7 @@ import io.rulemaker.engine.config.ClusterProperties;
 import io.rulemaker.engine.control.PolicyRecord;
 import io.rulemaker.engine.control.UnconfirmedChange;
 import io.rulemaker.engine.control.Voters;
+import io.rulemaker.engine.fence.DeviceResources;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.port.Clock;
@@ -111,6 +112,17 @@ final class CurrentConfiguration {
       }
     }
     return sbd;
+  }
+
+  /** Returns whether fencing is enabled and uses a device that provides unfencing. */
+  synchronized boolean usesStorageFencing() {
+    ClusterSnapshot snapshot = snapshot("Cannot read the fence devices");
+    if (snapshot == null) {
+      return false;
+    }
+    Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
+    return cluster.options().fencingEnabled
+        && DeviceResources.enabled(cluster).stream().anyMatch(DeviceResources::providesUnfencing);
   }
 
   /** Returns the configured alerts. */

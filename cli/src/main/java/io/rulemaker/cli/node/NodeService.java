@@ -105,6 +105,7 @@ final class NodeService implements ClusterLink.Listener {
   private final ConnectionAgent connections = new ConnectionAgent(timers);
   private final ServiceManager manager = new ServiceManager(System.getenv());
   private final NodeWatchdog watchdog;
+  private final RestartGuard restartGuard;
   private final ServiceShutdown end;
   private volatile boolean leads;
   private volatile FailureTimeout failureTimeout;
@@ -216,6 +217,10 @@ final class NodeService implements ClusterLink.Listener {
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
+    this.restartGuard = new RestartGuard(besideSocket("running"));
+    // An executor has no copy of the configuration.
+    restartGuard.admit(
+        () -> !config.role().isExecutor() && current.usesStorageFencing(), started.load());
     this.https =
         config.http() == null
             ? null
@@ -510,6 +515,9 @@ final class NodeService implements ClusterLink.Listener {
             sbd,
             storageProbe,
             alerts));
+    if (exitCode == ExitCodes.OK) {
+      parts.add(restartGuard);
+    }
     end.begin(exitCode, parts);
   }
 }
