@@ -115,7 +115,7 @@ class TypedCommandsTest extends LiveTest {
         "No failcounts for resource 'db'\n", ok("pcs", "resource", "failcount", "show", "db"));
     assertEquals("Designated Controller is: n1\n", ok("crmadmin", "-D"));
     assertEquals("cluster node: n1 (1)", ok("crmadmin", "-N").lines().findFirst().orElse(""));
-    assertEquals("CLUSTER WARN: offline node: n3\n", failed("crm_mon", "-s"));
+    assertEquals("CLUSTER WARN: offline node: n3, FENCING DISABLED\n", failed("crm_mon", "-s"));
     ok("crm_node", "-l");
     assertEquals("1 n1 member", output.lines().findFirst().orElse(""));
     cluster.cib.child("status").removeChildren(state -> "n2".equals(state.get("uname")));

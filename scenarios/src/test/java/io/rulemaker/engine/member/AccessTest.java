@@ -146,6 +146,7 @@ class AccessTest {
         "add a member: ",
         new Command.AddMembers(List.of(new Command.Place("d", List.of("10.0.0.4:7800")))));
     wishes.put("remove a member: ", new Command.RemoveMember("c"));
+    wishes.put("recover: ", new Command.Recover());
     wishes.put("keep a change: ", new Command.ConfirmChange());
     wishes.put("collect: ", new Command.Collect("c", 0, 1, 0));
     wishes.put("record: ", new Command.Record(0, 0));
