@@ -78,7 +78,9 @@ class GuidesLabTest {
     for (String host : names) {
       for (String unit : List.of("rulemaker.service", "rulemaker-witness.service")) {
         String text = Files.readString(Path.of("..", "cli", "src", "main", "packaging", unit));
-        lab.write(host, "/etc/systemd/system/" + unit, "644", text);
+        // The libraries of a checkout are in the home directory.
+        String usable = text.replace("ProtectHome=yes", "ProtectHome=read-only");
+        lab.write(host, "/etc/systemd/system/" + unit, "644", usable);
       }
       WebCluster.installWebServer(lab, host);
       lab.script(
