@@ -102,8 +102,16 @@ class GuidesLabTest {
     try (AddressWatch watch = new AddressWatch(lab, ADDRESS)) {
       int powerEvents = lab.powerLog().size();
       Typist typist = new Typist(lab);
+      String previous = "";
       for (Typed command : commands) {
+        if (command.text().startsWith("rulemaker status")
+            && previous.startsWith("rulemaker cluster join")) {
+          for (LabHost host : lab.plan().hosts()) {
+            awaitRejoined(host.name());
+          } // the guide says to repeat it until then
+        }
         typist.type(command);
+        previous = command.text();
       }
       assertTrue(
           lab.powerLog().stream().skip(powerEvents).anyMatch(e -> e.endsWith("off " + testedHost)),
