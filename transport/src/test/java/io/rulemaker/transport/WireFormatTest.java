@@ -153,7 +153,7 @@ class WireFormatTest {
         new MemberMessage.PoliciesChecked(129, 5, "site.drl:3: unknown fact"),
         new MemberMessage.Resync(129),
         new MemberMessage.Attend(129, "box1#1", 7, 9, List.of("web")),
-        new MemberMessage.Attended(129, "box1#1", 4, "stop", true),
+        new MemberMessage.Attended(129, "box1#1", 4, "stop", true, false),
         new MemberMessage.Probed(129, "box1#1"),
         new MemberMessage.Forward(5, new Command.ConfirmDown("web3")),
         new MemberMessage.Answered(5, new Reply.Done("web3 counts as down")),

@@ -200,7 +200,7 @@ public sealed interface MemberMessage extends Message {
   /**
    * Has a follower store a configuration.
    *
-   * @param number tells it from others of this epoch
+   * @param number increases with each configuration that the leader sends in this epoch
    * @param writtenIn the epoch in which it was written
    * @param cib without status
    */
@@ -368,8 +368,15 @@ public sealed interface MemberMessage extends Message {
    * @param taken the number of the last report that was taken
    * @param noQuorumPolicy the policy that the executor follows if it hears no leader for long
    * @param missed whether its earlier reports are lost, so that it has to look for what it started
+   * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
    */
-  record Attended(long epoch, String instance, long taken, String noQuorumPolicy, boolean missed)
+  record Attended(
+      long epoch,
+      String instance,
+      long taken,
+      String noQuorumPolicy,
+      boolean missed,
+      Boolean storageFencing)
       implements MemberMessage {
     public Attended {
       Require.name(instance, "instance");

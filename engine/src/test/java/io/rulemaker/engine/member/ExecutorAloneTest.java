@@ -34,6 +34,16 @@ class ExecutorAloneTest {
   }
 
   @Test
+  void duplicateOfAFinishedActionDoesNotKeepItFromLeaving() {
+    LoneExecutor x = new LoneExecutor("stop");
+    PerformOperation stop = x.ordered("stop", "db");
+    x.ended(stop, ExitCode.OK);
+    x.hears(stop);
+    x.letGo();
+    assertNotNull(x.left);
+  }
+
+  @Test
   void aFailedStartIsStoppedTooAndARefusedOneIsNot() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation failed = x.ordered("start", "db");
@@ -187,7 +197,9 @@ class ExecutorAloneTest {
     x.ended(x.next(), ExitCode.OK);
     assertNull(x.left, "the leader decides now");
     x.sent.clear();
-    x.hears(new MemberMessage.Attended(LoneExecutor.EPOCH + 64, x.instance(), 0, "ignore", false));
+    x.hears(
+        new MemberMessage.Attended(
+            LoneExecutor.EPOCH + 64, x.instance(), 0, "ignore", false, false));
     Command wish = new Command.Happen(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
@@ -204,7 +216,9 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
     x.obeys(LoneExecutor.EPOCH + 64);
     assertFalse(x.looksForStarted);
-    x.hears(new MemberMessage.Attended(LoneExecutor.EPOCH + 64, x.instance(), 1, "ignore", true));
+    x.hears(
+        new MemberMessage.Attended(
+            LoneExecutor.EPOCH + 64, x.instance(), 1, "ignore", true, false));
     assertTrue(x.looksForStarted);
   }
 }

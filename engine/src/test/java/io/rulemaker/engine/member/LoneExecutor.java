@@ -56,7 +56,7 @@ final class LoneExecutor {
    */
   LoneExecutor(String noQuorumPolicy) {
     obeys(EPOCH);
-    hears(new MemberMessage.Attended(EPOCH, node.instance(), 1, noQuorumPolicy, false));
+    hears(new MemberMessage.Attended(EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
   }
 
   /** The leader is heard, in an epoch. */

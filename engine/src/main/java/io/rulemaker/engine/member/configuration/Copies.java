@@ -22,8 +22,10 @@ public final class Copies {
   private final Consumer<String> notes;
   private final Runnable whenStored;
 
-  /** The newest document. Its number is 0 if it is in force, so that no answer is awaited. */
   private Replicate newest;
+
+  /** Whether the newest document is committed, so that no response is awaited. */
+  private boolean committed;
 
   private long numbers;
   private long sentMs;
@@ -49,6 +51,7 @@ public final class Copies {
   /** Sends a new document to all followers. */
   void send(Element cib) {
     newest = new Replicate(epoch, ++numbers, epoch, cib);
+    committed = false;
     sentMs = core.nowMs();
     storedBy.clear();
     store();
@@ -57,7 +60,8 @@ public final class Copies {
 
   /** Takes the document in force as the newest one; no other document is under way. */
   void inForce(MemberDocument document) {
-    newest = new Replicate(epoch, 0, document.writtenIn(), document.cib());
+    newest = new Replicate(epoch, ++numbers, document.writtenIn(), document.cib());
+    committed = true;
     storedBy.clear();
   }
 
@@ -81,7 +85,7 @@ public final class Copies {
       return;
     }
     behind.remove(node);
-    if (number != 0 && newest.number() == number) {
+    if (!committed && newest.number() == number) {
       storedBy.add(node);
       whenStored.run();
     }
@@ -90,7 +94,7 @@ public final class Copies {
   /** Sends the document again to followers that could not store it or did not answer. */
   public void repeat() {
     behind.retainAll(followers.names());
-    if (newest.number() != 0 && core.nowMs() - sentMs >= core.leaseMs()) {
+    if (!committed && core.nowMs() - sentMs >= core.leaseMs()) {
       // A node that did not follow yet when the message came has dropped it.
       sentMs = core.nowMs();
       for (String node : followers.others()) {
@@ -111,7 +115,7 @@ public final class Copies {
   /** Sends the document to a new follower, unless that has the one in force. */
   public void bringUpToDate(String node, DocumentOrder has) {
     MemberDocument document = new MemberDocument(0, newest.writtenIn(), newest.cib());
-    if (newest.number() != 0 || has.compareTo(DocumentOrder.of(document)) != 0) {
+    if (!committed || has.compareTo(DocumentOrder.of(document)) != 0) {
       core.out.send(node, newest);
     }
   }

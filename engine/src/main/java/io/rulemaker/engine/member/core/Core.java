@@ -80,6 +80,7 @@ public final class Core {
 
   private final List<StartedFencing> fencings = new ArrayList<>();
 
+  private final DuplicateFilter received = new DuplicateFilter();
   private boolean leaving;
 
   /** The callbacks of questions whether this program can use some policies, by number. */
@@ -268,10 +269,12 @@ public final class Core {
     return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
 
-  /** Gives an order to the executor of this node. */
+  /** Passes an action to the local executor; ignores a duplicate, which would never be answered. */
   public void perform(PerformOperation order) {
-    underWay.add(order.key().toString());
-    out.add(new MemberOutput.Perform(order));
+    if (received.isNew(order)) {
+      underWay.add(order.key().toString());
+      out.add(new MemberOutput.Perform(order));
+    }
   }
 
   /** Gives an order to the fencer of this node. */

@@ -124,7 +124,8 @@ public final class WitnessVote {
     return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
   }
 
-  private boolean isObservedRecently() {
+  /** Returns whether the witness has responded recently. */
+  public boolean isObservedRecently() {
     return observed != null && core.nowMs() - observed.sentMs() <= 3 * leaseMs();
   }
 

@@ -5,6 +5,7 @@ import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Core;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -46,6 +47,11 @@ public final class Candidacy {
     this.giveUp = giveUp;
   }
 
+  /** Returns whether this member is being re-elected by the quorum that it leads. */
+  public boolean isReelection() {
+    return election != null && election.isReelection();
+  }
+
   /** Whether a claim waits for answers. */
   public boolean lasts() {
     return election != null;
@@ -54,11 +60,13 @@ public final class Candidacy {
   /**
    * Starts an election in a new epoch. The vote for itself is persisted first, so a member whose
    * disk fails sends nothing and cannot keep the others from electing a leader.
+   *
+   * @param incumbents the quorum that this member leads; empty if it leads none
    */
-  public void begin() {
+  public void begin(List<String> incumbents) {
     core.out.cancel(Timers.ELECTION);
     core.out.timer(Timers.CLAIM, core.leaseMs());
-    Election started = new Election(core);
+    Election started = new Election(core, incumbents);
     election = started;
     long startedMs = core.nowMs();
     core.disk.vote(
@@ -82,13 +90,17 @@ public final class Candidacy {
     rounds = 0;
     requestedMs = core.nowMs();
     requestVotes();
+    if (election.isReelection()) {
+      // The cluster is without a leader meanwhile, so other members only get a short first round.
+      rounds = 0;
+      core.out.timer(Timers.CLAIM, core.lease.timeout().heartbeatMs());
+    }
     conclude(false);
   }
 
   private void requestVotes() {
     rounds++;
-    boolean far = core.witness.address() != null;
-    core.out.timer(Timers.CLAIM, far ? core.witness.leaseMs() : core.leaseMs());
+    core.out.timer(Timers.CLAIM, core.leaseMs());
     election.requestVotes();
   }
 
@@ -140,7 +152,7 @@ public final class Candidacy {
     }
     if (!election.requested()) {
       giveUp.run(); // the followers of a leader with a slow disk are free to elect another one
-    } else if (waitsForDisks()) {
+    } else if (!election.retainsQuorum() && needsAnotherRound()) {
       requestVotes();
     } else {
       conclude(true);
@@ -148,11 +160,19 @@ public final class Candidacy {
   }
 
   /**
-   * A slow member gets one more round, which spares it fencing, or more if quorum depends on it.
+   * A round takes one lease. A witness gets two, and the second renews its vote. That time is
+   * doubled for a member that is slow or was asked late, which spares it fencing, and before this
+   * member leads a minority although a quorum is connected. Slow disks that quorum depends on get
+   * even longer.
    */
-  private boolean waitsForDisks() {
-    boolean needed = election.needsPendingVotes() && core.nowMs() - requestedMs < MAX_DISK_WAIT_MS;
-    return election.hasPendingVotes() && (rounds == 1 || needed);
+  private boolean needsAnotherRound() {
+    int usual = core.witness.address() == null ? 1 : 2;
+    boolean promising =
+        election.hasPendingVotes()
+            || election.askedLate()
+            || (!election.enough() && core.enough(core.view()));
+    return rounds < (promising ? 2 * usual : usual)
+        || (election.needsPendingVotes() && core.nowMs() - requestedMs < MAX_DISK_WAIT_MS);
   }
 
   private void conclude(boolean timeIsOver) {

@@ -9,6 +9,7 @@ import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,11 +28,21 @@ public final class Election {
   /** The members that have reported in this round that they are persisting their vote. */
   private final Set<String> pending = new HashSet<>();
 
+  /** The quorum that this member led when it began to campaign; empty if it led none. */
+  private final List<String> incumbents;
+
+  /** The members that were asked in this round. */
+  private final Set<String> asked = new HashSet<>();
+
   private boolean requested;
 
+  /** Whether a member became connected during this round. */
+  private boolean askedLate;
+
   /** Chooses the epoch; nothing is sent before {@link #requestVotes}. */
-  Election(Core core) {
+  Election(Core core, List<String> incumbents) {
     this.core = core;
+    this.incumbents = incumbents;
     this.epoch = core.nextEpoch();
     this.beganMs = core.nowMs();
     core.heardOf(epoch);
@@ -45,7 +56,10 @@ public final class Election {
    */
   void requestVotes() {
     requested = true;
+    askedLate = false;
     pending.clear();
+    asked.clear();
+    asked.addAll(core.others());
     core.out.sendAll(core.others(), claim);
     core.witness.ask(epoch);
   }
@@ -94,6 +108,21 @@ public final class Election {
     Set<String> others = new HashSet<>(core.view());
     others.removeAll(followers());
     return otherLeader() != null && core.enough(others);
+  }
+
+  /** Returns whether this member led a quorum when it began to campaign. */
+  boolean isReelection() {
+    return !incumbents.isEmpty();
+  }
+
+  /** Returns whether this is a re-election in which the whole previous quorum has voted. */
+  boolean retainsQuorum() {
+    return isReelection() && followers().containsAll(incumbents) && enough();
+  }
+
+  /** Returns whether a member had less than a whole round to respond. */
+  boolean askedLate() {
+    return askedLate;
   }
 
   /** Whether the claim was sent. */
@@ -157,11 +186,18 @@ public final class Election {
     }
   }
 
-  /** Drops the answers of members that are not in touch any more. */
+  /** Drops the responses of disconnected members, and asks newly connected ones. */
   void viewed() {
     grants.keySet().retainAll(core.view());
     denials.keySet().retainAll(core.view());
     pending.retainAll(core.view());
+    asked.retainAll(core.view());
+    for (String member : core.others()) {
+      if (requested && asked.add(member)) {
+        askedLate = true;
+        core.out.send(member, claim);
+      }
+    }
   }
 
   /** Whether all members in touch have answered, and the witness if its vote matters. */

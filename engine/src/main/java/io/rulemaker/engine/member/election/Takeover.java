@@ -101,12 +101,26 @@ public final class Takeover {
   private StatusCopy newestOfQuorum() {
     StatusCopy best = null;
     for (StatusCopy source : sources) {
-      boolean quorate = Booleans.isTrue(source.root().get("have-quorum"));
-      if (quorate && (best == null || isNewer(source, best))) {
+      if (isQuorate(source) && (best == null || isNewer(source, best))) {
         best = source;
       }
     }
     return best == null ? newest : best;
+  }
+
+  private static boolean isQuorate(StatusCopy status) {
+    return Booleans.isTrue(status.root().get("have-quorum"));
+  }
+
+  /**
+   * Returns whether a quorum may disregard what a minority knows about an absent member. The member
+   * has started nothing unless the newest configuration names it, so one that has rebooted into a
+   * minority need not be fenced again.
+   */
+  public static boolean isIrrelevant(Core core, Element cib, StatusCopy source, String member) {
+    return !isQuorate(source)
+        && !UpNodes.of(cib).contains(member)
+        && core.options(cib).text("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isEmpty();
   }
 
   private static boolean isNewer(StatusCopy one, StatusCopy other) {
@@ -144,7 +158,11 @@ public final class Takeover {
   private void findAbsent() {
     for (StatusCopy source : sources) {
       for (NodeCopy copy : source.nodes()) {
-        boolean counts = votes(copy.name()) || source == ofExecutors;
+        boolean counts =
+            source == ofExecutors
+                || (votes(copy.name())
+                    && !(isQuorate(ofExecutors)
+                        && isIrrelevant(core, document.cib(), source, copy.name())));
         if (counts && !follows(copy.name())) {
           absent.merge(copy.name(), copy, Takeover::surer);
         }

@@ -15,6 +15,7 @@ import io.rulemaker.engine.member.Participant;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.EpochFilter;
+import io.rulemaker.engine.member.core.ForwardIds;
 import io.rulemaker.engine.member.core.KnownMembers;
 import io.rulemaker.engine.member.core.Lease;
 import io.rulemaker.engine.member.core.Outbox;
@@ -34,6 +35,9 @@ import java.util.List;
  * its resources and leaves. It leaves as a node that runs nothing only if it is sure of that.
  */
 public final class ExecutorNode implements Participant {
+  /** The attribute of the stored document that records whether the cluster unfences nodes. */
+  private static final String STORAGE_FENCING = "storage-fencing";
+
   private static final String ALONE = "alone";
 
   private static final String ALONE_BECAUSE = "no quorate leader is in touch, ";
@@ -86,13 +90,30 @@ public final class ExecutorNode implements Participant {
   public ExecutorNode(MemberSettings settings, long patienceMs, MemberDocument document) {
     this.settings = settings;
     this.members = new KnownMembers(settings.members());
-    this.commands = new ForwardedCommands(settings.node(), out);
+    this.commands =
+        new ForwardedCommands(settings.node(), new ForwardIds(settings.instance()), out);
     this.patienceMs = patienceMs;
     this.lease = new Lease(out, new FailureTimeout(settings.leaseMs()));
     long promised = document == null ? 0 : document.promised();
-    this.disk = new Disk(out, new MemberDocument(promised, 0, new Element("cib")));
+    this.disk =
+        new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
     this.here = new LocalResources(settings.node(), disk, out);
     beginAnew();
+  }
+
+  /**
+   * Returns whether the cluster used storage fencing when an executor last heard from a leader.
+   *
+   * @param document the executor's stored document; null if there is none
+   */
+  public static boolean usesStorageFencing(MemberDocument document) {
+    return document != null
+        && document.cib() != null
+        && document.cib().get(STORAGE_FENCING) != null;
+  }
+
+  private static Element stored(boolean storageFencing) {
+    return storageFencing ? new Element("cib").set(STORAGE_FENCING, "true") : new Element("cib");
   }
 
   /** Takes a new instance name, so that leaders probe this node. */
@@ -304,6 +325,10 @@ public final class ExecutorNode implements Participant {
       return;
     }
     noQuorumPolicy = word.noQuorumPolicy() == null ? noQuorumPolicy : word.noQuorumPolicy();
+    if (word.storageFencing() != null
+        && word.storageFencing() != usesStorageFencing(disk.durable())) {
+      disk.keep(0, stored(word.storageFencing()), problem -> {});
+    }
     reports.taken(List.of(new MemberMessage.Taken(settings.node(), instance, word.taken())));
     if (word.missed()) { // no probe finds what was deleted since
       out.add(new MemberOutput.LookForStarted(instance));

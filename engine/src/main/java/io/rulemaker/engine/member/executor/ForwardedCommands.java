@@ -4,6 +4,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.core.ForwardIds;
 import io.rulemaker.engine.member.core.Outbox;
 import java.util.HashMap;
 import java.util.List;
@@ -12,10 +13,12 @@ import java.util.Map;
 /** The commands of an executor's clients that the leader has not answered yet. */
 final class ForwardedCommands {
   private final String node;
+  private final ForwardIds ids;
   private final Outbox out;
   private final Map<Long, Command> open = new HashMap<>();
 
-  ForwardedCommands(String node, Outbox out) {
+  ForwardedCommands(String node, ForwardIds ids, Outbox out) {
+    this.ids = ids;
     this.node = node;
     this.out = out;
   }
@@ -23,7 +26,7 @@ final class ForwardedCommands {
   /** Forwards a command to the leader, because this node has no status of its own. */
   void forward(long request, Command command, String leader) {
     open.put(request, command);
-    out.send(leader, new MemberMessage.Forward(request, command));
+    out.send(leader, new MemberMessage.Forward(ids.idOf(request), command));
   }
 
   /**
@@ -31,7 +34,8 @@ final class ForwardedCommands {
    *
    * @return whether the leader has agreed that this node leaves
    */
-  boolean answer(long request, Reply reply) {
+  boolean answer(long id, Reply reply) {
+    long request = ids.requestOf(id);
     Command asked = open.remove(request);
     if (asked == null) {
       return false;

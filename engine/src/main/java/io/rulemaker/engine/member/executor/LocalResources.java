@@ -4,6 +4,7 @@ import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event.OperationFinished;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.DuplicateFilter;
 import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.port.ExitCode;
@@ -64,6 +65,7 @@ final class LocalResources {
   /** The orders that were not answered yet, by key. */
   private final Map<String, PerformOperation> underWay = new LinkedHashMap<>();
 
+  private final DuplicateFilter received = new DuplicateFilter();
   private Ending ending = Ending.NOTHING;
   private String instance;
   private long ownOrders;
@@ -89,10 +91,12 @@ final class LocalResources {
     return changedAlone;
   }
 
-  /** Gives an order to the agents. */
+  /** Passes an action to the agents; ignores a duplicate, which would never be answered. */
   void perform(PerformOperation order) {
-    underWay.put(order.key().toString(), order);
-    out.add(new MemberOutput.Perform(order));
+    if (received.isNew(order)) {
+      underWay.put(order.key().toString(), order);
+      out.add(new MemberOutput.Perform(order));
+    }
   }
 
   /** Performs operations that no leader ordered. */

@@ -63,7 +63,12 @@ final class Acknowledgements {
     core.out.send(
         node,
         new MemberMessage.Attended(
-            epoch, instance, taken, control.noQuorumPolicy(), toLook.contains(node)));
+            epoch,
+            instance,
+            taken,
+            control.noQuorumPolicy(),
+            toLook.contains(node),
+            control.usesStorageFencing()));
   }
 
   /** Forgets an executor that does not attend any more. */

@@ -61,7 +61,8 @@ public final class Admission {
       partition.sees(node, grant.instance());
       return;
     }
-    if (joining.needsNewEpoch() || replication.holdsExpiredGrants(grant.instance())) {
+    if (joining.needsNewEpoch(fencings.targets())
+        || replication.holdsExpiredGrants(grant.instance())) {
       partition.claimAgain().run();
       return;
     }

@@ -10,6 +10,8 @@ import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Reply.Kind;
 import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.DuplicateFilter;
+import io.rulemaker.engine.member.core.ForwardIds;
 import io.rulemaker.engine.member.election.Following;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -22,16 +24,29 @@ public final class Commands {
       "this node is cut off: it cannot reach the brokers that carry the members' messages";
 
   private final Core core;
+  private final ForwardIds ids;
+  private final DuplicateFilter received = new DuplicateFilter();
   private final Set<Long> open = new LinkedHashSet<>();
 
   public Commands(Core core) {
     this.core = core;
+    this.ids = new ForwardIds(core.settings.instance());
   }
 
   /** Forwards a command to the leader. */
   public void forward(long request, Command command, String leader) {
     open.add(request);
-    core.out.send(leader, new MemberMessage.Forward(request, command));
+    core.out.send(leader, new MemberMessage.Forward(ids.idOf(request), command));
+  }
+
+  /** Passes the leader's response to a forwarded command on to its client. */
+  public void answered(MemberMessage.Answered response) {
+    answer(ids.requestOf(response.id()), response.reply());
+  }
+
+  /** Returns whether a forwarded command arrives for the first time. */
+  boolean isNew(String sender, MemberMessage.Forward command) {
+    return received.isNew(sender, command);
   }
 
   /** Carries out a command on this member, which leads. */

@@ -134,6 +134,12 @@ public final class ControlLoop {
         : controller.decision().cluster().noQuorumPolicy().name().toLowerCase(Locale.ROOT);
   }
 
+  /** Returns whether nodes are unfenced when they join; null before the first decision. */
+  Boolean usesStorageFencing() {
+    Decision last = controller.decision();
+    return last == null ? null : fences() && last.cluster().unfencingInUse();
+  }
+
   /** Whether a resource brings this node up, as of the last decision. */
   boolean isBroughtUp(String name) {
     Decision last = controller.decision();

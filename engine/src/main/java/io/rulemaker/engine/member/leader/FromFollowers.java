@@ -66,6 +66,9 @@ public record FromFollowers(Core core, Commands commands, Leadership leader) {
   }
 
   private void fulfil(String sender, MemberMessage.Forward forward) {
+    if (!commands.isNew(sender, forward)) {
+      return;
+    }
     new CommandHandler(core, leader)
         .handle(
             forward.command(),

@@ -6,6 +6,7 @@ import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.NodeCopy;
 import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.member.status.Undelivered;
@@ -21,9 +22,9 @@ record Joining(
     Core core, Term term, DocumentOrder order, boolean assumes, String node, Grant grant) {
   /**
    * Whether the node knows what the leader should have begun with: a newer configuration, or a
-   * surer status of a node that does not follow.
+   * surer status of a node that does not follow and is not being fenced anyway.
    */
-  boolean needsNewEpoch() {
+  boolean needsNewEpoch(List<String> beingFenced) {
     if (grant.document().compareTo(order) > 0 && grant.document().writtenIn() != term.epoch()) {
       return true;
     }
@@ -35,7 +36,12 @@ record Joining(
     }
     for (NodeCopy copy : grant.status().nodes()) {
       boolean absent = !copy.name().equals(node) && !term.followers().has(copy.name());
-      if (absent && surer(copy, core.status.node(copy.name()))) {
+      boolean irrelevant =
+          term.quorate()
+              && (beingFenced.contains(copy.name())
+                  || Takeover.isIrrelevant(
+                      core, core.disk.durable().cib(), grant.status(), copy.name()));
+      if (absent && !irrelevant && surer(copy, core.status.node(copy.name()))) {
         return true;
       }
     }

@@ -135,7 +135,11 @@ public record Partition(
     left.removeAll(lost);
     nodes.forEach(term.followers()::remove);
     nodes.forEach(registry::forget);
+    boolean wasQuorate = term.quorate();
     count();
+    if (wasQuorate && !term.quorate() && witnessCouldRestoreQuorum()) {
+      claimAgain.run(); // an election waits for its vote, and nothing is stopped meanwhile
+    }
     List<Event> events = new ArrayList<>();
     events.add(new MembershipChanged(core.node(), List.of(), lost, left, term.quorate()));
     for (String node : nodes) {
@@ -152,5 +156,10 @@ public record Partition(
       guard.revalidate();
     }
     guard.catchUp();
+  }
+
+  private boolean witnessCouldRestoreQuorum() {
+    return core.witness.isObservedRecently()
+        && core.enough(core.witness.withAny(term.followers().names()));
   }
 }

@@ -174,6 +174,9 @@ public final class Followers {
   public void beat(boolean quorate, DocumentOrder order) {
     lastBeatMs = core.nowMs();
     core.out.broadcast(sign(quorate, order));
+    if (core.disk.promised() > epoch) {
+      return; // votes for this epoch would be lost to the re-election that is in progress
+    }
     core.witness.ask(epoch);
     for (String node : core.view()) {
       if (!all.containsKey(node)) {

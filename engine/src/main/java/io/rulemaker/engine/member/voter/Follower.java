@@ -27,7 +27,13 @@ final class Follower {
   /** That member as the leader, from its first heartbeat that counts this one; null before. */
   private Following following;
 
+  /** The quorate leader that this member followed until it voted for its re-election; or null. */
+  private Following incumbent;
+
   private boolean departing;
+
+  /** The newest configuration received from a leader; null before the first. */
+  private MemberMessage.Replicate newestCopy;
 
   Follower(Core core) {
     this.core = core;
@@ -37,6 +43,18 @@ final class Follower {
   /** The leader that this member follows; null if it follows none. */
   Following following() {
     return following;
+  }
+
+  /**
+   * Returns the leader whose rivals this member denies its vote; null if there is none. The lease
+   * of a leader continues during its re-election, so that a flapping member cannot take over then.
+   */
+  Following loyalTo() {
+    boolean reelecting =
+        incumbent != null
+            && core.nowMs() <= incumbent.untilMs()
+            && core.view().contains(incumbent.leader());
+    return following == null && reelecting ? incumbent : following;
   }
 
   /** Whether this member follows a leader, or waits for the first heartbeat of one. */
@@ -51,6 +69,9 @@ final class Follower {
 
   /** Begins to wait for a claimant's heartbeat. That leader does not know of a farewell. */
   void grant(String claimant) {
+    Following before = loyalTo();
+    incumbent =
+        before != null && before.quorate() && before.leader().equals(claimant) ? before : null;
     granted = claimant;
     following = null;
     departing = false;
@@ -66,6 +87,7 @@ final class Follower {
   void unbind() {
     granted = null;
     following = null;
+    incumbent = null;
   }
 
   /**
@@ -83,6 +105,7 @@ final class Follower {
     core.watchdogs.released(beat.watchdogsReleased() && !fenced);
     long untilMs = core.nowMs() + core.leaseMs();
     following = new Following(leader, beat.epoch(), untilMs, beat.quorate(), fenced);
+    incumbent = null;
     core.out.timer(Timers.LEASE, core.leaseMs() + 1);
     if (beat.sawAll() && DocumentOrder.of(core.disk.durable()).compareTo(beat.document()) >= 0) {
       // Only with the newest configuration: alone and quorate, this member would go on with an old
@@ -118,8 +141,7 @@ final class Follower {
     }
     long epoch = following.epoch();
     if (message instanceof MemberMessage.StatusFull full && full.status().epoch() == epoch) {
-      core.status.replace(full.status());
-      core.reports.taken(core.status.taken());
+      replaced(full.status());
     } else if (message instanceof MemberMessage.StatusUpdate update && update.epoch() == epoch) {
       updated(sender, update);
     } else if (message instanceof MemberMessage.Replicate copy && copy.epoch() == epoch) {
@@ -169,7 +191,14 @@ final class Follower {
         new MemberMessage.Farewell(following.epoch(), core.settings.instance()));
   }
 
+  /** Stores a configuration, unless the message is a delayed duplicate that would roll one back. */
   private void store(String leader, MemberMessage.Replicate copy) {
+    if (newestCopy != null
+        && copy.epoch() == newestCopy.epoch()
+        && copy.number() < newestCopy.number()) {
+      return;
+    }
+    newestCopy = copy;
     core.disk.keep(
         copy.writtenIn(),
         copy.cib(),
@@ -177,6 +206,13 @@ final class Follower {
           core.adopt(core.disk.durable().cib(), DocumentOrder.of(core.disk.durable()));
           core.out.send(leader, new MemberMessage.StoredBy(copy.epoch(), copy.number(), problem));
         });
+  }
+
+  private void replaced(MemberMessage.StatusCopy status) {
+    if (status.epoch() != core.status.epoch() || status.number() >= core.status.number()) {
+      core.status.replace(status);
+      core.reports.taken(core.status.taken());
+    }
   }
 
   private void updated(String leader, MemberMessage.StatusUpdate update) {

@@ -52,7 +52,7 @@ record MessageHandler(Core core, Commands commands, Role role) {
         role.leave(false, MemberOutput.Leave.FENCED);
       }
     } else if (message instanceof MemberMessage.Answered answer) {
-      commands.answer(answer.id(), answer.reply());
+      commands.answered(answer);
     } else if (leading != null) {
       new FromFollowers(core, commands, leading).take(sender, message);
     } else if (message instanceof MemberMessage.Attend) {
@@ -94,10 +94,10 @@ record MessageHandler(Core core, Commands commands, Role role) {
     if (role.leavesAsRemoved()) {
       return;
     }
-    if (role.leading() != null) {
-      role.leading().partition().sees(sender, hello.instance());
-    } else {
+    if (role.candidacy().lasts()) {
       role.candidacy().sees(sender);
+    } else {
+      role.ifLeading(leader -> leader.partition().sees(sender, hello.instance()));
     }
   }
 
@@ -109,7 +109,7 @@ record MessageHandler(Core core, Commands commands, Role role) {
     if (role.candidacy().lasts()) {
       role.candidacy().take(sender, grant);
     } else if (role.leading() != null && core.view().contains(sender)) {
-      role.leading().joined(sender, grant);
+      role.admit(sender, grant);
     }
   }
 

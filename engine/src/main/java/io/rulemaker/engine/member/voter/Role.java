@@ -14,10 +14,12 @@ import io.rulemaker.engine.member.election.Candidacy;
 import io.rulemaker.engine.member.election.Election;
 import io.rulemaker.engine.member.election.Following;
 import io.rulemaker.engine.member.election.Seniority;
+import io.rulemaker.engine.member.election.StalledMinority;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.election.Vote;
 import io.rulemaker.engine.member.leader.Commands;
 import io.rulemaker.engine.member.leader.Leadership;
+import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.ArrayList;
@@ -40,8 +42,12 @@ final class Role {
   private final Follower follower;
   private final Candidacy candidacy;
   private final Recovery recovery;
+  private final StalledMinority minority;
   private Leadership leading;
   private boolean gone;
+
+  /** Whether {@link #admit} has campaigned since the view changed or a quorum existed. */
+  private boolean regrouped;
 
   /** The nodes whose watchdog waits were restarted by the last {@link #campaignToAdmit}. */
   private List<String> interruptedWaits = List.of();
@@ -54,6 +60,7 @@ final class Role {
     this.vote = new Vote(core);
     this.follower = new Follower(core);
     this.recovery = new Recovery(core, this::seek);
+    this.minority = new StalledMinority(core);
     this.candidacy =
         new Candidacy(core, this::lead, () -> resign("not all members are ready to follow"));
   }
@@ -155,6 +162,7 @@ final class Role {
       ifLeading(lead -> lead.executors().viewed());
       return; // only executors came or went
     }
+    regrouped = false;
     if (turned) {
       core.setCutOff(view.cutOff());
       candidacy.abandon();
@@ -216,6 +224,11 @@ final class Role {
       }
     }
     follower.answer(leader, beat);
+    regrouped &= !beat.quorate();
+    if (minority.shouldCampaign(beat) && !follower.departing()) {
+      loseLeader();
+      claim();
+    }
   }
 
   /** Stops following a leader that has dropped this member, and waits for its claim. */
@@ -231,8 +244,9 @@ final class Role {
 
   /** Answers a claim. A member that grants it waits for the claimant's heartbeat. */
   void claimed(String sender, MemberMessage.Claim claim) {
-    boolean leadsQuorum = leading != null && leading.term().surelyQuorate();
-    Following following = follower.following();
+    boolean leadsQuorum =
+        leading != null && (leading.term().surelyQuorate() || candidacy.isReelection());
+    Following following = follower.loyalTo();
     String objection = vote.objection(sender, claim, leadsQuorum, following);
     if (objection != null) {
       String known = following == null ? null : following.leader();
@@ -271,10 +285,9 @@ final class Role {
     if (core.cutOff() && seniority.ignoresQuorum()) {
       return; // it would start what other members run; its own resources go on without a leader
     }
-    if (leading != null) {
-      leading.term().guard().freeze();
-    }
-    candidacy.begin();
+    boolean leadsQuorum = leading != null && leading.term().surelyQuorate();
+    ifLeading(lead -> lead.term().guard().freeze());
+    candidacy.begin(leadsQuorum ? leading.term().followers().names() : List.of());
   }
 
   /**
@@ -286,6 +299,28 @@ final class Role {
     if (!leading.term().surelyQuorate() || Collections.disjoint(waits, interruptedWaits)) {
       interruptedWaits = waits;
       claim();
+    }
+  }
+
+  /**
+   * Processes a vote that arrives after the election. If this member leads a minority and further
+   * members are connected, it campaigns again instead: admitting them one by one would stop the
+   * resources of the first, and fence the last.
+   */
+  void admit(String voter, MemberMessage.Grant grant) {
+    Term term = leading.term();
+    boolean more =
+        core.others().stream()
+            .anyMatch(other -> !other.equals(voter) && !term.followers().has(other));
+    if (!term.quorate()
+        && !regrouped
+        && more
+        && core.enough(core.view())
+        && grant.epoch() == term.epoch()) {
+      regrouped = true;
+      claim();
+    } else {
+      leading.joined(voter, grant);
     }
   }
 
@@ -307,6 +342,7 @@ final class Role {
     Takeover start = new Takeover(core, won.grants());
     leading = new Leadership(core, won, start, this::claim);
     leading.begin(start, won.grants());
+    regrouped &= !leading.quorate();
   }
 
   /** Leaves if this node was removed from the cluster; returns whether it was. */
