@@ -9,6 +9,7 @@ import io.rulemaker.engine.port.TaskTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
@@ -50,18 +51,25 @@ public final class DeviceFencer {
   /**
    * Fences a node.
    *
+   * @param rejoined completes when the target has rejoined; a wait for its watchdog then fails
    * @param whenDone takes the result exactly once, on any thread, perhaps before this call returns
    */
-  public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
-    fence(configuration.get(), request)
-        .handle((result, problem) -> problem == null ? result : broken(problem))
+  public void fence(
+      FencingRequest request, CompletionStage<?> rejoined, Consumer<FencingResult> whenDone) {
+    fence(configuration.get(), request, rejoined)
+        .exceptionally(DeviceFencer::broken)
         .thenAccept(whenDone);
+  }
+
+  /** Fences a node that cannot rejoin in the meantime. */
+  public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
+    fence(request, new CompletableFuture<>(), whenDone);
   }
 
   /** Fences a node with the devices of a CIB that is not stored yet. */
   void fenceWith(Element proposed, FencingRequest request, Consumer<FencingResult> whenDone) {
     List<String> problems = new ArrayList<>();
-    fence(configuration.get().reread(proposed, problems::add), request)
+    fence(configuration.get().reread(proposed, problems::add), request, new CompletableFuture<>())
         .exceptionally(DeviceFencer::broken)
         .thenApply(
             result ->
@@ -76,14 +84,14 @@ public final class DeviceFencer {
   }
 
   private CompletableFuture<FencingResult> fence(
-      FencingConfiguration configured, FencingRequest request) {
+      FencingConfiguration configured, FencingRequest request, CompletionStage<?> rejoined) {
     if (request.unfences()) {
       return unfencer
           .required(configured, request)
           .thenCompose(required -> switchOn(configured, required, request));
     }
     return firstThatWorks(configured, List.of(), request)
-        .thenCompose(result -> orWatchdog(request, result));
+        .thenCompose(result -> orWatchdog(request, result, rejoined));
   }
 
   /**
@@ -204,7 +212,7 @@ public final class DeviceFencer {
    * Succeeds if the target promised that its watchdog resets it, whatever devices report (L-32).
    */
   private CompletableFuture<FencingResult> orWatchdog(
-      FencingRequest request, FencingResult result) {
+      FencingRequest request, FencingResult result, CompletionStage<?> rejoined) {
     if (result.succeeded() || request.watchdogMs() == 0) {
       return CompletableFuture.completedFuture(result);
     }
@@ -212,6 +220,9 @@ public final class DeviceFencer {
     timers.after(
         request.watchdogMs(),
         () -> answer.complete(new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG)));
+    String reason = "[" + request.target() + "] rejoined before the watchdog wait ended";
+    rejoined.thenRun(
+        () -> answer.complete(new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG)));
     return answer;
   }
 }

@@ -5,6 +5,9 @@ import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.TaskTimer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -15,6 +18,10 @@ public final class LocalFencer {
   private final DeviceFencer devices;
   private final TaskTimer timers;
   private final Consumer<FencingFinished> results;
+
+  /** By fencing target: completed when that node rejoins. */
+  private final Map<String, CompletableFuture<Void>> rejoins = new ConcurrentHashMap<>();
+
   private long highestTerm;
 
   /**
@@ -43,9 +50,19 @@ public final class LocalFencer {
     }
     highestTerm = action.epoch();
     if (proposed == null) {
-      timers.after(0, () -> devices.fence(action.request(), report));
+      CompletableFuture<Void> rejoined =
+          rejoins.computeIfAbsent(action.request().target(), node -> new CompletableFuture<>());
+      timers.after(0, () -> devices.fence(action.request(), rejoined, report));
     } else {
       timers.after(0, () -> devices.fenceWith(proposed, action.request(), report));
+    }
+  }
+
+  /** Fails the fencing actions in progress that can only wait for the watchdog of a node. */
+  public void endWatchdogWait(String node) {
+    CompletableFuture<Void> rejoined = rejoins.remove(node);
+    if (rejoined != null) {
+      timers.after(0, () -> rejoined.complete(null));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.ExecutionStatus;
+import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.PeerLink;
@@ -64,6 +65,13 @@ final class EventLogger {
             end.request().action(),
             end.request().target(),
             end.result().device());
+      } else if (end.result().outcome() == FencingResult.Outcome.NO_DEVICE
+          && !end.result().remaining().isEmpty()) {
+        LOG.info(
+            "Fencing ({}) of {}: devices {} must run on another node",
+            end.request().action(),
+            end.request().target(),
+            end.result().remaining());
       } else {
         LOG.error(
             "Fencing ({}) of {}: FAILED: {}",

@@ -129,6 +129,11 @@ final class LocalWorker implements AutoCloseable {
     fencer.fence(action.order(), action.proposed());
   }
 
+  /** Stops waiting for the watchdog of a node that has rejoined. */
+  void endWatchdogWait(String node) {
+    fencer.endWatchdogWait(node);
+  }
+
   /** Drops the waiting orders of earlier epochs. */
   void obey(long epoch) {
     executor.obey(epoch);

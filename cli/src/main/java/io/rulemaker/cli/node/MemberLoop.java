@@ -44,6 +44,7 @@ final class MemberLoop implements AutoCloseable {
   private final AtomicInteger failures = new AtomicInteger();
   private long asked;
   private boolean led;
+  private volatile boolean leads;
   private boolean broken;
 
   /** A timer that was set; its identity tells it from an earlier one of the same name. */
@@ -54,7 +55,8 @@ final class MemberLoop implements AutoCloseable {
   /**
    * @param outputs takes all outputs except timers and answers, on this loop's thread or that of
    *     {@link #heartbeatDuringStep}; must not block
-   * @param leadership called when this member begins or ends to lead, on this loop's thread
+   * @param leadership receives changes of {@link Participant#supersedesOtherLeaders}, on this
+   *     loop's thread
    * @param defects called once when the member failed and must not be used any more
    */
   MemberLoop(
@@ -70,6 +72,11 @@ final class MemberLoop implements AutoCloseable {
     this.outputs = outputs;
     this.leadership = leadership;
     this.defects = defects;
+  }
+
+  /** Returns whether the member leads, with or without quorum; callable on any thread. */
+  boolean leads() {
+    return leads;
   }
 
   void start() {
@@ -144,7 +151,7 @@ final class MemberLoop implements AutoCloseable {
   }
 
   private void beginToLead() {
-    if (member.leads() && !led) {
+    if (member.supersedesOtherLeaders() && !led) {
       led = true;
       tellLeadership(true);
     }
@@ -173,10 +180,11 @@ final class MemberLoop implements AutoCloseable {
     long nowMs = clock.nowMs();
     stepHeartbeats.began(nowMs);
     List<MemberOutput> wanted = advance(input, nowMs);
+    leads = member.leads();
     // Outputs of a leader belong to its leadership, so that begins before them and ends after them,
     // unless the bus ended it.
     beginToLead();
-    boolean ended = led && !member.leads();
+    boolean ended = led && !member.supersedesOtherLeaders();
     boolean outranked = input instanceof MemberInput.Outranked;
     if (ended && outranked) {
       tellLeadership(false);
@@ -185,7 +193,7 @@ final class MemberLoop implements AutoCloseable {
     if (ended && !outranked) {
       tellLeadership(false);
     }
-    led = member.leads();
+    led = member.supersedesOtherLeaders();
     stepHeartbeats.ended();
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
     if (tookMs > LONG_STEP_MS) {

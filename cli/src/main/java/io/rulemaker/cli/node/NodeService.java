@@ -107,7 +107,7 @@ final class NodeService implements ClusterLink.Listener {
   private final NodeWatchdog watchdog;
   private final RestartGuard restartGuard;
   private final ServiceShutdown end;
-  private volatile boolean leads;
+
   private volatile FailureTimeout failureTimeout;
 
   /**
@@ -162,7 +162,7 @@ final class NodeService implements ClusterLink.Listener {
             config.cluster(),
             config.node(),
             current::integrations,
-            () -> leads,
+            loop::leads,
             loop::ask,
             reasons,
             ThreadPriority::computes);
@@ -174,7 +174,7 @@ final class NodeService implements ClusterLink.Listener {
             loop::ask,
             this::proven,
             clocks.wall(),
-            new EventDispatch(integrations, alerts, () -> leads));
+            new EventDispatch(integrations, alerts, loop::leads));
     this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
     this.witness =
         new WitnessLink(
@@ -218,9 +218,11 @@ final class NodeService implements ClusterLink.Listener {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
     this.restartGuard = new RestartGuard(besideSocket("running"));
-    // An executor has no copy of the configuration.
     restartGuard.admit(
-        () -> !config.role().isExecutor() && current.usesStorageFencing(), started.load());
+        config.role().isExecutor()
+            ? () -> ExecutorNode.usesStorageFencing(document)
+            : current::usesStorageFencing,
+        started.load());
     this.https =
         config.http() == null
             ? null
@@ -251,7 +253,7 @@ final class NodeService implements ClusterLink.Listener {
     BooleanSupplier runsNothing = config.role().isExecutor() ? () -> false : worker::isIdle;
     this.watchdog = new NodeWatchdog(config, besideSocket("watchdog"), loop, runsNothing);
     this.end = new ServiceShutdown(manager, watchdog);
-    this.orders = new OwnOrders(link, loop, worker, eventLogger, () -> leads);
+    this.orders = new OwnOrders(link, loop, worker, eventLogger);
   }
 
   /** Returns a folder beside the socket, which is empty after a reboot. */
@@ -441,6 +443,8 @@ final class NodeService implements ClusterLink.Listener {
       orders.perform(perform);
     } else if (output instanceof MemberOutput.Fence fence) {
       orders.fence(fence);
+    } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
+      orders.endWatchdogWait(wait);
     } else if (output instanceof MemberOutput.KnowMembers news) {
       members = news.members().names();
       link.know(news.members().addresses());
@@ -472,10 +476,12 @@ final class NodeService implements ClusterLink.Listener {
       worker.refuse("this node left the cluster");
       if (leave.clean()) {
         sbd.release();
+      } else if (leave.fenced()) {
+        watchdog.fenced();
       }
       // After a restart a fenced node would be unfenced while its resources still run.
-      boolean fenced = leave.why().equals(MemberOutput.Leave.FENCED);
-      end(leave.clean() ? ExitCodes.OK : fenced ? ExitCodes.UNAVAILABLE : ExitCodes.NOT_IN_ORDER);
+      int failure = leave.fenced() ? ExitCodes.UNAVAILABLE : ExitCodes.NOT_IN_ORDER;
+      end(leave.clean() ? ExitCodes.OK : failure);
     } else {
       throw new IllegalStateException("no code for output " + output);
     }
@@ -483,7 +489,6 @@ final class NodeService implements ClusterLink.Listener {
 
   /** Handles the begin or end of this member's leadership. */
   private void leads(boolean leads) {
-    this.leads = leads;
     link.lead(leads);
   }
 

@@ -85,6 +85,13 @@ final class NodeWatchdog {
     }
   }
 
+  /** Notes that this node was fenced; see {@link WatchdogFeeder#fenced}. */
+  void fenced() {
+    if (feeder != null) {
+      feeder.fenced();
+    }
+  }
+
   /** Stops feeding; see {@link WatchdogFeeder#stop}. */
   void stop(boolean clean) {
     if (feeder != null) {

@@ -2,20 +2,12 @@ package io.rulemaker.cli.node;
 
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.port.ClusterLink;
-import java.util.function.BooleanSupplier;
 
 /**
  * Passes the member's orders to this node's executor and fence devices. Orders of a leader wait
  * until the bus has confirmed that it leads.
- *
- * @param leads returns whether this member leads
  */
-record OwnOrders(
-    ClusterLink link,
-    MemberLoop member,
-    LocalWorker worker,
-    EventLogger eventLogger,
-    BooleanSupplier leads) {
+record OwnOrders(ClusterLink link, MemberLoop member, LocalWorker worker, EventLogger eventLogger) {
   void perform(MemberOutput.Perform wish) {
     act(
         wish,
@@ -34,8 +26,12 @@ record OwnOrders(
         });
   }
 
+  void endWatchdogWait(MemberOutput.EndWatchdogWait wait) {
+    act(wait, () -> worker.endWatchdogWait(wait.node()));
+  }
+
   private void act(MemberOutput wish, Runnable order) {
-    if (leads.getAsBoolean()) {
+    if (member.leads()) {
       link.confirm(() -> member.attempt(wish, order));
     } else {
       order.run();

@@ -99,6 +99,9 @@ public sealed interface MemberOutput {
     }
   }
 
+  /** Stops waiting for the watchdog of a node that has rejoined, so that its fencing fails now. */
+  record EndWatchdogWait(String node) implements MemberOutput {}
+
   /** Answers a client. */
   record Answer(long request, Reply reply) implements MemberOutput {}
 
@@ -117,6 +120,11 @@ public sealed interface MemberOutput {
     /** The reason of a node that was fenced. Its service must not be restarted automatically. */
     public static final String FENCED =
         "this node was fenced, or confirmed to be down, and must not go on; reboot it";
+
+    /** Returns whether the node leaves because it was fenced. */
+    public boolean fenced() {
+      return why.equals(FENCED);
+    }
   }
 
   /**

@@ -30,4 +30,12 @@ public interface Participant {
 
   /** Whether this node leads the cluster; a member that is cut off leads only itself. */
   boolean leads();
+
+  /**
+   * Returns whether this node leads and has had a quorum in its term. Only such a leader may make
+   * the message bus reject other leaders; a minority leader would depose the real one.
+   */
+  default boolean supersedesOtherLeaders() {
+    return leads();
+  }
 }

@@ -39,6 +39,8 @@ public final class WatchdogFeeder {
   private boolean joined;
   private boolean open;
   private boolean stopped;
+  private boolean required;
+  private boolean fenced;
   private String lastWarning;
 
   /**
@@ -83,6 +85,7 @@ public final class WatchdogFeeder {
     if (stopped) {
       return;
     }
+    required = duty.mode() == Mode.REQUIRED;
     try {
       if (!joined && idle.getAsBoolean()) {
         disarm();
@@ -149,6 +152,14 @@ public final class WatchdogFeeder {
   }
 
   /**
+   * Notes that the cluster considers this node fenced. If it relies on the watchdog, the exit of
+   * the service resets even an idle machine, which would otherwise never rejoin.
+   */
+  public synchronized void fenced() {
+    fenced = required;
+  }
+
+  /**
    * Stops feeding because the service exits. If resources may still run, the device stays armed.
    *
    * @param clean whether the cluster has confirmed that nothing runs here
@@ -156,10 +167,11 @@ public final class WatchdogFeeder {
   public synchronized void stop(boolean clean) {
     stopped = true;
     try {
-      if (clean || idle.getAsBoolean()) {
+      if (clean || (!fenced && idle.getAsBoolean())) {
         disarm();
       } else if (state != null) {
-        warn("Resources may still run here: watchdog " + device + " stays armed");
+        String reason = fenced ? "This node was fenced" : "Resources may still run here";
+        warn(reason + ": watchdog " + device + " stays armed");
         release();
       }
     } catch (IOException e) {

@@ -298,7 +298,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
     relays = input instanceof MemberInput.Heard heard && !heard.sender().equals(machine.name());
     carryOut(member.step(input, machine.nowMs()));
-    end.lead(member.leads());
+    end.lead(member.supersedesOtherLeaders());
   }
 
   /** Tells the member that the policies on this machine changed. */
@@ -412,6 +412,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       executor.perform(perform.order());
     } else if (output instanceof MemberOutput.Fence fence) {
       fence(fence);
+    } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
+      fencer.endWatchdogWait(wait.node());
     } else if (output instanceof MemberOutput.Answer answer) {
       Consumer<Reply> client = clients.remove(answer.request());
       if (client != null) {
@@ -426,6 +428,9 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Leave leave) {
       executor.refuse("the node leaves");
       if (feeder != null) {
+        if (leave.fenced()) {
+          feeder.fenced();
+        }
         feeder.stop(leave.clean());
       }
       end(true);

@@ -1,15 +1,22 @@
 package io.rulemaker.engine.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.QuorumCounter;
+import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -23,6 +30,7 @@ class HealthyQuorumTest {
   private static final String DB_ON_N2 = "primitive db Dummy\nlocation home db 100: n2\n";
 
   private VirtualCluster cluster;
+  private boolean brokers;
 
   @Test
   void leaderWhoseLinkFailsDoesNotFenceTheFirstFollowerItLoses() throws Exception {
@@ -89,6 +97,135 @@ class HealthyQuorumTest {
     assertEquals(1, cluster.world().nodesOf("db").size());
   }
 
+  @Test
+  void delayedCopyDoesNotRollBackAnAcknowledgedChange() throws Exception {
+    start(3, DEVICE + DB_ON_N2);
+    setBatchLimit("6");
+    Message earlier = cluster.network().lastOf(MemberMessage.Replicate.class).orElseThrow();
+    setBatchLimit("7");
+
+    cluster.machine("n2").service().received("n1", earlier);
+    cluster.pass(100);
+
+    assertEquals(
+        DocumentOrder.of(cluster.machine("n1").disk().durable()),
+        DocumentOrder.of(cluster.machine("n2").disk().durable()));
+  }
+
+  @Test
+  void flappingMemberDoesNotTakeTheKafkaTransactionalIdFromTheLeader() throws Exception {
+    brokers = true;
+    start(5, WATCHDOGS + DB_ON_N2);
+    cluster.machine("n5").powerOff("power loss");
+    for (int i = 0; i < 2; i++) {
+      cluster.network().isolate("n4");
+      cluster.pass(4_000);
+      cluster.network().reconnect("n4");
+      for (int ms = 0; ms < 8_000; ms += 100) {
+        cluster.pass(100);
+        assertTrue(cluster.machine("n1").service().leads(), "n1 was deposed");
+      }
+    }
+  }
+
+  @Test
+  void followersOfTwoMinoritiesFormAQuorum() throws Exception {
+    start(5, "property stonith-enabled=false\n" + DB_ON_N2);
+    cluster.machine("n5").powerOff("power loss");
+    List.of("n1", "n2").forEach(one -> List.of("n3", "n4").forEach(other -> cut(one, other)));
+    cluster.pass(20_000);
+    assertEquals(Set.of(), cluster.world().nodesOf("db"));
+
+    cluster.network().heal("n2"); // the leaders n1 and n3 still cannot reach each other
+    cluster.pass(20_000);
+
+    assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+  }
+
+  @Test
+  void restartedServiceDoesNotBlockTheClusterForTheWatchdogWait() throws Exception {
+    start(3, WATCHDOGS + DB_ON_N2);
+    cluster.machine("n3").kill();
+    cluster.pass(1_500);
+    cluster.machine("n3").start();
+    cluster.pass(5_000);
+
+    assertTrue(cluster.leader().state().settled());
+    assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+  }
+
+  @Test
+  void watchdogFencingOnRequestSucceedsIfTheHostRebootsQuickly() throws Exception {
+    start(3, WATCHDOGS + DB_ON_N2);
+    List<Reply> replies = new ArrayList<>();
+    cluster.leader().service().ask(new Command.FenceNow("n3", "reboot"), replies::add);
+    cluster.pass(3_000);
+    cluster.machine("n3").powerOff("watchdog reset");
+    cluster.pass(3_000);
+    cluster.boot(cluster.machine("n3"));
+    cluster.pass(180_000);
+
+    assertInstanceOf(Reply.Done.class, replies.get(0), replies::toString);
+    assertEquals(3, cluster.leader().state().members().size());
+  }
+
+  @Test
+  void responseToACrashedProcessDoesNotAcknowledgeTheCommandOfItsSuccessor() throws Exception {
+    start(3, DEVICE + DB_ON_N2);
+    cluster.fencer().setBroken("n3", true);
+    SimulatedMachine follower = cluster.machine("n3");
+    follower.service().ask(new Command.Happen(new Event.HistoryCleared(null, null, true)), r -> {});
+    cluster.pass(100);
+    Message response = cluster.network().lastOf(MemberMessage.Answered.class).orElseThrow();
+    follower.kill();
+    follower.start();
+    cluster.pass(10_000);
+
+    List<Reply> replies = new ArrayList<>();
+    follower.service().ask(new Command.RemoveMember("n9"), replies::add);
+    follower.service().received("n1", response);
+    cluster.pass(100);
+
+    assertInstanceOf(Reply.Refused.class, replies.get(0));
+  }
+
+  @Test
+  void duplicateOfAForwardedCommandIsNotExecuted() throws Exception {
+    start(3, DEVICE + DB_ON_N2);
+    cluster.machine("n2").service().ask(new Command.FenceNow("n3", "reboot"), reply -> {});
+    cluster.pass(100);
+    Message command = cluster.network().lastOf(MemberMessage.Forward.class).orElseThrow();
+    cluster.pass(60_000);
+    assertEquals(Set.of("n3"), cluster.fencer().takeFenced());
+
+    cluster.machine("n1").service().received("n2", command);
+    cluster.pass(10_000);
+
+    assertEquals(Set.of(), cluster.fencer().takeFenced());
+  }
+
+  @Test
+  void idleMemberThatLearnsOfItsFencingIsResetAndRejoins() throws Exception {
+    start(3, WATCHDOGS + DB_ON_N2);
+    SimulatedService idle = cluster.machine("n3").service();
+    long epoch = cluster.leader().state().epoch();
+
+    idle.received("n1", new MemberMessage.FencedInstance(epoch, "n3", idle.instance()));
+    cluster.pass(60_000);
+
+    assertEquals(3, cluster.leader().state().members().size());
+  }
+
+  private void setBatchLimit(String value) {
+    ConfigurationEdit edit = new ConfigurationEdit(cluster.leader().state().cib());
+    edit.property("batch-limit", value);
+    List<Reply> replies = new ArrayList<>();
+    Command change = new Command.ChangeConfiguration(null, edit.result(), "limit", "test");
+    cluster.leader().service().ask(change, replies::add);
+    cluster.pass(1_000);
+    assertInstanceOf(Reply.Done.class, replies.get(0));
+  }
+
   private void start(int size, String configuration) throws Exception {
     List<String> names = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
     String nodes =
@@ -105,6 +242,9 @@ class HealthyQuorumTest {
             1_767_225_600_000L,
             new RandomChoices.None(new Timing(1_000, 100, 3_000, 500, -1)),
             null);
+    if (brokers) {
+      cluster.network().useBrokers();
+    }
     cluster.all().forEach(cluster::boot);
     cluster.pass(30_000);
     assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));

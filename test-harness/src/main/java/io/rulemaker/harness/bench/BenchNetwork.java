@@ -284,8 +284,8 @@ final class BenchNetwork implements AutoCloseable {
     }
 
     private void tellWhetherItLeads() {
-      if (channel != null && leads != participant.leads()) {
-        leads = participant.leads();
+      if (channel != null && leads != participant.supersedesOtherLeaders()) {
+        leads = participant.supersedesOtherLeaders();
         channel.lead(leads);
       }
     }

@@ -4,6 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.FencingFinished;
+import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Reply.Fencing;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.port.FencingRequest;
@@ -309,15 +310,17 @@ public final class Fencings {
   }
 
   /**
-   * Whether a node must not join until its watchdog has reset it. A service that restarts once may
-   * rejoin and keep its resources. One that keeps crashing would void every wait in this way, and
-   * block all recovery.
+   * Returns whether a node must not join until its watchdog has reset it. A service that restarts
+   * once may rejoin and keep its resources, unless an operator requested the fencing. One that
+   * keeps crashing would void every wait in this way, and block all recovery.
    */
   public boolean quarantines(String node) {
     Long lastMs = restartedMs.get(node);
-    return lastMs != null
-        && core.nowMs() - lastMs < CRASH_LOOP_MS
-        && watchdogTargets().contains(node);
+    boolean crashLoop = lastMs != null && core.nowMs() - lastMs < CRASH_LOOP_MS;
+    return running.stream()
+        .anyMatch(
+            one ->
+                !one.outlived && waitsForWatchdog(one, node) && (crashLoop || one.client != null));
   }
 
   /** Notes the instance that runs on a node: fencings of earlier instances do not concern it. */
@@ -327,7 +330,17 @@ public final class Fencings {
     for (Running one : running) {
       boolean other = !instance.equals(one.targetInstance);
       one.outlived |= other && one.order.request().target().equals(node);
+      if (other && waitsForWatchdog(one, node)) {
+        one.forOneOnly = true;
+        restartedMs.put(node, core.nowMs());
+        core.out.add(new MemberOutput.EndWatchdogWait(node));
+      }
     }
+  }
+
+  private static boolean waitsForWatchdog(Running one, String node) {
+    FencingRequest request = one.order.request();
+    return request.target().equals(node) && request.watchdogMs() > 0 && !request.unfences();
   }
 
   /** Whether an instance of an executor was fenced, so that its message was sent before that. */

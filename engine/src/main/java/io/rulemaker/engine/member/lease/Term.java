@@ -14,6 +14,7 @@ public final class Term {
   private final Followers followers;
   private final LeaseGuard guard;
   private boolean quorate;
+  private boolean hadQuorum;
   private boolean over;
 
   /**
@@ -74,7 +75,13 @@ public final class Term {
   public boolean count() {
     boolean before = quorate;
     quorate = core.quorate(core.witness.with(followers.names(), epoch));
+    hadQuorum |= quorate;
     return before && !quorate;
+  }
+
+  /** Returns whether the followers were a quorum at any time in this term. */
+  public boolean hadQuorum() {
+    return hadQuorum;
   }
 
   /** Whether this term has not ended. */

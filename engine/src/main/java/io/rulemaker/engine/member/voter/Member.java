@@ -89,6 +89,11 @@ public final class Member implements Participant {
   }
 
   @Override
+  public boolean supersedesOtherLeaders() {
+    return leads() && role.leading().term().hadQuorum();
+  }
+
+  @Override
   public SelfFencing selfFencing(long nowMs) {
     return new SelfFencing(core.watchdogs.mode(), standing(nowMs), failureTimeout());
   }
