@@ -90,6 +90,11 @@ public final class SimulatedDisk {
     this.slowByMs = ms;
   }
 
+  /** Returns whether writes fail or are delayed. */
+  boolean isFaulty() {
+    return full || slowByMs > 0;
+  }
+
   /**
    * Starts writing a document.
    *

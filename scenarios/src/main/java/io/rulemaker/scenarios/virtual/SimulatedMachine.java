@@ -18,8 +18,10 @@ import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.TaskTimer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -121,6 +123,15 @@ public final class SimulatedMachine {
             quorum.tieBreaker(),
             quorum.lastManStandingMs(),
             quorum.allowDownscale());
+  }
+
+  /** Edits this executor's file and restarts it if the file names none of the current members. */
+  void reconfigureIfStranded(Set<String> members) {
+    if (Collections.disjoint(quorum.members(), members)) {
+      quorum = new QuorumCounter.Settings(members, false, false, false, null);
+      kill();
+      start();
+    }
   }
 
   RandomChoices chance() {

@@ -238,6 +238,11 @@ public final class SimulatedNetwork {
     slowestMs = ms;
   }
 
+  /** Returns the longest time that a message and its response take, in ms. */
+  long slowestRoundTripMs() {
+    return 2 * slowestMs;
+  }
+
   /** Sets whether a service receives from others before they are in its view; true by default. */
   public void hearsStrangers(boolean hears) {
     hearsStrangers = hears;

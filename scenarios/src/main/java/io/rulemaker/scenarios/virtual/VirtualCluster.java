@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A cluster of simulated machines, with the network, clock and services that they share. */
 public final class VirtualCluster {
@@ -148,11 +150,13 @@ public final class VirtualCluster {
     watcher.fenced(name);
   }
 
-  /** Removes a machine from the members. */
+  /** Removes a member. As an operator must, it reconfigures executors that know no other one. */
   public void retire(SimulatedMachine machine) {
     machines.remove(machine);
     retired.add(machine);
     watcher.retired(machine.name());
+    Set<String> members = machines.stream().map(SimulatedMachine::name).collect(Collectors.toSet());
+    executors.forEach(executor -> executor.reconfigureIfStranded(members));
   }
 
   /** Returns the number of the next instance of the service on a machine. */
@@ -348,7 +352,7 @@ public final class VirtualCluster {
   /** Runs the next event if it is due by a time; then the watchers check the cluster. */
   public boolean next(long untilMs) {
     boolean more = time.next(untilMs);
-    if (network.isCut() || !allServe()) {
+    if (network.isCut() || !allServe() || isTooSlow()) {
       dividedAtMs = time.nowMs();
     }
     watcher.check();
@@ -357,11 +361,18 @@ public final class VirtualCluster {
 
   private boolean allServe() {
     for (SimulatedMachine machine : all()) {
-      if (!machine.serves() || !machine.service().responds()) {
+      // A member that cannot persist its vote in time is excluded like a disconnected one.
+      if (!machine.serves() || !machine.service().responds() || machine.disk().isFaulty()) {
         return false;
       }
     }
     return true;
+  }
+
+  /** A node that responds too late is indistinguishable from one that is disconnected. */
+  private boolean isTooSlow() {
+    long roundTripMs = network.slowestRoundTripMs();
+    return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
   }
 
   /** Returns whether all members have been in touch for a while. */

@@ -79,6 +79,11 @@ final class HostFault {
     return target.equals(peer) || (kind == Kind.FLAPPING_LINK && fencer.equals(machine.name()));
   }
 
+  /** Returns whether this fault is a broken path from the faulty host to a peer. */
+  boolean breaksPath(String host, String other) {
+    return host.equals(machine.name()) && other.equals(peer);
+  }
+
   private void undo() {
     repairs.forEach(Runnable::run);
     repairs.clear();

@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -82,10 +83,18 @@ final class Liveness implements Watcher {
         && core.stream().anyMatch(healthy -> cluster.network().connects(healthy.name(), host));
   }
 
-  /** Once a member of the core is fenced for a valid reason, the rest may not be a quorum. */
+  /** Once a member of the core is excluded for a valid reason, the rest may not be a quorum. */
   @Override
   public void sent(SimulatedService leader, Message message) {
-    if (message instanceof Effect.FenceNode action) {
+    if (message instanceof MemberMessage.Heartbeat beat && beat.quorate()) {
+      forbidsDisruption &=
+          core.stream()
+              .map(SimulatedMachine::name)
+              .filter(member -> !beat.followers().contains(member))
+              .noneMatch(
+                  member ->
+                      faults.stream().anyMatch(fault -> fault.breaksPath(leader.node(), member)));
+    } else if (message instanceof Effect.FenceNode action) {
       String target = action.request().target();
       if (core.contains(cluster.machine(target))
           && faults.stream().anyMatch(fault -> fault.justifiesFencing(target, leader.node()))) {

@@ -4,6 +4,7 @@ import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.port.ExitCode;
+import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
@@ -44,6 +45,10 @@ class Safety implements Watcher {
   private final Map<OperationRequest, Long> epochs = new IdentityHashMap<>();
   private final Map<String, Long> newestEpoch = new HashMap<>();
   private final Map<String, Set<String>> mayRun = new TreeMap<>();
+
+  /** By primitive: where it was started last, or ever if it is cloned. */
+  private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
+
   private final Set<String> unconfirmed = new TreeSet<>();
   private final Counts counts = new Counts();
   private boolean leadersOnly;
@@ -121,7 +126,8 @@ class Safety implements Watcher {
   @Override
   public void sent(SimulatedService service, Message message) {
     if (message instanceof Effect.PerformOperation order
-        && NEEDS_QUORUM.contains(order.request().task())) {
+        && NEEDS_QUORUM.contains(order.request().task())
+        && !isFrozenRecovery(service, order.request())) {
       needsQuorum(service, order.request().key() + " on " + order.node());
     } else if (message instanceof Effect.FenceNode order
         && order.key() != null // otherwise an operator ordered it
@@ -132,15 +138,29 @@ class Safety implements Watcher {
   }
 
   private static void needsQuorum(SimulatedService service, String what) {
-    if (!QuorumOracle.hasQuorum(service) && !ignoresQuorum(service)) {
+    if (!QuorumOracle.hasQuorum(service) && !policy(service).equals("ignore")) {
       throw new Violation(service.instance() + " ordered " + what + " without quorum");
     }
   }
 
-  private static boolean ignoresQuorum(SimulatedService service) {
-    return "ignore"
-        .equals(
-            Configurations.property(service.machine().disk().durable().cib(), "no-quorum-policy"));
+  /**
+   * Under {@code freeze}, a partition without quorum may restart or move the resources that are
+   * active in it (Q-5), and no others.
+   */
+  private boolean isFrozenRecovery(SimulatedService leader, OperationRequest request) {
+    return policy(leader).equals("freeze")
+        && lastStartedOn.getOrDefault(primitive(request), Set.of()).stream().anyMatch(leader::sees);
+  }
+
+  private static String primitive(OperationRequest request) {
+    return request.resource().replaceFirst(":\\d+$", "");
+  }
+
+  private static String policy(SimulatedService service) {
+    MemberDocument stored = service.machine().disk().durable();
+    return stored == null
+        ? "stop"
+        : String.valueOf(Configurations.property(stored.cib(), "no-quorum-policy"));
   }
 
   @Override
@@ -148,7 +168,16 @@ class Safety implements Watcher {
     if (!isOwn(instance, order)) {
       oneLeader(order.epoch(), order.key());
     }
-    epochs.put(order.request(), order.epoch());
+    OperationRequest request = order.request();
+    epochs.put(request, order.epoch());
+    if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
+      Set<String> nodes =
+          lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
+      if (!request.meta().containsKey("clone_max")) {
+        nodes.clear();
+      }
+      nodes.add(request.node());
+    }
   }
 
   /** Returns whether an executor stops or demotes a resource by itself, as without a leader. */
@@ -222,7 +251,7 @@ class Safety implements Watcher {
 
   private void checkPromoted(OperationRequest request) {
     int most = Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"));
-    String name = request.resource().replaceFirst(":\\d+$", "");
+    String name = primitive(request);
     Set<String> nodes = world.promotedNodesOf(name);
     if (nodes.size() > most && mustBeSafe()) {
       throw new Violation(name + " is promoted on " + nodes);

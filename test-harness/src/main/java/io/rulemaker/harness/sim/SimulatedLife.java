@@ -4,6 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.virtual.Configurations;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.Violation;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -190,12 +191,14 @@ public final class SimulatedLife {
   }
 
   /**
-   * Changes members in every other cluster, unless both of two may write their own copies. In the
-   * other clusters a member may lose its disk.
+   * Changes members in every other cluster, unless both of two may write their own copies, or an
+   * isolated member would act without knowing a new one. In the other clusters a member may lose
+   * its disk.
    */
   private void changeMembers(RandomChoices chance) {
     boolean each = cluster.quorum().twoNode() && !fencing;
-    if (!each && chance.percent(50)) {
+    boolean ignoresQuorum = "ignore".equals(Configurations.property(cib, "no-quorum-policy"));
+    if (!each && !ignoresQuorum && chance.percent(50)) {
       membership.plan(chance.between(1, 4), mayhemMs);
     } else {
       diskLosses.plan(mayhemMs);
