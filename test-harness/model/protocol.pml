@@ -1,5 +1,5 @@
 /*
- * Election, lease, witness and watchdog fencing of the member protocol (docs/protocol.md).
+ * Election, lease, witness and watchdog fencing of the member protocol (docs/design/protocol.md).
  * The property: a singleton resource is never active on two members.
  * README.md maps each part to the Java classes, and lists the bounds and abstractions.
  */

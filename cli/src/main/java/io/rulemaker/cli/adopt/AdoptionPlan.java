@@ -73,7 +73,7 @@ public final class AdoptionPlan {
     if (isRunning) {
       findings.block(
           "sbd is running, and may reset a host whose Pacemaker stops: disable it first, as"
-              + " docs/adopt.md describes");
+              + " docs/how-to/adopt.md describes");
     }
     if (!sbd.disks().isEmpty()) {
       findings.note("rulemaker-sbd.service will run sbd with the settings in " + file);
@@ -109,7 +109,7 @@ public final class AdoptionPlan {
           "watchdogs cannot fence with two_node, because both nodes keep quorum: use a fence device"
               + " and set "
               + options.property()
-              + " to 0, or add a witness (docs/two-servers.md)");
+              + " to 0, or add a witness (docs/tutorials/two-servers.md)");
     }
   }
 

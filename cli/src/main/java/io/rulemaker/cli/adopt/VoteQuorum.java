@@ -150,7 +150,7 @@ final class VoteQuorum {
       findings.block(
           "the quorum device (corosync-qdevice) has no vote in Rulemaker, so the cluster would"
               + " tolerate fewer failures: remove it first. Two members can use a witness instead"
-              + " (docs/two-servers.md)");
+              + " (docs/tutorials/two-servers.md)");
     }
     for (String option : quorum.unread()) {
       if (!option.startsWith("quorum.device.")) {

@@ -17,7 +17,7 @@ class IntegrationCommandTest extends LiveTest {
   @Test
   void theCommandsOfTheDocumentWork() throws IOException {
     List<String> commands =
-        Files.readAllLines(Path.of("../docs/integrations.md")).stream()
+        Files.readAllLines(Path.of("../docs/how-to/integrations.md")).stream()
             .filter(line -> line.matches("# rulemaker (integration|configure) .*"))
             .map(line -> line.replace("# rulemaker ", ""))
             .toList();

@@ -45,11 +45,11 @@ class TypedCommandsTest extends LiveTest {
 </cib>
 """;
 
-  /** The rows of the table in docs/commands.md, each as its commands and what is said of them. */
+  /** The rows of the table in docs/reference/commands.md, each as its commands and its note. */
   static Stream<String[]> rows() throws IOException {
     List<String[]> rows = new ArrayList<>();
     boolean within = false;
-    for (String line : Files.readAllLines(Path.of("../docs/commands.md"))) {
+    for (String line : Files.readAllLines(Path.of("../docs/reference/commands.md"))) {
       within = line.equals("| typed | here |") || within && line.startsWith("|");
       if (within && line.startsWith("| `")) {
         String[] cells = line.substring(2).split(" \\| ", 2);

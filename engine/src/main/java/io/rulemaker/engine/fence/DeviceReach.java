@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 public final class DeviceReach {
   /** What to do if fencing is enabled and there is no device at all. */
   public static final String NO_DEVICE_REMEDY =
-      "create one with 'rulemaker stonith create ID AGENT …', or use watchdogs (docs/fencing.md)";
+      "create one with 'rulemaker stonith create ID AGENT …', or use watchdogs"
+          + " (docs/how-to/fencing.md)";
 
   /** Agents that report success only in special situations, never for a node that lost power. */
   private static final Set<String> AUXILIARY_AGENTS =

@@ -109,7 +109,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
   private String advice(Loss loss, LossSimulation play) {
     if (loss.name().startsWith(Losses.ONLY_LINK)) {
       return "give each member an address in a second network: 'More than one link' in"
-          + " docs/node.md";
+          + " docs/reference/node.md";
     }
     return play.unfenceable().stream()
         .findFirst()

@@ -111,7 +111,7 @@ final class Calls {
                 Functions.names(begin).stream()
                     .filter(name -> !begin.isEmpty() || !name.matches("[a-z]+\\..*"))
                     .toList(),
-                "docs/policies.md lists them"));
+                "docs/reference/policies.md lists them"));
   }
 
   Code apply(Call call, String shown, List<Function> functions, List<Code> arguments) {
@@ -127,7 +127,7 @@ final class Calls {
                             + shown
                             + "] does not take "
                             + call.arguments().size()
-                            + " values; docs/policies.md says what it takes"));
+                            + " values; docs/reference/policies.md says what it takes"));
     int own = arguments.size() - call.arguments().size();
     for (int i = own; i < arguments.size(); i++) {
       if (!arguments.get(i).type().fits(function.parameter(i))) {

@@ -63,7 +63,8 @@ final class Demands {
           made.line(),
           "concludes ["
               + made.type()
-              + "], which is not taken from rules of yours; docs/vocabulary.md lists what is");
+              + "], which is not taken from rules of yours;"
+              + " docs/reference/vocabulary.md lists what is");
     }
     Executable constructor =
         builtIn || owner != null ? ofBuiltInRules(type, made) : constructor(type, made);

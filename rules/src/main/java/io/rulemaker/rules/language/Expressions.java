@@ -197,7 +197,7 @@ final class Expressions {
                   of.type().raw().isRecord()
                       ? Names.components(of.type().raw())
                       : Functions.names(Parts.kind(of.type()) + "."),
-                  "see docs/policies.md"));
+                  "see docs/reference/policies.md"));
     }
     return part;
   }
@@ -249,7 +249,9 @@ final class Expressions {
         "["
             + word
             + "] is not part of the vocabulary; "
-            + (type == null ? vocabulary.proposalForWord(path) : "see docs/vocabulary.md"));
+            + (type == null
+                ? vocabulary.proposalForWord(path)
+                : "see docs/reference/vocabulary.md"));
   }
 
   static Object constant(Class<?> type, String name, int line) {

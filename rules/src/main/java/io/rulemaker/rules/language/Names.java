@@ -194,7 +194,7 @@ final class Names {
             + " ["
             + name
             + "]; "
-            + ClosestWord.proposal(name, names, "docs/vocabulary.md lists them"));
+            + ClosestWord.proposal(name, names, "docs/reference/vocabulary.md lists them"));
   }
 
   /** Returns the type of a name that is not imported; null if there is none. */
@@ -215,7 +215,9 @@ final class Names {
     return hidden != null
         ? "write import " + hidden.getName() + ";"
         : ClosestWord.proposal(
-            word, all().map(Class::getSimpleName).toList(), "docs/vocabulary.md lists what is");
+            word,
+            all().map(Class::getSimpleName).toList(),
+            "docs/reference/vocabulary.md lists what is");
   }
 
   /** Returns the names of a record's components. */

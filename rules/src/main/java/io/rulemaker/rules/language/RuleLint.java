@@ -253,7 +253,8 @@ final class RuleLint {
           pattern.line(),
           "can never match: ["
               + pattern.type()
-              + "] is not among the facts that rules of yours see; docs/vocabulary.md lists them");
+              + "] is not among the facts that rules of yours see;"
+              + " docs/reference/vocabulary.md lists them");
     }
     new PatternLint(type, this::warn).check(pattern);
   }

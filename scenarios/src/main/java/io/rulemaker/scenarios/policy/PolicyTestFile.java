@@ -171,7 +171,7 @@ public final class PolicyTestFile {
               : "";
       throw problem(
           name,
-          "%s: [%s] is no value for [%s]; docs/vocabulary.md says what it takes"
+          "%s: [%s] is no value for [%s]; docs/reference/vocabulary.md says what it takes"
               .formatted(typeName, values.path(component).asText(), component));
     }
   }

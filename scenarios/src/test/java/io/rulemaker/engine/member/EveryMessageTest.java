@@ -79,7 +79,7 @@ class EveryMessageTest {
 
   @Test
   void everyMessageStandsInTheDocumentOfTheProtocol() throws IOException {
-    String document = Files.readString(Path.of("../docs/protocol.md"));
+    String document = Files.readString(Path.of("../docs/design/protocol.md"));
     for (Class<?> type : MemberMessage.class.getPermittedSubclasses()) {
       if (type != MemberMessage.class) {
         assertTrue(document.contains("`" + type.getSimpleName() + "`"), type.getSimpleName());

@@ -131,7 +131,7 @@ final class MembershipTrial {
   /**
    * Returns whether the other members have the machine's configuration. One of two members can
    * change it alone while the other one is known to be off; changes that only a scrapped disk
-   * contains are lost with it (docs/node.md).
+   * contains are lost with it (docs/reference/node.md).
    */
   private boolean isDispensable(SimulatedMachine machine) {
     MemberDocument own = machine.disk().durable();

@@ -67,8 +67,8 @@ final class Operator {
   /**
    * Returns acknowledged changes that are wrongly missing in a configuration. Two members without
    * fencing are both quorate while they do not see each other, and each changes its own copy; when
-   * they meet again one copy wins (docs/node.md). So one of two such changes may be missing, and no
-   * other.
+   * they meet again one copy wins (docs/reference/node.md). So one of two such changes may be
+   * missing, and no other.
    *
    * @param markers all changes that the configuration contains
    */

@@ -50,7 +50,7 @@ class LibraryTest {
   @ParameterizedTest
   @MethodSource("policies")
   void isInTheTableOfTheDocument(Path folder) throws IOException {
-    String link = "(library/" + folder.getFileName() + "/policy.drl)";
-    assertTrue(Files.readString(Path.of("../docs/policies.md")).contains(link), link);
+    String link = "(../library/" + folder.getFileName() + "/policy.drl)";
+    assertTrue(Files.readString(Path.of("../docs/reference/policies.md")).contains(link), link);
   }
 }

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that {@code docs/vocabulary.md} agrees with the records: {@code
+ * Checks that {@code docs/reference/vocabulary.md} agrees with the records: {@code
  * -Drulemaker.docs.rewrite=true} generates it from their signatures and documentation comments.
  */
 class VocabularyReferenceTest {
-  private static final Path REFERENCE = Path.of("../docs/vocabulary.md");
+  private static final Path REFERENCE = Path.of("../docs/reference/vocabulary.md");
   private static final Path SOURCES = Path.of("../rules/src/main/java");
   private static final Pattern COMMENT = Pattern.compile("/\\*\\*(.*?)\\*/\\s*", Pattern.DOTALL);
 

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/first-cluster.md, and those of guides to Pacemaker, on two bare hosts.
- * Prints how many commands and seconds it takes until there is a page, and how long the page is
- * missing when its host loses power.
+ * Runs the commands of docs/tutorials/first-cluster.md, and those of guides to Pacemaker, on two
+ * bare hosts. Prints how many commands and seconds it takes until there is a page, and how long the
+ * page is missing when its host loses power.
  */
 @Tag("long")
 class FirstClusterLabTest {
@@ -82,7 +82,8 @@ class FirstClusterLabTest {
           host.name(), "/root/" + packaged.getFileName(), "644", Files.readAllBytes(packaged));
     }
     // Both stacks are measured without fencing. GuidesLabTest covers the steps with the witness.
-    List<Typed> commands = DocumentedCommands.of(Path.of("..", "docs", "first-cluster.md"));
+    List<Typed> commands =
+        DocumentedCommands.of(Path.of("..", "docs", "tutorials", "first-cluster.md"));
     measure("Rulemaker", commands.stream().takeWhile(each -> !each.host().equals("w")).toList());
   }
 

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 class GuidesLabTest {
-  private static final Path FIRST_CLUSTER = Path.of("..", "docs", "first-cluster.md");
-  private static final Path TWO_SERVERS = Path.of("..", "docs", "two-servers.md");
+  private static final Path FIRST_CLUSTER = Path.of("..", "docs", "tutorials", "first-cluster.md");
+  private static final Path TWO_SERVERS = Path.of("..", "docs", "tutorials", "two-servers.md");
   private static final String ADDRESS = "10.0.0.100";
   private static final long LIMIT_MS = 120_000;
 

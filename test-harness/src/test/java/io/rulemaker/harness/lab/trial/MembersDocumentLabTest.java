@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the commands of docs/members.md on bare hosts with the package, while a client requests a
- * page every 10 ms: no service moves, and no page is lost.
+ * Runs the commands of docs/how-to/members.md on bare hosts with the package, while a client
+ * requests a page every 10 ms: no service moves, and no page is lost.
  */
 @Tag("long")
 class MembersDocumentLabTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "members.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "how-to", "members.md");
   private static final long LIMIT_MS = 120_000;
   private static final String PAGE = "10.0.0.100";
 
