@@ -154,7 +154,7 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
     if (options.has("elsewhere")) {
       throw new NoSuchCommand(
           "'http:' in node.yaml makes a console, 'rulemaker configure alert' runs an agent for"
-              + " each event (docs/reference/node.md)");
+              + " each event (docs/reference/alerts.md)");
     }
     List<String> words = new ArrayList<>(List.of("status"));
     for (String asked : List.of("help", "version")) {
@@ -178,7 +178,7 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
     String format = options.get("output-as", options.has("as-xml") ? "xml" : "console");
     if (format.equals("html")) {
       throw new NoSuchCommand(
-          "'http:' in node.yaml makes a page of the cluster (docs/reference/node.md);"
+          "'http:' in node.yaml makes a page of the cluster (docs/reference/https.md);"
               + " 'rulemaker status --output-as xml' is for programs");
     }
     if (!format.equals("console")) {

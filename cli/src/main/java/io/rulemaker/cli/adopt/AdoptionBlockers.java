@@ -23,7 +23,8 @@ final class AdoptionBlockers {
           "clvm", DLM,
           "lvmlockd", DLM,
           "booth-site", "needs booth, which is not supported: its tickets would not be renewed",
-          "remote", "is reached by pacemaker_remote: make it an executor (docs/reference/node.md)",
+          "remote",
+              "is reached by pacemaker_remote: make it an executor (docs/reference/executors.md)",
           "fence_watchdog",
               "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
                   + " 'watchdog' in node.yaml");

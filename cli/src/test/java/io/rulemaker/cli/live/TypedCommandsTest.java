@@ -50,7 +50,7 @@ class TypedCommandsTest extends LiveTest {
     List<String[]> rows = new ArrayList<>();
     boolean within = false;
     for (String line : Files.readAllLines(Path.of("../docs/reference/commands.md"))) {
-      within = line.equals("| typed | here |") || within && line.startsWith("|");
+      within = line.equals("| command | notes |") || within && line.startsWith("|");
       if (within && line.startsWith("| `")) {
         String[] cells = line.substring(2).split(" \\| ", 2);
         rows.add(new String[] {cells[0], cells.length > 1 ? cells[1] : ""});
@@ -67,7 +67,7 @@ class TypedCommandsTest extends LiveTest {
     while (commands.find()) {
       String command = commands.group(1);
       int code = run(command.split(" "));
-      if (said.startsWith("answered")) {
+      if (said.startsWith("not supported")) {
         assertEquals(64, code, command + ": " + errors + output);
         assertEquals(1, errors.lines().count(), errors);
         assertTrue(errors.contains("'rulemaker ") || errors.contains("systemctl "), errors);

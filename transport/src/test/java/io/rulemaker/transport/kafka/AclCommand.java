@@ -24,7 +24,7 @@ final class AclCommand {
 
   /** Returns the permissions that the documentation tells operators to give. */
   static List<AclBinding> documented(String user, String cluster) throws Exception {
-    String text = Files.readString(Path.of("..", "docs", "reference", "node.md"));
+    String text = Files.readString(Path.of("..", "docs", "reference", "kafka.md"));
     List<AclBinding> all = new ArrayList<>();
     COMMAND
         .matcher(text)

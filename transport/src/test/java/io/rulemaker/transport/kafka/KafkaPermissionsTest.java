@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A member on a broker with access lists: the permissions in docs/reference/node.md suffice, each
+ * A member on a broker with access lists: the permissions in docs/reference/kafka.md suffice, each
  * of them is needed, and for a missing one the operator is shown a command after which the member
  * works.
  */
@@ -58,7 +58,7 @@ class KafkaPermissionsTest {
   @Test
   void whatIsDocumentedIsEnough() throws Exception {
     List<AclBinding> all = AclCommand.documented("enough", "enough");
-    assertEquals(5, all.size(), "the permissions in docs/reference/node.md");
+    assertEquals(5, all.size(), "the permissions in docs/reference/kafka.md");
     broker.allow(all);
     try (WatchedMember member = member("enough")) {
       member.awaitView(0);
