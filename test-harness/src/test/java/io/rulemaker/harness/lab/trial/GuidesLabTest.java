@@ -53,7 +53,7 @@ class GuidesLabTest {
         .takeWhile(command -> !command.host().equals("w"))
         .forEach(commands::add);
     commands.add(DocumentedCommands.of(TWO_SERVERS).get(0)); // starts the witness
-    commands.addAll(DocumentedCommands.of(TWO_SERVERS, "A cluster that exists already"));
+    commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Add a witness to an existing cluster"));
     commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Test fencing"));
     follow(commands, "s2");
   }
