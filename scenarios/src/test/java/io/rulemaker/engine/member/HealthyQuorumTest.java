@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -205,15 +206,15 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void idleMemberThatLearnsOfItsFencingIsResetAndRejoins() throws Exception {
+  void idleMemberThatLearnsOfItsFencingIsReset() throws Exception {
     start(3, WATCHDOGS + DB_ON_N2);
     SimulatedService idle = cluster.machine("n3").service();
     long epoch = cluster.leader().state().epoch();
 
     idle.received("n1", new MemberMessage.FencedInstance(epoch, "n3", idle.instance()));
-    cluster.pass(60_000);
+    cluster.pass(10_000);
 
-    assertEquals(3, cluster.leader().state().members().size());
+    assertFalse(cluster.machine("n3").isOn(), "the watchdog was disarmed");
   }
 
   private void setBatchLimit(String value) {

@@ -7,6 +7,7 @@ import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.Configurations;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -310,7 +311,8 @@ final class Operator {
   }
 
   private static boolean has(SimulatedMachine member, String marker) {
-    return Configurations.markers(member.disk().durable().cib()).contains(marker);
+    MemberDocument stored = member.disk().durable();
+    return stored != null && Configurations.markers(stored.cib()).contains(marker);
   }
 
   private void ask(String what, Command command, Consumer<Reply> then) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The quick start contains the same commands in all languages. */
 class QuickStartTest {
-  private static final Path DOCUMENTS = Path.of("..", "docs");
+  private static final Path DOCUMENTS = Path.of("..", "docs", "tutorials");
 
   @ParameterizedTest
   @ValueSource(strings = {"zh", "ja"})
