@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Why rules drew a conclusion, for operators.
+ * The justification of a conclusion, as shown to operators.
  *
- * @param rule the name of the rule
- * @param file its file, such as {@code place/stickiness.drl}
- * @param facts what the rule matched, such as {@code FailCount( resource web, node n1, count 3 )},
- *     with those components that the rule uses and that have a value
+ * @param rule the name of the rule that drew the conclusion
+ * @param file the file that contains the rule, such as {@code place/stickiness.drl}
+ * @param facts the matched facts, such as {@code FailCount( resource web, node n1, count 3 )}, each
+ *     showing only the components that the rule uses and that have a value
  */
 public record Because(String rule, String file, List<String> facts) {
   /**
-   * Makes the reason for a conclusion.
+   * Creates the justification of a conclusion.
    *
-   * @param source the file with the rule
+   * @param source the file that contains the rule
    * @param matched the facts that the rule matched
    */
   static Because of(String rule, PolicySource source, List<Object> matched) {

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A change of a built-in rule by an operator's file: it replaces the rule by one of the same name,
- * switches it off, or adds one. Such a file has the package of the built-in policy.
+ * An override of the built-in rules by a user policy file, which replaces a rule of the same name,
+ * disables a rule, or adds one. Such a file declares the same package as the built-in policy.
  *
- * @param file the operator's file
- * @param change the rule, and how it changes
+ * @param file the user policy file
+ * @param change the affected rule and the kind of change
  */
 public record BuiltInChange(String file, CompiledPolicy.Change change) {
 
-  /** Returns the line for the operator. */
+  /** Returns a one-line description for the operator. */
   @Override
   public String toString() {
     String what = !change.on() ? "switched off" : change.replaces() ? "replaced" : "added";
@@ -25,9 +25,10 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
   }
 
   /**
-   * Returns why a file must not change a built-in rule, as {@code file:line: what; remedy}: files
-   * cannot change how votes count, a rule to switch off must exist, and a change of a rule that
-   * protects data must say so.
+   * Validates a file's changes to the built-in rules and returns the errors as {@code file:line:
+   * problem; remedy}. Rules that count votes or failures cannot be changed, a rule must exist to be
+   * disabled, and a change that affects data protection must be annotated with {@code
+   * EndangersData}.
    */
   static List<String> problems(CompiledPolicy policy) {
     if (!policy.changesBuiltIn()) {

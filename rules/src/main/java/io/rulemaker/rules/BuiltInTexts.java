@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The texts of the built-in policies, for operators who read and change them. */
+/**
+ * Provides the source text of the built-in policies, so that operators can read and override them.
+ */
 public final class BuiltInTexts {
   private static final String FOLDER = "/META-INF/policies/";
 
@@ -19,7 +21,9 @@ public final class BuiltInTexts {
 
   private BuiltInTexts() {}
 
-  /** The text of each file by its name, such as {@code place/stickiness.drl}. */
+  /**
+   * Returns the source text of each file, keyed by file name, such as {@code place/stickiness.drl}.
+   */
   public static SortedMap<String, String> all() {
     SortedMap<String, String> texts = new TreeMap<>();
     read("files").lines().forEach(file -> texts.put(file, read(file)));
@@ -42,33 +46,36 @@ public final class BuiltInTexts {
   }
 
   /**
-   * A rule of a text.
+   * A rule declared in a policy's source text.
    *
-   * @param name its name
-   * @param protectsData whether it keeps data from harm
+   * @param name the rule name
+   * @param protectsData whether the rule is annotated with {@code ProtectsData}
    */
   public record Rule(String name, boolean protectsData) {}
 
-  /** Returns all files. */
+  /** Returns all built-in policy files. */
   static Stream<PolicySource> sources() {
     return all().entrySet().stream().map(file -> new PolicySource(file.getKey(), file.getValue()));
   }
 
-  /** Returns whether a file, built-in or an operator's, contains a rule. */
+  /** Returns whether a built-in or user policy file contains the given rule. */
   static boolean has(PolicySource source, Derivation rule) {
     return source.file().equals(rule.policy())
         || source.text().startsWith("package " + rule.policy() + ";")
             && source.text().contains("rule \"" + rule.rule() + "\"");
   }
 
-  /** Returns the texts of all files of a package, one after the other; empty if it has none. */
+  /**
+   * Returns the concatenated source text of all files in a package, or an empty string if there are
+   * none.
+   */
   static String ofPackage(String name) {
     return all().values().stream()
         .filter(text -> text.startsWith("package " + name + ";"))
         .collect(Collectors.joining("\n"));
   }
 
-  /** Returns the rules of a text, in their order. */
+  /** Returns the rules in a source text, in declaration order. */
   public static List<Rule> rules(String text) {
     return RULE.matcher(text)
         .results()

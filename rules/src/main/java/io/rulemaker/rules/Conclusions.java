@@ -13,8 +13,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
 /**
- * What the rules of a phase concluded. The order of conclusions of one type is unspecified, so
- * callers sort them by content.
+ * The conclusions drawn by the rules of a phase. The order of conclusions of one type is
+ * unspecified, so callers sort them by content.
  */
 public final class Conclusions {
   private final Map<Class<?>, List<Object>> byType = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ public final class Conclusions {
     }
   }
 
-  /** Removes a conclusion that does not follow any more. */
+  /** Removes a conclusion that no longer holds. */
   void remove(Object fact) {
     List<Object> list = byType.get(fact.getClass());
     if (list != null) {
@@ -44,7 +44,7 @@ public final class Conclusions {
     matched.remove(fact);
   }
 
-  /** Removes conclusions that equal one of the others, so that each counts once. */
+  /** Removes the conclusions that also occur in {@code others}, so that each is counted once. */
   public void removeSame(Conclusions others) {
     for (Class<?> type : List.copyOf(byType.keySet())) {
       Set<Object> known = new HashSet<>(others.of(type));
@@ -52,7 +52,7 @@ public final class Conclusions {
     }
   }
 
-  /** Adds everything that another run, for example of user policies, concluded. */
+  /** Adds all conclusions of another run, for example a run of the user policies. */
   public void addAll(Conclusions other) {
     addIf(other, (fact, rule) -> true);
   }
@@ -71,7 +71,10 @@ public final class Conclusions {
     return (List<T>) byType.getOrDefault(type, List.of());
   }
 
-  /** Returns the conclusion of a type of which a phase draws at most one; empty if it drew none. */
+  /**
+   * Returns the single conclusion of a type that a phase draws at most once, or empty if there is
+   * none.
+   */
   public <T> Optional<T> only(Class<T> type) {
     List<T> all = of(type);
     if (all.size() > 1) {
@@ -86,7 +89,7 @@ public final class Conclusions {
     derivations.forEach(taker);
   }
 
-  /** Returns the rules that concluded something. */
+  /** Returns the rules that drew at least one conclusion. */
   public Set<Derivation> rules() {
     return new HashSet<>(derivations.values());
   }

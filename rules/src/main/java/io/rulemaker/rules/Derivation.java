@@ -1,10 +1,10 @@
 package io.rulemaker.rules;
 
 /**
- * The rule that drew a conclusion.
+ * Identifies the rule that drew a conclusion.
  *
- * @param policy the package of a built-in policy, or the file of an operator's policy
- * @param rule the rule's name, a sentence for operators
+ * @param policy the package of a built-in policy, or the file of a user policy
+ * @param rule the rule name, which is phrased as a sentence for operators
  */
 public record Derivation(String policy, String rule) {
   @Override

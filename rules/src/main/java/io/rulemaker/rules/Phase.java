@@ -5,21 +5,26 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The phases of one decision that rules take part in. Each phase is a knowledge base of its own:
- * its rules see only the facts handed to it, so that no rule depends on when another fires.
+ * The phases of a decision in which rules are evaluated. Each phase has its own knowledge base and
+ * its rules see only the facts passed to it, so no rule depends on firing order.
  */
 public enum Phase {
-  /** Establishes the state of the cluster: node condition, quorum, meaning of failures, health. */
+  /**
+   * Determines the cluster state: node condition, quorum, interpretation of failures, and health.
+   */
   OBSERVE,
   /** Derives scores, bans and colocations from configuration and history. */
   PLACE,
-  /** Decides what may start without quorum, what migrates live, and how double activity ends. */
+  /**
+   * Decides what may start without quorum, what is live-migrated, and how multiple-active resources
+   * are recovered.
+   */
   ACT,
-  /** Interprets configured orderings. */
+  /** Interprets the configured ordering constraints. */
   ORDER,
   /** Decides which nodes are fenced or unfenced, and why. */
   FENCE,
-  /** Between decisions: counts votes and failures. */
+  /** Counts votes and failures between decisions. */
   CONTROL;
 
   /** Returns the phase whose built-in policies are in a package; empty for other packages. */
@@ -27,7 +32,9 @@ public enum Phase {
     return Arrays.stream(values()).filter(phase -> phase.packageName().equals(name)).findFirst();
   }
 
-  /** Returns the package, and resource folder, of the built-in policies of this phase. */
+  /**
+   * Returns the package of this phase's built-in policies, which is also their resource directory.
+   */
   public String packageName() {
     return "io.rulemaker.policies." + name().toLowerCase(Locale.ROOT);
   }

@@ -3,8 +3,8 @@ package io.rulemaker.rules;
 import java.util.List;
 
 /**
- * A user's policy that cannot be used. Every problem is one line for the operator: {@code
- * file:line: what [value]; what to do}.
+ * Thrown when a user policy is invalid. Each problem is reported on one line, in the format {@code
+ * file:line: problem [value]; remedy}.
  */
 public final class PolicyException extends Exception {
   private static final long serialVersionUID = 1L;
@@ -16,7 +16,7 @@ public final class PolicyException extends Exception {
     this.problems = List.copyOf(problems);
   }
 
-  /** The problems, in the order of files and lines. */
+  /** Returns the problems, ordered by file and line. */
   public List<String> problems() {
     return problems;
   }

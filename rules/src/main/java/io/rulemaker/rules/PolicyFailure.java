@@ -1,10 +1,10 @@
 package io.rulemaker.rules;
 
 /**
- * A rule of an operator's failed during a decision: it could not handle a value, drew an invalid
- * conclusion, or took more work than a policy may. The decision has no result; the caller decides
- * with other policies. The message is one line for the operator: {@code file:line: rule [name],
- * fact [...]: what; remedy}.
+ * Thrown when a user rule fails during a decision because it cannot handle a value, draws an
+ * invalid conclusion, or exceeds its evaluation budget. The decision has no result, and the caller
+ * retries with other policies. The message is a single line for the operator: {@code file:line:
+ * rule [name], fact [...]: problem; remedy}.
  */
 public final class PolicyFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -14,13 +14,13 @@ public final class PolicyFailure extends RuntimeException {
   private final String rule;
 
   /**
-   * A failure of one rule.
+   * Creates the failure of a rule.
    *
-   * @param file the file of the rule
-   * @param line the line where the rule, or its failed part, begins; from 1
-   * @param rule its name
-   * @param what the fact, what went wrong, and what to do
-   * @param cause what was thrown, or null
+   * @param file the file that contains the rule
+   * @param line the 1-based line at which the rule, or the part that failed, begins
+   * @param rule the rule name
+   * @param what the fact, the problem and the remedy
+   * @param cause the underlying exception, or null
    */
   public PolicyFailure(String file, int line, String rule, String what, Throwable cause) {
     super(file + ":" + line + ": rule [" + rule + "]" + what, cause);

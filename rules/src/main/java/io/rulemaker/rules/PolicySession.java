@@ -21,11 +21,14 @@ import org.kie.api.runtime.conf.KeepReferenceOption;
 import org.kie.api.runtime.rule.FactHandle;
 
 /**
- * Runs rules on facts that may change; the conclusions change with them. To be closed after use;
- * not thread-safe.
+ * Evaluates rules incrementally, updating the conclusions as the facts change. Must be closed after
+ * use. Not thread-safe.
  */
 public final class PolicySession implements AutoCloseable {
-  /** The knowledge base does not keep its sessions, so unused ones can be garbage-collected. */
+  /**
+   * Prevents the knowledge base from referencing its sessions, so that unused ones can be
+   * garbage-collected.
+   */
   private static final KieSessionConfiguration CONFIGURATION = configuration();
 
   private final KieSession session;
@@ -38,9 +41,10 @@ public final class PolicySession implements AutoCloseable {
   private List<Object> matched;
 
   /**
-   * Makes a session without facts.
+   * Creates a session with no facts.
    *
-   * @param limits returns for each decision an object that runs the rules and limits their work
+   * @param limits supplies, for each decision, a runner that executes the rules within an
+   *     evaluation budget
    * @param reasons whether to keep the facts from which conclusions are drawn
    */
   PolicySession(
@@ -83,17 +87,17 @@ public final class PolicySession implements AutoCloseable {
     return configuration;
   }
 
-  /** Begins another decision: limits count from zero. */
+  /** Starts a new decision with a fresh evaluation budget. */
   void begin() {
     limits = newLimits.get();
   }
 
   /**
-   * Replaces facts and runs the rules.
+   * Updates the facts and runs the rules.
    *
-   * @param gone facts that were given before (by identity)
-   * @param now new facts, in any order
-   * @throws PolicyFailure if a rule of an operator's fails or exceeds its limits
+   * @param gone previously inserted facts to remove, compared by identity
+   * @param now the facts to insert, in any order
+   * @throws PolicyFailure if a user rule fails or exceeds its limits
    */
   public void change(Collection<?> gone, Collection<?> now) {
     limits.accept(
@@ -104,7 +108,7 @@ public final class PolicySession implements AutoCloseable {
         });
   }
 
-  /** Returns the conclusions from the current facts; they change with the facts. */
+  /** Returns a live view of the conclusions drawn from the current facts. */
   public Conclusions conclusions() {
     return conclusions;
   }

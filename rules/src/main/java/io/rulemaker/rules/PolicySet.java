@@ -25,18 +25,21 @@ import org.kie.api.KieBase;
 import org.kie.api.definition.rule.Rule;
 
 /**
- * The policies in force: the built-in ones, compiled at build time, and those of operators,
- * compiled when loaded and run in separate sessions on the same facts. Immutable and thread-safe;
- * knowledge bases are built on first use.
+ * The active policies. Built-in policies are compiled at build time. User policies are compiled
+ * when loaded and run in separate sessions on the same facts. Immutable and thread-safe; knowledge
+ * bases are built on first use.
  */
 public final class PolicySet {
   private static final String MODEL_INDEX =
       "META-INF/kie/io.rulemaker/rulemaker-rules/drools-model";
 
-  /** Far above the number of shapes that occur; limits memory. */
+  /**
+   * Bounds the memory used by cached answers. Far above the number of distinct queries seen in
+   * practice.
+   */
   private static final int MAX_ANSWERS = 20_000;
 
-  /** The knowledge bases without changes, made on first use. */
+  /** The unmodified built-in knowledge bases, created on first use. */
   private static final Map<Phase, KieBase> UNCHANGED = new ConcurrentHashMap<>();
 
   private static final PolicySet BUILT_IN =
@@ -47,7 +50,7 @@ public final class PolicySet {
   private final UnaryOperator<List<Object>> factOrder;
   private final BooleanSupplier over;
 
-  /** Receives the conclusions of rules; null if there is no receiver. */
+  /** The callback for conclusions of built-in rules, or null if there is none. */
   private final BiConsumer<Object, Derivation> witness;
 
   private PolicySet(
@@ -68,22 +71,25 @@ public final class PolicySet {
     return BUILT_IN;
   }
 
-  /** Returns these policies with an operator's, which stand beside or replace built-in ones. */
+  /**
+   * Returns a copy with the given user policies, which supplement or override the built-in ones.
+   */
   public PolicySet with(UserPolicies policies) {
     BuiltIn changed = policies.changeBuiltIn() ? new BuiltIn(builtIn.replaced, policies) : builtIn;
     return new PolicySet(changed, policies, factOrder, over, witness);
   }
 
-  /** Returns these policies without the operators' ones that stand beside the built-in ones. */
+  /**
+   * Returns a copy without the supplementary user policies. Overrides of built-in rules are kept.
+   */
   public PolicySet withoutUser() {
     return new PolicySet(builtIn, null, factOrder, over, witness);
   }
 
   /**
-   * Returns these policies with a receiver for the conclusions of built-in rules that operators
-   * changed.
+   * Returns a copy that reports the conclusions of overridden built-in rules to a callback.
    *
-   * @param witness takes each such conclusion with its rule, perhaps more than once
+   * @param witness receives each such conclusion with its rule, possibly more than once
    */
   public PolicySet tellingChanges(BiConsumer<Object, Derivation> witness) {
     if (builtIn.changes == null) {
@@ -104,20 +110,20 @@ public final class PolicySet {
   }
 
   /**
-   * Returns these policies with a receiver for all conclusions of the built-in rules.
+   * Returns a copy that reports all conclusions of the built-in rules to a callback.
    *
-   * @param witness takes each conclusion with its rule, perhaps more than once
+   * @param witness receives each conclusion with its rule, possibly more than once
    */
   public PolicySet tellingAll(BiConsumer<Object, Derivation> witness) {
     return new PolicySet(builtIn, user, factOrder, over, witness);
   }
 
   /**
-   * Finds the change of a built-in rule that makes something fail: the first change that does not
-   * work together with those before it.
+   * Bisects the overrides of built-in rules to find the one that causes a failure: the first that
+   * fails in combination with those before it.
    *
-   * @param works tries policies that have some of the changes
-   * @return empty if it fails without any change, too
+   * @param works tests a policy set that contains a subset of the overrides
+   * @return empty if there are no overrides or the test also fails without them
    */
   public Optional<BuiltInChange> culprit(Predicate<PolicySet> works) {
     List<BuiltInChange> all = changes();
@@ -148,7 +154,7 @@ public final class PolicySet {
   }
 
   /**
-   * Returns these policies without one built-in rule, to show its effect.
+   * Returns a copy without the given built-in rule, to demonstrate the rule's effect.
    *
    * @throws IllegalArgumentException if the phase has no rule of that name
    */
@@ -165,8 +171,8 @@ public final class PolicySet {
   }
 
   /**
-   * Returns these policies with another order of facts in every session. Tests use this to show
-   * that no decision depends on the order.
+   * Returns a copy that reorders the facts in every session. Tests use this to verify that no
+   * decision depends on fact order.
    */
   public PolicySet withFactOrder(UnaryOperator<List<Object>> order) {
     return new PolicySet(
@@ -174,10 +180,11 @@ public final class PolicySet {
   }
 
   /**
-   * Returns these policies, whose operators' rules end with a {@link PolicyFailure} when their
-   * result is not needed any more.
+   * Returns a copy whose user rules abort with a {@link PolicyFailure} once their result is no
+   * longer needed.
    *
-   * @param over asked from time to time by the thread that decides
+   * @param over the cancellation check, polled periodically by the thread that computes the
+   *     decision
    */
   public PolicySet stoppedWhen(BooleanSupplier over) {
     return new PolicySet(builtIn, user, factOrder, over, witness);
@@ -192,17 +199,20 @@ public final class PolicySet {
         .toList();
   }
 
-  /** Returns the operators' changes of built-in rules, sorted by phase and name. */
+  /** Returns the user's overrides of built-in rules, sorted by phase and name. */
   public List<BuiltInChange> changes() {
     return builtIn.changes == null ? List.of() : builtIn.changes.changes();
   }
 
-  /** Returns whether built-in rules of a phase were changed: those may match all facts. */
+  /**
+   * Returns whether the built-in rules of a phase are overridden. Overriding rules may match any
+   * fact.
+   */
   public boolean changes(Phase phase) {
     return builtIn.isChanged(phase);
   }
 
-  /** Returns the operators' policies, if any are loaded. */
+  /** Returns the user policies, if any are loaded. */
   public Optional<UserPolicies> user() {
     return Optional.ofNullable(user);
   }
@@ -213,7 +223,7 @@ public final class PolicySet {
   }
 
   /**
-   * Runs the built-in rules of a phase, and can keep reasons.
+   * Runs the built-in rules of a phase, optionally keeping the justification of each conclusion.
    *
    * @param reasons whether to keep the facts that rules matched, for {@link #because}
    */
@@ -226,10 +236,10 @@ public final class PolicySet {
   }
 
   /**
-   * Returns why a conclusion was drawn; empty if no rule drew it.
+   * Returns the justification of a conclusion, or empty if no rule drew it.
    *
    * @param conclusions a result of these policies
-   * @param demand one of these conclusions, by identity
+   * @param demand one of these conclusions, compared by identity
    */
   public Optional<Because> because(Conclusions conclusions, Object demand) {
     Derivation rule = conclusions.derivationOf(demand);
@@ -244,9 +254,9 @@ public final class PolicySet {
   }
 
   /**
-   * Runs the operators' policies on facts.
+   * Runs the user policies on the given facts.
    *
-   * @return no conclusions if there are no such policies
+   * @return the conclusions; empty if there are no user policies
    * @throws PolicyFailure if a rule fails
    */
   public Conclusions deriveUser(Collection<?> facts) {
@@ -254,19 +264,20 @@ public final class PolicySet {
   }
 
   /**
-   * Opens the operators' policies for a series of decisions, without facts yet.
+   * Opens an empty session of the user policies that is reused across decisions.
    *
-   * @throws IllegalStateException if there are no such policies
+   * @throws IllegalStateException if there are no user policies
    */
   public StandingPolicies standingUser() {
     return new StandingPolicies(user, openUser(), factOrder);
   }
 
   /**
-   * Opens the operators' policies for facts that change during a decision; see {@link #deriveUser}.
-   * If their rules match demands, those that built-in rules conclude are among the conclusions.
+   * Opens a session of the user policies for facts that change during a decision; see {@link
+   * #deriveUser}. If user rules match on conclusions, the session's conclusions include those of
+   * the built-in rules.
    *
-   * @throws IllegalStateException if there are no such policies
+   * @throws IllegalStateException if there are no user policies
    */
   public PolicySession openUser(Collection<?> facts) {
     PolicySession session = openUser();
@@ -282,10 +293,11 @@ public final class PolicySet {
   }
 
   /**
-   * Returns what the rules of a phase conclude from one fact alone. Answers are remembered, so a
-   * fact which describes a shape (say, "a recurring monitor without on-fail on a fence device")
-   * costs one run however many resources have it. Such facts therefore name no resource and no
-   * node. Operators' policies take no part: they match named things, in {@link #derive}.
+   * Returns the conclusions that the rules of a phase draw from a single fact. Answers are cached,
+   * so a fact that describes a generic situation (such as "a recurring monitor without on-fail on a
+   * fence device") is evaluated once, however many resources it applies to. Such facts therefore
+   * contain no resource or node names. User policies are not evaluated here: they match named
+   * objects, in {@link #derive}.
    */
   @SuppressWarnings("unchecked")
   public <T> List<T> ask(Phase phase, Record shape, Class<T> answer) {
@@ -328,10 +340,10 @@ public final class PolicySet {
   }
 
   /**
-   * Returns the error for rules without a usable answer. If operators changed none, that is a
-   * defect.
+   * Returns the exception for a missing or contradictory answer. Unless the user overrode one of
+   * the rules involved, this indicates a bug.
    *
-   * @param concerned the rules that answer, or did before they were changed
+   * @param concerned the rules that answer the query, or did so before they were overridden
    */
   private RuntimeException failure(Phase phase, String what, Supplier<Set<Derivation>> concerned) {
     if (builtIn.changes != null) {
@@ -349,15 +361,15 @@ public final class PolicySet {
 
   private record Question(Phase phase, Record shape, Class<?> answer) {}
 
-  /** Answers, each with its rule. */
+  /** Cached answers and the rule that produced each. */
   private record Answers(List<?> facts, List<Derivation> rules) {}
 
   /**
-   * The built-in policies of one set, with remembered answers.
+   * The built-in policies of one policy set, with their answer cache.
    *
-   * @param replaced knowledge bases without one rule
-   * @param changes the operators' changes; null for none
-   * @param changed knowledge bases with those changes, made on first use
+   * @param replaced knowledge bases from which a rule has been removed
+   * @param changes the user's overrides, or null if there are none
+   * @param changed knowledge bases with the overrides applied, created on first use
    */
   private record BuiltIn(
       Map<Phase, KieBase> replaced,
@@ -403,7 +415,7 @@ public final class PolicySet {
     return KieBaseBuilder.createKieBaseFromModel(models(phase));
   }
 
-  /** Returns the built-in rules of a phase; operators' rules replace those of the same name. */
+  /** Returns the built-in rules of a phase, with user rules replacing those of the same name. */
   static ModelImpl model(Phase phase, UserPolicies changes) {
     ModelImpl changed = new ModelImpl(phase.packageName());
     for (Model model : models(phase)) {

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The text of a policy.
+ * The source text of a policy.
  *
- * @param file its path, for messages
- * @param text the DRL
+ * @param file the file path, used in messages
+ * @param text the DRL source
  */
 public record PolicySource(String file, String text) {
 
   /**
-   * Reads policy files; a folder stands for all {@code .drl} files in it, sorted by name. An empty
-   * folder is valid: an operator who deletes the last policy wants none.
+   * Reads policy files. A directory is expanded to the {@code .drl} files in it, sorted by name. An
+   * empty directory is valid, so that an operator can delete the last policy.
    *
    * @throws PolicyException if a path cannot be read
    */

@@ -19,39 +19,39 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps sets of policies while operators edit the files. If one file is refused, its whole set is.
- * Usable sets are kept on disk, so that an earlier one can replace a newer one that fails, also
- * after a restart. A set is named by its content. Thread-safe.
+ * Stores successive versions of the user policies as policy sets, each named by a digest of its
+ * content. If one file is invalid, the whole set is rejected. Valid sets are persisted, so that the
+ * node can fall back to an earlier set when a newer one fails, even after a restart. Thread-safe.
  */
 public final class PolicyStore {
-  /** The number of sets that are kept. */
+  /** The maximum number of sets to retain. */
   private static final int MOST = 10;
 
   private static final int NAME_BYTES = 8;
 
-  /** In the folder of a set: the paths that its files were read from, a line each. */
+  /** The file in a set's directory that lists the original paths of its policies, one per line. */
   private static final String ORIGINS = "origins";
 
   private final Path folder;
   private final Map<String, PolicySet> compiled = new HashMap<>();
   private List<Kept> kept = new ArrayList<>();
 
-  /** A set on disk, in the folder {@code NUMBER-NAME}. */
+  /** A persisted set, stored in the directory {@code NUMBER-NAME}. */
   private record Kept(long number, String name, Path folder) {}
 
   /**
-   * Makes a store; {@link #open} reads it.
+   * Creates a store. Call {@link #open} to load it.
    *
-   * @param folder where sets are kept; no other process writes there
+   * @param folder the directory in which sets are stored; no other process may write to it
    */
   public PolicyStore(Path folder) {
     this.folder = folder;
   }
 
   /**
-   * Reads which sets exist.
+   * Loads the list of stored sets.
    *
-   * @throws IOException if the folder cannot be read
+   * @throws IOException if the directory cannot be read
    */
   public synchronized void open() throws IOException {
     Files.createDirectories(folder);
@@ -67,15 +67,15 @@ public final class PolicyStore {
     kept.sort(Comparator.comparingLong(Kept::number).reversed());
   }
 
-  /** The names of all sets, newest first; that of a set without policies is empty. */
+  /** Returns the names of all sets, newest first. A set without policies has the empty name. */
   public synchronized List<String> names() {
     return kept.stream().map(Kept::name).toList();
   }
 
   /**
-   * Returns the policies of a set with the built-in ones.
+   * Returns the policies of a set combined with the built-in ones.
    *
-   * @throws PolicyException if the set does not exist, or cannot be used any more
+   * @throws PolicyException if the set does not exist or is no longer valid
    */
   public synchronized PolicySet get(String name) throws PolicyException {
     PolicySet known = compiled.get(name);
@@ -92,7 +92,7 @@ public final class PolicyStore {
     throw new PolicyException(List.of("the policies [" + name + "] are not kept on this node"));
   }
 
-  /** Reads the policies in a folder of this store, with the paths that the operator knows. */
+  /** Reads the policies in a set's directory and labels them with their original paths. */
   private static List<PolicySource> read(Path folder) throws PolicyException {
     List<PolicySource> sources = PolicySource.read(List.of(folder));
     try {
@@ -101,7 +101,7 @@ public final class PolicyStore {
           .mapToObj(i -> new PolicySource(origins.get(i), sources.get(i).text()))
           .toList();
     } catch (IOException | IndexOutOfBoundsException e) {
-      return sources; // the paths are only for messages
+      return sources; // the original paths are only used in messages
     }
   }
 
@@ -112,13 +112,13 @@ public final class PolicyStore {
   }
 
   /**
-   * Checks policies and makes them the newest set. If that fails, the newest set stays as it was.
+   * Validates policies and stores them as the newest set. On failure the newest set is unchanged.
    *
-   * @throws PolicyException with every problem as {@code file:line: what; remedy}
+   * @throws PolicyException listing every problem as {@code file:line: problem; remedy}
    * @throws IOException if the set cannot be written
    */
   public void put(List<PolicySource> sources) throws PolicyException, IOException {
-    PolicySet set = compile(sources); // slow, so without the lock
+    PolicySet set = compile(sources); // compilation is slow, so do not hold the lock
     put(nameOf(sources), set, sources);
   }
 
@@ -130,7 +130,10 @@ public final class PolicyStore {
     compiled.putIfAbsent(name, set);
   }
 
-  /** Returns the name of a set with these policies: a digest of their texts; empty for none. */
+  /**
+   * Returns the name of the set with these policies: a digest of their texts, or an empty string if
+   * there are none.
+   */
   public static String nameOf(List<PolicySource> sources) {
     if (sources.isEmpty()) {
       return "";
@@ -148,7 +151,7 @@ public final class PolicyStore {
     }
   }
 
-  /** Writes a set so that after a loss of power it exists completely or not at all. */
+  /** Persists a set atomically: after a power failure it exists either completely or not at all. */
   private void keep(String set, List<PolicySource> sources) throws IOException {
     long number = kept.isEmpty() ? 1 : kept.get(0).number() + 1;
     Path unfinished = folder.resolve("unfinished");
@@ -174,7 +177,7 @@ public final class PolicyStore {
       if (i >= MOST - 1 || others.get(i).name().equals(set)) {
         kept.remove(others.get(i));
         Files.move(others.get(i).folder(), unfinished, StandardCopyOption.ATOMIC_MOVE);
-        delete(unfinished); // under its final name an incomplete set would look complete
+        delete(unfinished); // renamed first, so that a partly deleted set never looks complete
       }
     }
     compiled.keySet().retainAll(names());

@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps the operators' rules loaded from one decision to the next, so that only facts that were
- * added, removed or changed are matched again. The conclusions are the same as from all facts at
- * once. Not thread-safe; not usable after a failure.
+ * Reuses a session of the user rules across decisions, so that only added, removed or changed facts
+ * are matched again. The conclusions are the same as for a full evaluation. Not thread-safe, and
+ * unusable after a failure.
  */
 public final class StandingPolicies {
   private final UserPolicies policies;
   private final PolicySession session;
   private final UnaryOperator<List<Object>> factOrder;
 
-  /** The facts of the last decision. */
+  /** The facts of the previous decision. */
   private final Map<Object, Known> known = new HashMap<>();
 
   private int decision;
 
-  /** A fact in the session, and the last decision that had it. */
+  /** A fact in the session and the number of the last decision that included it. */
   private static final class Known {
     private final Object fact;
     private int decision;
@@ -33,9 +33,9 @@ public final class StandingPolicies {
   }
 
   /**
-   * Opens rules without facts.
+   * Wraps a session that has no facts yet.
    *
-   * @param factOrder puts facts into the order in which the rules see them
+   * @param factOrder determines the order in which facts are inserted
    */
   StandingPolicies(
       UserPolicies policies, PolicySession session, UnaryOperator<List<Object>> factOrder) {
@@ -45,10 +45,10 @@ public final class StandingPolicies {
   }
 
   /**
-   * Returns the conclusions of the rules beside the built-in ones.
+   * Returns the conclusions of the user rules that supplement the built-in ones.
    *
-   * @param facts all current facts, in any order; of equal ones the first counts
-   * @throws PolicyFailure if a rule fails, or all together exceed their limits
+   * @param facts all current facts, in any order; duplicates are ignored
+   * @throws PolicyFailure if a rule fails or the rules together exceed their limits
    */
   public Conclusions derive(Collection<?> facts) {
     decision++;

@@ -24,12 +24,12 @@ import org.kie.api.KieBase;
 import org.kie.api.definition.rule.Rule;
 
 /**
- * Policies that an operator wrote: files in the language of {@link io.rulemaker.rules.language},
- * checked when loaded, and run in sessions apart from the built-in ones. Immutable and thread-safe;
- * the knowledge base is built on first use.
+ * Policies written by an operator in the language of {@link io.rulemaker.rules.language}. They are
+ * validated when loaded and run in sessions separate from the built-in policies. Immutable and
+ * thread-safe; the knowledge base is built on first use.
  */
 public final class UserPolicies {
-  /** The rules beside the built-in ones. */
+  /** The rules that supplement, rather than override, the built-in ones. */
   private final Map<org.drools.model.Rule, Derivation> beside = new LinkedHashMap<>();
 
   private final Map<Phase, List<org.drools.model.Rule>> changed = new EnumMap<>(Phase.class);
@@ -81,9 +81,9 @@ public final class UserPolicies {
   }
 
   /**
-   * Checks policies without running them.
+   * Validates and compiles policies without running them.
    *
-   * @throws PolicyException with every problem as {@code file:line: what; remedy}
+   * @throws PolicyException listing every problem as {@code file:line: problem; remedy}
    */
   public static UserPolicies compile(Collection<PolicySource> sources) throws PolicyException {
     List<String> problems = new ArrayList<>();
@@ -109,17 +109,18 @@ public final class UserPolicies {
   }
 
   /**
-   * Opens a session without facts. It ends with a {@link PolicyFailure} if a rule fails, or if all
-   * rules together exceed their limits.
+   * Opens a session with no facts. The session throws a {@link PolicyFailure} if a rule fails or
+   * the rules together exceed their limits.
    *
-   * @param over returns whether the result is not needed any more
+   * @param over returns true once the result is no longer needed
    */
   PolicySession open(BooleanSupplier over) {
     return open(base(), over, true);
   }
 
   /**
-   * Opens a session for built-in policies, some of which these policies change.
+   * Opens a session on a knowledge base that contains rules of these policies, such as overrides of
+   * built-in rules.
    *
    * @param reasons whether to keep the facts from which conclusions are drawn
    */
@@ -152,7 +153,7 @@ public final class UserPolicies {
     return base;
   }
 
-  /** Returns the file of a rule, and the rule's name in it. */
+  /** Returns the file (or built-in package) and declared name of a rule. */
   private Derivation derivation(Rule rule) {
     Derivation own = derivations.get(rule.getPackageName() + "/" + rule.getName());
     return own != null ? own : new Derivation(rule.getPackageName(), rule.getName());
@@ -163,17 +164,17 @@ public final class UserPolicies {
     return changed.getOrDefault(phase, List.of());
   }
 
-  /** Returns the changes of the built-in rules of a phase, by the names of the rules. */
+  /** Returns the overrides of the built-in rules of a phase, keyed by rule name. */
   public Map<String, BuiltInChange> changes(Phase phase) {
     return Collections.unmodifiableMap(changes.getOrDefault(phase, Map.of()));
   }
 
-  /** Returns the changes of all built-in rules, sorted by phase and name. */
+  /** Returns all overrides of built-in rules, sorted by phase and name. */
   public List<BuiltInChange> changes() {
     return changes.values().stream().flatMap(phase -> phase.values().stream()).toList();
   }
 
-  /** Returns these policies with only some of their changes of built-in rules. */
+  /** Returns a copy that keeps only the given overrides of built-in rules. */
   UserPolicies changingOnly(Collection<BuiltInChange> some) {
     UserPolicies fewer = new UserPolicies(sources, policies);
     fewer.changes.values().forEach(each -> each.values().retainAll(some));
@@ -189,7 +190,7 @@ public final class UserPolicies {
     return fewer;
   }
 
-  /** Returns whether these policies change built-in rules. */
+  /** Returns whether these policies override built-in rules. */
   public boolean changeBuiltIn() {
     return !changes.isEmpty();
   }
@@ -199,7 +200,10 @@ public final class UserPolicies {
     return derivations.containsValue(rule);
   }
 
-  /** Returns whether a rule belongs to these policies and stands beside the built-in ones. */
+  /**
+   * Returns whether a rule belongs to these policies and supplements, rather than overrides, the
+   * built-in ones.
+   */
   boolean isBeside(Derivation rule) {
     return beside.containsValue(rule);
   }
@@ -209,17 +213,19 @@ public final class UserPolicies {
     return sources;
   }
 
-  /** Returns warnings for usable policies that look wrong, as {@code file:line: what; remedy}. */
+  /**
+   * Returns warnings about valid but suspicious policies, as {@code file:line: problem; remedy}.
+   */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
 
   /**
-   * Returns the nodes and resources that the policies name and a cluster does not have, as {@code
-   * file:line: what; remedy}.
+   * Reports the nodes and resources that the policies reference but the cluster does not have, as
+   * {@code file:line: problem; remedy}.
    *
    * @param nodes the names of the cluster's nodes
-   * @param resources the ids of its resources
+   * @param resources the ids of the cluster's resources
    */
   public List<String> unknownNames(Collection<String> nodes, Collection<String> resources) {
     Map<String, Collection<String>> known = Map.of("node", nodes, "resource", resources);
@@ -227,36 +233,40 @@ public final class UserPolicies {
   }
 
   /**
-   * Returns whether a demand that bears on how the status is read, such as the meaning of a
-   * failure, depends on the status: then the status has to be read first.
+   * Returns whether the status must be read in a preliminary pass. This is the case if a conclusion
+   * that affects how the status is interpreted, such as the meaning of a failure, itself depends on
+   * the status.
    */
   public boolean lookAhead() {
     return lookingAhead;
   }
 
   /**
-   * Returns the rules that place resources by the places of others: their conclusions change while
-   * resources are placed.
+   * Returns the rules that place resources relative to the placement of others. Their conclusions
+   * change during placement.
    */
   public Set<Derivation> relatingPlaces() {
     return Collections.unmodifiableSet(relating);
   }
 
   /**
-   * Returns whether rules beside the built-in ones match conclusions about places: then they run
-   * together with the built-in ones of that phase.
+   * Returns whether any supplementary rule matches on placement conclusions. If so, the user rules
+   * run together with the built-in placement rules.
    */
   public boolean matchConclusions() {
     return policies.stream().anyMatch(CompiledPolicy::matchesPlacing);
   }
 
-  /** Returns whether a rule matches facts of a type: expensive facts are collected only then. */
+  /**
+   * Returns whether any rule matches facts of the given type. Expensive facts are collected only if
+   * so.
+   */
   public boolean match(Class<? extends Record> fact) {
     return matched.computeIfAbsent(
         fact, type -> policies.stream().anyMatch(policy -> policy.matches(type)));
   }
 
-  /** All rules. */
+  /** Returns all rules. */
   public Set<Derivation> rules() {
     return new HashSet<>(derivations.values());
   }
@@ -266,7 +276,7 @@ public final class UserPolicies {
     return lines.getOrDefault(rule, 1);
   }
 
-  /** The number of rules. */
+  /** Returns the number of rules. */
   public int size() {
     return size;
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each conclusion has its reason: the rule, its file, and the matched facts. */
+/** Tests that a conclusion's justification names the rule, its file, and the matched facts. */
 class BecauseTest {
   private static final List<Object> WEB =
       List.of(
@@ -20,7 +20,7 @@ class BecauseTest {
           new Running("web", "n1", ResourceRole.STARTED, false, false));
 
   @Test
-  void aBuiltInRuleIsNamedWithTheFactsThatItSpeaksOf() {
+  void explainsBuiltInRuleWithMatchedFacts() {
     Conclusions conclusions = PolicySet.builtIn().derive(Phase.PLACE, WEB, true);
     assertEquals(
         Optional.of(
@@ -34,7 +34,7 @@ class BecauseTest {
   }
 
   @Test
-  void soIsARuleOfTheOperators() throws PolicyException {
+  void explainsUserRuleWithMatchedFacts() throws PolicyException {
     String text =
         """
         package site;

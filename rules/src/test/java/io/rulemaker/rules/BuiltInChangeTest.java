@@ -28,11 +28,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Operators change built-in rules: they replace them, switch them off, or add some. */
+/** Tests user policies that replace, disable or add built-in rules. */
 class BuiltInChangeTest {
   private static final QuorumSetting WITHOUT_QUORUM = new QuorumSetting("stop", false, true, true);
 
-  /** A resource with stickiness 7 and threshold 3, which runs on n1 and failed thrice on n2. */
+  /**
+   * A resource with stickiness 7 and migration threshold 3 that runs on n1 and has failed three
+   * times on n2.
+   */
   private static final List<Object> WEB =
       List.of(
           new ConfiguredResource("web", ResourceKind.PRIMITIVE, "", "", 0, true, 7, 3, ""),
@@ -52,10 +55,13 @@ class BuiltInChangeTest {
     return text.replaceAll("(?m)^when$", "when ;");
   }
 
-  /** A copy of a built-in file is valid if it says where it may endanger data. */
+  /**
+   * A modified copy of a built-in file is valid if its data-protecting rules are annotated with
+   * {@code EndangersData}. Files in {@code control/} cannot be modified.
+   */
   @ParameterizedTest
   @MethodSource("files")
-  void aCopyOfEachFileCanBeUsed(String file) throws PolicyException {
+  void validatesCopyOfEachBuiltInFile(String file) throws PolicyException {
     String copy = BuiltInTexts.all().get(file);
     assertEquals(List.of(), compile(copy).changes(), "what is only copied is no change");
     String changed = reworded(copy);
@@ -74,7 +80,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void aRuleOfTheSameNameTakesThePlaceOfTheBuiltInOne() throws PolicyException {
+  void replacesBuiltInRuleOfSameName() throws PolicyException {
     PolicySet mine =
         PolicySet.builtIn()
             .with(
@@ -95,7 +101,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void aRuleCanBeSwitchedOff() throws PolicyException {
+  void disablesBuiltInRule() throws PolicyException {
     String rule =
         "an ordering holds for the inverse actions unless it serializes or says otherwise";
     UserPolicies off =
@@ -111,7 +117,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void whatHasNoAnswerAnyMoreNamesTheRuleThatHadOne() throws PolicyException {
+  void blamesDisabledRuleForMissingAnswer() throws PolicyException {
     PolicySet mine =
         PolicySet.builtIn()
             .with(
@@ -129,7 +135,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void aContradictionNamesTheAddedRule() throws PolicyException {
+  void blamesAddedRuleForContradiction() throws PolicyException {
     PolicySet mine =
         PolicySet.builtIn()
             .with(
@@ -148,7 +154,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void whatChangesNothingOrReplacesNoneIsToldWithItsLine() throws PolicyException {
+  void warnsAboutUnchangedCopyAndMisspelledRuleName() throws PolicyException {
     String copy = BuiltInTexts.all().get("place/stickiness.drl");
     List<String> copied = compile(copy).warnings();
     assertEquals(1, copied.size());
@@ -163,7 +169,7 @@ class BuiltInChangeTest {
         mistyped.get(0));
   }
 
-  /** Mistakes that would do harm only when the rule is needed. */
+  /** Returns mistakes that, without validation, would only surface when the rule fires. */
   static Stream<Arguments> mistakes() {
     String place = "package io.rulemaker.policies.place; import io.rulemaker.rules.place.*; ";
     String observe = "package io.rulemaker.policies.observe; import io.rulemaker.rules.observe.*; ";
@@ -198,7 +204,7 @@ class BuiltInChangeTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
-  void aMistakeIsFoundBeforeTheRuleIsNeeded(String text, String what) {
+  void rejectsMistakeAtLoadTime(String text, String what) {
     PolicyException refused = assertThrows(PolicyException.class, () -> compile(text));
     assertEquals(1, refused.problems().size(), refused.getMessage());
     assertTrue(refused.getMessage().contains("mine.drl:1: "), refused.getMessage());
@@ -216,13 +222,13 @@ class BuiltInChangeTest {
 
   @ParameterizedTest
   @MethodSource("refused")
-  void isRefusedWithItsLine(String text) {
+  void rejectsInvalidOverrideWithLineNumber(String text) {
     PolicyException refused = assertThrows(PolicyException.class, () -> compile(text));
     assertTrue(refused.problems().get(0).startsWith("mine.drl:1: "), refused.getMessage());
   }
 
   @Test
-  void aRuleCanBeAdded() throws PolicyException {
+  void addsRuleToBuiltInPackage() throws PolicyException {
     PromotionShape unusable = new PromotionShape(false, true, true, true, true, true, false);
     PolicySet mine =
         PolicySet.builtIn()
@@ -239,9 +245,9 @@ class BuiltInChangeTest {
     assertTrue(mine.changes().get(0).toString().startsWith("added by mine.drl:"));
   }
 
-  /** Conclusions of built-in rules are available to rules that match them, and to no others. */
+  /** Conclusions of built-in rules are exposed only to user rules that match on them. */
   @Test
-  void rulesBesideTheBuiltInOnesSeeWhatThoseConcluded() throws PolicyException {
+  void exposesBuiltInConclusionsToUserRules() throws PolicyException {
     String rule =
         """
         package site;
@@ -253,7 +259,7 @@ class BuiltInChangeTest {
     assertEquals(
         List.of(new NodeBan("helper", "n2", "as web")), mine.deriveUser(WEB).of(NodeBan.class));
     assertEquals(List.of(), mine.deriveUser(WEB).of(Stickiness.class));
-    // They see the conclusions of the changed built-in rule.
+    // The user rule sees the conclusions of the overridden built-in rule.
     UserPolicies both =
         UserPolicies.compile(
             List.of(
@@ -266,9 +272,9 @@ class BuiltInChangeTest {
     assertEquals(List.of(), PolicySet.builtIn().with(both).deriveUser(WEB).of(NodeBan.class));
   }
 
-  /** With both kinds in one set, rules beside the built-in ones see the same facts as before. */
+  /** Supplementary rules see the same facts when the set also contains overrides. */
   @Test
-  void rulesBesideTheBuiltInOnesGoOn() throws PolicyException {
+  void runsSupplementaryRulesAlongsideOverrides() throws PolicyException {
     UserPolicies both =
         UserPolicies.compile(
             List.of(

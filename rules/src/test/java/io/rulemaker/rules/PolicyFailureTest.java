@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class PolicyFailureTest {
   @Test
-  void aValueThatARuleCannotDealWithIsAFailureOfThatRule() throws PolicyException {
+  void attributesUnparsableValueToFailingRule() throws PolicyException {
     String drl =
         "package site;\n"
             + "import io.rulemaker.rules.fact.*;\n"

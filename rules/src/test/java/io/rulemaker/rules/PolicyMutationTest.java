@@ -21,8 +21,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
- * Removes each built-in rule in turn: a test of its phase must fail. {@code
- * target/policy-mutations} lists which one did, in a table for each phase.
+ * Removes each built-in rule in turn and checks that a test of its phase fails. Writes one table
+ * per phase to {@code target/policy-mutations}, naming a failing test for each rule.
  */
 class PolicyMutationTest {
   private final Launcher launcher = LauncherFactory.create();
@@ -39,7 +39,7 @@ class PolicyMutationTest {
 
   @ParameterizedTest
   @EnumSource(Phase.class)
-  void everyRuleIsMissed(Phase phase) throws IOException {
+  void detectsRemovalOfEveryRule(Phase phase) throws IOException {
     LauncherDiscoveryRequest tests =
         LauncherDiscoveryRequestBuilder.request()
             .selectors(selectPackage(packageOf(phase)))

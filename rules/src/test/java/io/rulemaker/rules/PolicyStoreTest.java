@@ -35,8 +35,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aRefusedFileLeavesTheLastGoodPoliciesInForceAfterARestartToo()
-      throws IOException, PolicyException {
+  void keepsLastValidSetAfterRejectedFileAndRestart() throws IOException, PolicyException {
     Path file = folder.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();
@@ -56,7 +55,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void whatWasKeptIsNamedAsTheOperatorKnowsIt() throws IOException, PolicyException {
+  void reportsOriginalPathsForStoredPolicies() throws IOException, PolicyException {
     Path file = folder.resolve("site.drl");
     Files.writeString(
         file,
@@ -71,7 +70,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void theLastPolicyDeletedLeavesNone() throws IOException, PolicyException {
+  void storesEmptySetWhenLastPolicyIsDeleted() throws IOException, PolicyException {
     Path file = folder.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();
@@ -85,7 +84,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void aSetIsNamedByWhatItSays() throws IOException, PolicyException {
+  void namesSetByContent() throws IOException, PolicyException {
     Path file = folder.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();
@@ -101,7 +100,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void earlierSetsAreForgottenSomeDay() throws IOException, PolicyException {
+  void retainsOnlyTenNewestSets() throws IOException, PolicyException {
     PolicyStore store = open();
     for (int i = 0; i < 15; i++) {
       Files.writeString(folder.resolve("site.drl"), GOOD + "// " + i + "\n");

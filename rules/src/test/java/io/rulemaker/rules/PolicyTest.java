@@ -12,14 +12,14 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Base of policy tests, which read as the requirement: {@code given(facts).derives(conclusions)}.
- * Every check runs the facts in several orders, because a decision may never depend on it.
+ * Base class for policy tests, which are written as {@code given(facts).derives(conclusions)}. Each
+ * check inserts the facts in several orders, because a decision must never depend on fact order.
  */
 public abstract class PolicyTest {
-  /** The policies under test; {@link PolicyMutationTest} takes rules out of them. */
+  /** The policies under test; {@link PolicyMutationTest} removes rules from them. */
   static PolicySet policies = PolicySet.builtIn();
 
-  /** The number of orders in which the facts of a check are given. */
+  /** The number of fact orderings that each check tries. */
   static int orders = 3;
 
   private final Phase phase;
@@ -59,7 +59,7 @@ public abstract class PolicyTest {
           });
     }
 
-    /** Checks that the rules conclude nothing of these types: a near miss. */
+    /** Checks that the rules draw no conclusion of these types. */
     public void derivesNo(Class<?>... types) {
       shuffled(
           conclusions -> {

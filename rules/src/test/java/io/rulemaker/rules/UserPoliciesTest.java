@@ -40,7 +40,7 @@ class UserPoliciesTest {
   }
 
   @Test
-  void anUnknownFieldIsRefusedWithFileAndLine() {
+  void rejectsUnknownFieldWithFileAndLine() {
     PolicyException e =
         refused(HEAD + "rule \"r\"\nwhen\n  QuorumSetting( colour == 1 )\nthen\nend\n");
     assertTrue(e.getMessage().startsWith("site.drl:"), e.getMessage());
@@ -48,33 +48,33 @@ class UserPoliciesTest {
   }
 
   @Test
-  void aSyntaxErrorIsRefusedWithFileAndLine() {
+  void rejectsSyntaxErrorWithFileAndLine() {
     PolicyException e = refused(HEAD + "rule \"r\"\nwhen\n  QuorumSetting(\nthen\nend\n");
     assertTrue(e.problems().get(0).matches("site\\.drl:\\d+: .*"), e.getMessage());
   }
 
   @Test
-  void aFileThatIsNoDrlIsRefusedInOneLine() {
+  void rejectsNonDrlFileWithSingleError() {
     PolicyException e = refused("<cib>\n");
     assertEquals(1, e.problems().size(), e.getMessage());
     assertTrue(e.getMessage().startsWith("site.drl:1: "), e.getMessage());
   }
 
   @Test
-  void aForeignImportIsRefused() {
+  void rejectsDisallowedImport() {
     PolicyException e = refused("package my.site;\nimport java.io.File;\n");
     assertTrue(e.getMessage().startsWith("site.drl:2: import [java.io.File]"), e.getMessage());
   }
 
   @Test
-  void aWayOutsideIsRefused() {
+  void rejectsCallToSystemClass() {
     PolicyException e =
         refused(HEAD + "rule \"r\" when QuorumSetting() then\nSystem.exit( 1 );\nend\n");
     assertTrue(e.getMessage().startsWith("site.drl:4: [System]"), e.getMessage());
   }
 
   @Test
-  void wordsInCommentsAndTextsAreNoCode() throws PolicyException {
+  void ignoresForbiddenNamesInCommentsAndStrings() throws PolicyException {
     assertEquals(
         1,
         UserPolicies.compile(
@@ -100,7 +100,7 @@ NodeAttribute( node != "wbe2", value == "any" ) | "db"  | the cluster has no nod
 not Running( resource == "dbs" )                | "db"  | the cluster has no resource [dbs]; did you mean [db]
 ClusterNode( online )                           | "cms" | the cluster has no resource [cms]; it has db
 """)
-  void whatARuleNamesIsLookedUpInACluster(String condition, String resource, String expected)
+  void reportsUnknownNodeAndResourceNames(String condition, String resource, String expected)
       throws PolicyException {
     String drl =
         "package site; import io.rulemaker.rules.fact.*; import io.rulemaker.rules.place.*;\n"
@@ -126,7 +126,8 @@ ResourceMeta( $r : resource ) Running( $n : node, resource != $r )              
 ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( node == $n )         | 1
 ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == $r )     | 0
 """)
-  void rulesThatPlaceByWhereOthersRunAreKnown(String conditions, int count) throws PolicyException {
+  void detectsRulesThatDependOnPlacementOfOtherResources(String conditions, int count)
+      throws PolicyException {
     String drl =
         "package site; import io.rulemaker.rules.fact.*; import io.rulemaker.rules.place.*;\n"
             + "rule \"r\" when "
@@ -138,7 +139,7 @@ ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == 
   }
 
   @Test
-  void theSameRuleTwiceIsRefused() {
+  void rejectsDuplicateRule() {
     String drl = HEAD + "rule \"r\" when QuorumSetting() then end";
     PolicyException e =
         assertThrows(

@@ -1,4 +1,4 @@
 package io.rulemaker.rules.act;
 
-/** The resource in question moves by live migration. */
+/** Concludes that the resource is moved by live migration. */
 public record MayMigrate() {}

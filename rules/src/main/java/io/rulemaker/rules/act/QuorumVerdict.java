@@ -1,39 +1,39 @@
 package io.rulemaker.rules.act;
 
 /**
- * The decision of the no-quorum policy on a start or promotion.
+ * The verdict of the no-quorum policy on a start or promotion.
  *
- * @param permission whether it may run
- * @param reason why it may not run, as shown; null otherwise
- * @param atMostUnpromoted the resource may not end up promoted
+ * @param permission whether the action may run
+ * @param reason the reason displayed if the action is blocked; otherwise null
+ * @param atMostUnpromoted the resource must not end up promoted
  */
 public record QuorumVerdict(Permission permission, String reason, boolean atMostUnpromoted) {
   /** Whether a start or promotion may run. */
   public enum Permission {
-    /** It may run. */
+    /** The action may run. */
     RUN,
-    /** It may not. */
+    /** The action is blocked. */
     BLOCK,
-    /** An earlier decision stands. */
+    /** The previous verdict remains in effect. */
     UNDECIDED
   }
 
-  /** It may run. */
+  /** Returns a verdict that allows the action. */
   public static QuorumVerdict run() {
     return new QuorumVerdict(Permission.RUN, null, false);
   }
 
-  /** It may run, but the resource gets no higher role than Unpromoted. */
+  /** Returns a verdict that allows the action but limits the resource to the Unpromoted role. */
   public static QuorumVerdict runUnpromoted() {
     return new QuorumVerdict(Permission.RUN, null, true);
   }
 
-  /** It may not run. */
+  /** Returns a verdict that blocks the action. */
   public static QuorumVerdict block(String reason) {
     return new QuorumVerdict(Permission.BLOCK, reason, false);
   }
 
-  /** An earlier decision stands. */
+  /** Returns a verdict that leaves the previous one in effect. */
   public static QuorumVerdict keep() {
     return new QuorumVerdict(Permission.UNDECIDED, null, false);
   }

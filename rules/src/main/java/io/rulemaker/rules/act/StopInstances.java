@@ -1,17 +1,17 @@
 package io.rulemaker.rules.act;
 
 /**
- * The instances to stop of a resource that runs on too many nodes.
+ * Specifies which instances of a multiple-active resource to stop.
  *
  * @param keepExpected whether the instance on the assigned node keeps running
  */
 public record StopInstances(boolean keepExpected) {
-  /** All of them. */
+  /** Returns the conclusion to stop all instances. */
   public static StopInstances everywhere() {
     return new StopInstances(false);
   }
 
-  /** All but the one on the assigned node. */
+  /** Returns the conclusion to stop all instances except the one on the assigned node. */
   public static StopInstances whereNotExpected() {
     return new StopInstances(true);
   }

@@ -1,2 +1,5 @@
-/** The vocabulary of the phase ACT: which actions may run, and how a resource moves. */
+/**
+ * Facts and conclusions of the ACT phase, which decides which actions may run and how a resource
+ * moves.
+ */
 package io.rulemaker.rules.act;

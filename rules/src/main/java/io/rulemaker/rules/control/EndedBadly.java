@@ -1,12 +1,12 @@
 package io.rulemaker.rules.control;
 
 /**
- * An operation did not end as expected.
+ * An operation that completed with an unexpected result.
  *
- * @param task the operation
- * @param recurring whether it repeats
+ * @param task the operation name
+ * @param recurring whether the operation is recurring
  * @param ignored whether its {@code on-fail} is {@code ignore}
- * @param startFailureIsFatal the cluster option
+ * @param startFailureIsFatal the cluster option {@code start-failure-is-fatal}
  */
 public record EndedBadly(
     String task, boolean recurring, boolean ignored, boolean startFailureIsFatal) {}

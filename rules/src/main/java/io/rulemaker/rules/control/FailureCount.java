@@ -1,11 +1,14 @@
 package io.rulemaker.rules.control;
 
-/** What a failure adds to the fail count of its operation on its node (specification L-15). */
+/**
+ * The amount that a failure adds to the fail count of its operation on its node (specification
+ * L-15).
+ */
 public record FailureCount(Amount amount) {
 
-  /** The amounts. */
+  /** The possible fail count increments. */
   public enum Amount {
-    /** Not counted, but its time is kept. */
+    /** The failure is not counted, but its time is recorded. */
     TIME_ONLY,
     ONE,
     INFINITY

@@ -1,13 +1,18 @@
 package io.rulemaker.rules.control;
 
-/** The votes of some members are no longer expected (specification L-33). */
+/**
+ * Concludes that the expected votes are lowered by the votes of some members (specification L-33).
+ */
 public record LowerExpectedVotes(Whose whose) {
 
   /** The members whose votes are no longer expected. */
   public enum Whose {
-    /** Lost members. */
+    /** Members that are absent from the partition. */
     ABSENT,
-    /** Members that were asked to leave, while they are still present to agree. */
+    /**
+     * Members that were asked to leave. Applied while they are still present to agree to the
+     * change.
+     */
     LEAVING
   }
 }

@@ -1,9 +1,9 @@
 package io.rulemaker.rules.control;
 
-/** How many votes make a partition quorate (specification L-33). */
+/** The number of votes that a partition needs for quorum (specification L-33). */
 public record VotesNeeded(Rule rule) {
 
-  /** The ways to count. */
+  /** The possible quorum thresholds. */
   public enum Rule {
     /** More than half of the expected votes. */
     MAJORITY,
@@ -11,7 +11,7 @@ public record VotesNeeded(Rule rule) {
     ONE_OF_TWO,
     /** Half of the expected votes, because the partition holds the tie-breaking node. */
     HALF_WITH_TIE_BREAKER,
-    /** All, because the members never saw each other since they started. */
+    /** All votes, because the members have not all been present together since startup. */
     ALL_FIRST
   }
 }

@@ -1,2 +1,5 @@
-/** The vocabulary of the phase CONTROL: how votes and failures are counted (chapter 10). */
+/**
+ * Facts and conclusions of the CONTROL phase, which counts votes and failures (specification
+ * chapter 10).
+ */
 package io.rulemaker.rules.control;

@@ -1,10 +1,10 @@
 package io.rulemaker.rules.demand;
 
 /**
- * After how many failures on a node a resource is banned from it, in place of the configured {@code
- * migration-threshold}. Taken from the configuration alone.
+ * The number of failures on a node after which a resource is banned from it, overriding the
+ * configured {@code migration-threshold}. Derived from the configuration only.
  *
- * @param resource the resource; collectives pass it on to what is below them
- * @param threshold the number of failures; 0 never bans
+ * @param resource the resource; a collective resource passes the limit on to its descendants
+ * @param threshold the number of failures; 0 disables the ban
  */
 public record FailureLimit(String resource, int threshold) {}

@@ -1,9 +1,9 @@
 package io.rulemaker.rules.demand;
 
 /**
- * A node is to be fenced.
+ * Requests fencing of a node.
  *
- * @param node the node
- * @param reason why, as shown
+ * @param node the node to fence
+ * @param reason the reason shown to the operator
  */
 public record FencingDemand(String node, String reason) {}

@@ -1,8 +1,8 @@
 package io.rulemaker.rules.demand;
 
 /**
- * A node must not be fenced for now. While it is unclean, resources that it may still run do not
- * start elsewhere, because they could run twice.
+ * Defers fencing of a node. While the node is unclean, resources that may still be active on it are
+ * not started elsewhere, because they could become multiple active.
  *
  * @param node the node
  */

@@ -1,19 +1,21 @@
 package io.rulemaker.rules.demand;
 
 /**
- * One action is to come before another, and the inverse actions the other way round. Between a
- * start and a stop only this one order holds: "this starts before that stops".
+ * Orders one action before another, and the inverse actions in reverse. An ordering between a start
+ * and a stop ("start A before stopping B") has no reverse ordering.
  *
  * @param first the resource that acts first
  * @param firstAction {@code start}, {@code stop}, {@code promote} or {@code demote}
- * @param then the resource that acts after it
- * @param thenAction its action
+ * @param then the resource that acts second
+ * @param thenAction the action of the second resource
  * @param kind {@code Mandatory}, {@code Optional} or {@code Serialize}
  */
 public record OrderDemand(
     String first, String firstAction, String then, String thenAction, String kind) {
 
-  /** The second resource starts after the first, and must stop before it. */
+  /**
+   * Creates a mandatory ordering: the second resource starts after the first and stops before it.
+   */
   public OrderDemand(String first, String then) {
     this(first, "start", then, "start", "Mandatory");
   }

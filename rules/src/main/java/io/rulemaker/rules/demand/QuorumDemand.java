@@ -1,8 +1,8 @@
 package io.rulemaker.rules.demand;
 
 /**
- * What happens without quorum, in place of the configured {@code no-quorum-policy}. Taken from the
- * configuration alone.
+ * The behavior without quorum, overriding the configured {@code no-quorum-policy}. Derived from the
+ * configuration only.
  *
  * @param policy {@code stop freeze ignore demote fence}
  */

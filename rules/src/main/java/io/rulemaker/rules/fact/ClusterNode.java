@@ -1,15 +1,16 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A node.
+ * A node and its current state.
  *
- * @param name its name
- * @param kind what it is
- * @param online whether it is an active member, or its connection is up
- * @param available whether resources may be placed on it: online, clean, staying, in service
+ * @param name the node name
+ * @param kind the node type
+ * @param online whether it is an active member, or its remote connection is up
+ * @param available whether resources may be placed on it: online, clean, not shutting down, and in
+ *     service
  * @param standby whether it is in standby
  * @param maintenance whether it is in maintenance
- * @param unclean whether it must be fenced before what runs there may run elsewhere
+ * @param unclean whether it must be fenced before its resources may run elsewhere
  */
 public record ClusterNode(
     String name,

@@ -1,9 +1,9 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A cluster option as configured.
+ * A configured cluster option.
  *
- * @param name the option
- * @param value its text
+ * @param name the option name
+ * @param value the option value as text
  */
 public record ClusterOption(String name, String value) {}

@@ -1,20 +1,21 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A resource.
+ * A configured resource.
  *
- * @param id its id; instances carry their number ({@code web:0})
- * @param kind what it is
- * @param agent class, provider and type of a primitive ({@code ocf:heartbeat:apache}); empty for
- *     collectives
- * @param parent the group, clone or bundle it belongs to; empty at the top level
- * @param priority its priority
+ * @param id the resource id; instance ids include the instance number ({@code web:0})
+ * @param kind the resource type
+ * @param agent the class, provider and type of a primitive ({@code ocf:heartbeat:apache}); empty
+ *     for collective resources
+ * @param parent the enclosing group, clone or bundle; empty for a top-level resource
+ * @param priority the resource priority
  * @param managed whether the cluster may act on it
- * @param stickiness how strongly it prefers to stay where it runs ({@code resource-stickiness})
- * @param migrationThreshold {@code migration-threshold}: so many failures ban it from a node; 0 for
- *     none
- * @param collective the clone of whose interchangeable instances it is one, or a part of one; empty
- *     if it is none
+ * @param stickiness how strongly it prefers to stay on its current node ({@code
+ *     resource-stickiness})
+ * @param migrationThreshold the number of failures that bans it from a node ({@code
+ *     migration-threshold}); 0 for no limit
+ * @param collective the clone, if the resource is one of its interchangeable instances or part of
+ *     one; otherwise empty
  */
 public record ConfiguredResource(
     String id,

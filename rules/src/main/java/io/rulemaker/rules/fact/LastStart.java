@@ -1,10 +1,10 @@
 package io.rulemaker.rules.fact;
 
 /**
- * The last start of a resource that the cluster remembers, also of one that is stopped now.
+ * The most recent recorded start of a resource, even if the resource is now stopped.
  *
  * @param resource the primitive
- * @param node where
- * @param seconds how long ago
+ * @param node the node on which it started
+ * @param seconds the time since the start
  */
 public record LastStart(String resource, String node, long seconds) {}

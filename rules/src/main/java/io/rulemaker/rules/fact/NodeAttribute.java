@@ -1,10 +1,11 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A node attribute, transient over permanent, built-ins such as {@code #uname} included.
+ * A node attribute, including built-in ones such as {@code #uname}. A transient value overrides a
+ * permanent one.
  *
  * @param node the node
- * @param name the attribute
- * @param value its value
+ * @param name the attribute name
+ * @param value the attribute value
  */
 public record NodeAttribute(String node, String name, String value) {}

@@ -1,6 +1,8 @@
 package io.rulemaker.rules.fact;
 
-/** What a node is: a cluster member, a remote node, a guest, or the inside of a bundle replica. */
+/**
+ * The type of a node: cluster member, remote node, guest node, or the node inside a bundle replica.
+ */
 public enum NodeKind {
   CLUSTER,
   REMOTE,

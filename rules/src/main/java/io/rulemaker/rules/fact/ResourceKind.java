@@ -1,6 +1,6 @@
 package io.rulemaker.rules.fact;
 
-/** What a resource is. */
+/** The type of a resource. */
 public enum ResourceKind {
   PRIMITIVE,
   GROUP,

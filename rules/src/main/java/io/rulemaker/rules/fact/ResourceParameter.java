@@ -1,10 +1,10 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A parameter of a resource, evaluated without a node.
+ * A resource parameter, evaluated without node-specific values.
  *
  * @param resource the resource
- * @param name the parameter
- * @param value its value
+ * @param name the parameter name
+ * @param value the parameter value
  */
 public record ResourceParameter(String resource, String name, String value) {}

@@ -1,6 +1,6 @@
 package io.rulemaker.rules.fact;
 
-/** In which role a resource runs. */
+/** The role in which a resource runs. */
 public enum ResourceRole {
   STARTED,
   UNPROMOTED,

@@ -1,10 +1,10 @@
 package io.rulemaker.rules.fact;
 
 /**
- * A ticket.
+ * The state of a ticket.
  *
- * @param ticket its id
- * @param granted whether this site holds it
- * @param standby whether it is in standby
+ * @param ticket the ticket id
+ * @param granted whether this site holds the ticket
+ * @param standby whether the ticket is in standby
  */
 public record TicketState(String ticket, boolean granted, boolean standby) {}

@@ -1,4 +1,4 @@
 package io.rulemaker.rules.fence;
 
-/** The node in question can be fenced. */
+/** Concludes that the node can be fenced. */
 public record CanBeFenced() {}

@@ -1,4 +1,4 @@
 package io.rulemaker.rules.fence;
 
-/** The fencing in question waits for {@code priority-fencing-delay}. */
+/** Concludes that fencing is delayed by {@code priority-fencing-delay}. */
 public record DelayFencing() {}

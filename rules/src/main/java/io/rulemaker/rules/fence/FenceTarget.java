@@ -5,14 +5,14 @@ package io.rulemaker.rules.fence;
  *
  * @param guest a guest or bundle node
  * @param guestOnLostHost a guest whose launching resource is active on a host that is offline and
- *     cannot be fenced itself
- * @param remote a remote node that no resource launches
+ *     cannot itself be fenced
+ * @param remote a remote node that is not launched by a resource
  * @param online whether the node is online
  * @param fencingEnabled the option {@code fencing-enabled}
  * @param deviceKnown a fence device is configured, or a watchdog exists
  * @param quorumSuffices the partition is quorate or ignores the loss of quorum
  * @param remoteWithoutQuorum the option {@code fence-remote-without-quorum}
- * @param offlineHostPossible some node where the connection of a remote node may run is offline
+ * @param offlineHostPossible a node that could host the remote node's connection is offline
  */
 public record FenceTarget(
     boolean guest,

@@ -1,4 +1,4 @@
 package io.rulemaker.rules.fence;
 
-/** The node may not leave before the stop in question is done. */
+/** Concludes that the node must not shut down until the stop has completed. */
 public record HoldShutdown() {}

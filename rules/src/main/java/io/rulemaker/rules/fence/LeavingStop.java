@@ -1,7 +1,7 @@
 package io.rulemaker.rules.fence;
 
 /**
- * A stop on a node that is leaving (specification N-1, AC-49).
+ * A stop on a node that is shutting down (specification N-1, AC-49).
  *
  * @param resourceMaintenance the resource is in maintenance
  * @param nodeMaintenance the node is in maintenance

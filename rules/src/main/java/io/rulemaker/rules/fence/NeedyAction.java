@@ -1,12 +1,14 @@
 package io.rulemaker.rules.fence;
 
 /**
- * An action that needs fencing or quorum, while some node is fenced (specification F-18).
+ * An action that requires fencing or quorum, in a transition that fences a node (specification
+ * F-18).
  *
- * @param needsFencing it needs all fencing to be over; otherwise it needs quorum
- * @param start it is a start
- * @param mayRunOnTarget the fenced node is in the node table of its resource
- * @param unknownOnTarget the state of its resource on the fenced node is unknown
+ * @param needsFencing true if the action requires all fencing to be complete, false if it requires
+ *     quorum
+ * @param start the action is a start
+ * @param mayRunOnTarget the fencing target is in the resource's node table
+ * @param unknownOnTarget the resource's state on the fencing target is unknown
  */
 public record NeedyAction(
     boolean needsFencing, boolean start, boolean mayRunOnTarget, boolean unknownOnTarget) {}

@@ -1,14 +1,14 @@
 package io.rulemaker.rules.fence;
 
 /**
- * A node, once all actions exist (specification F-16).
+ * The state of a node after all actions have been created (specification F-16).
  *
  * @param guest a guest or bundle node
- * @param remote a remote node that no resource launches
+ * @param remote a remote node that is not launched by a resource
  * @param online whether it is online
- * @param unclean resources may run there that the cluster cannot stop in order
+ * @param unclean it may be running resources that the cluster cannot stop cleanly
  * @param resetNeeded a guest whose launcher has to be restarted
- * @param shuttingDown it is leaving
+ * @param shuttingDown it is shutting down
  * @param canBeFenced it can be fenced
  * @param somethingManaged the cluster manages at least one resource
  */

@@ -1,18 +1,18 @@
 package io.rulemaker.rules.fence;
 
 /**
- * What happens to a node.
+ * The decision to fence or shut down a node.
  *
  * @param fate the decision
  */
 public record NodeFate(Fate fate) {
-  /** The decisions; there is none for a node that stays as it is. */
+  /** The possible decisions. None is made for a node that needs no action. */
   public enum Fate {
-    /** It is fenced. */
+    /** The node is fenced. */
     FENCE,
-    /** A guest: the restart of its launcher counts as fencing. */
+    /** The guest node is fenced by restarting its launcher. */
     FENCE_WITH_LAUNCHER,
-    /** It may leave. */
+    /** The node may shut down. */
     SHUT_DOWN
   }
 }

@@ -4,8 +4,8 @@ package io.rulemaker.rules.fence;
  * A node to be fenced because it left the cluster while {@code priority-fencing-delay} is set
  * (specification F-24).
  *
- * @param member a cluster node, not a remote or guest one
- * @param online whether it is online after all
+ * @param member a cluster node, not a remote or guest node
+ * @param online whether it is still online
  * @param atMostHalfOnline at most half of the cluster nodes are online
  * @param equalPriorities all cluster nodes run resources of the same total priority
  * @param highestPriority no cluster node has a higher total priority than this one

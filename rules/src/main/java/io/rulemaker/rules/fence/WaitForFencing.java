@@ -1,17 +1,20 @@
 package io.rulemaker.rules.fence;
 
 /**
- * The action in question waits for the fencing.
+ * Concludes that the action waits for fencing.
  *
- * @param blocking whether the action is impossible without the fencing
+ * @param blocking whether the action is blocked if the fencing does not take place
  */
 public record WaitForFencing(boolean blocking) {
-  /** The action runs after the fencing, or without it if there is none. */
+  /**
+   * Returns an optional dependency: the action runs after the fencing, but also runs if there is
+   * none.
+   */
   public static WaitForFencing ifItHappens() {
     return new WaitForFencing(false);
   }
 
-  /** The action runs only after the fencing. */
+  /** Returns a mandatory dependency: the action runs only after the fencing. */
   public static WaitForFencing strictly() {
     return new WaitForFencing(true);
   }

@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits conditions into branches without "or", for each of which the rule fires. [forall] becomes
- * [not].
+ * Expands conditions into alternative branches that contain no {@code or}; the rule fires for each
+ * matching branch. Also rewrites {@code forall} in terms of {@code not}.
  */
 final class Branches {
   private static final int MAX = 64;
 
   private Branches() {}
 
-  /** Returns the branches of conditions that must all hold. */
+  /** Returns the branches of a conjunction of conditions. */
   static List<List<Condition>> of(List<Condition> conditions) {
     List<List<Condition>> branches = List.of(List.of());
     for (Condition condition : conditions) {
@@ -58,7 +58,7 @@ final class Branches {
             .map(way -> List.<Condition>of(new Group(Word.EXISTS, way, group.line())))
             .toList();
       case NOT:
-        // Neither condition holds.
+        // not (A or B) becomes (not A) and (not B).
         return List.of(
             of(group.conditions()).stream()
                 .map(way -> (Condition) new Group(Word.NOT, way, group.line()))
@@ -68,7 +68,7 @@ final class Branches {
     }
   }
 
-  /** "For all A there are B and C" becomes "there is no A without B and C". */
+  /** Rewrites "for all A there are B and C" as "there is no A without B and C". */
   private static Condition counterexample(Group all) {
     Condition first = all.conditions().get(0);
     List<Condition> rest = all.conditions().subList(1, all.conditions().size());

@@ -5,12 +5,12 @@ import io.rulemaker.rules.language.Syntax.Expression;
 import io.rulemaker.rules.language.Syntax.Literal;
 import java.util.function.BiConsumer;
 
-/** Checks and compiles calculations. */
+/** Type-checks and compiles arithmetic and string concatenation. */
 final class Calculations {
   private final Expressions expressions;
   private final BiConsumer<Integer, String> warnings;
 
-  /** Compiles calculations within the expressions of one rule. */
+  /** Creates a compiler for the arithmetic expressions of one rule. */
   Calculations(Expressions expressions, BiConsumer<Integer, String> warnings) {
     this.expressions = expressions;
     this.warnings = warnings;
@@ -63,7 +63,7 @@ final class Calculations {
                 : null);
   }
 
-  /** Warns of a text with a number that is added to a number: "7" + 1 is 71. */
+  /** Warns when a number is added to a string, which concatenates them: "7" + 1 is "71". */
   private void warnOfJoining(Binary binary) {
     if (!(binary.left() instanceof Literal)
         && binary.right() instanceof Literal literal

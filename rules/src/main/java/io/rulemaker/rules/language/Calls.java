@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/** Checks and compiles calls of functions. */
+/** Type-checks and compiles function calls. */
 final class Calls {
   private final Expressions expressions;
   private final boolean guarded;
   private final BiConsumer<Integer, String> warnings;
 
-  /** Compiles calls within the expressions of one rule. */
+  /** Creates a compiler for the function calls of one rule. */
   Calls(Expressions expressions, boolean guarded, BiConsumer<Integer, String> warnings) {
     this.expressions = expressions;
     this.guarded = guarded;
@@ -171,7 +171,7 @@ final class Calls {
         });
   }
 
-  /** Checks a value whose type is known only at run time. */
+  /** Evaluates an argument and checks its type if the type is known only at run time. */
   private static Object checked(Code code, Type wanted, Object[] facts, String function) {
     Object value = code.value(facts);
     if (code.type().is(Type.ANY) && value != null && !Expressions.typeOf(value).fits(wanted)) {

@@ -5,16 +5,16 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word that was probably meant by a mistyped one. */
+/** Suggests the closest known word for a misspelled one. */
 final class ClosestWord {
   private ClosestWord() {}
 
-  /** Returns {@code did you mean [x]}, or else the given hint. */
+  /** Returns {@code did you mean [x]} if a known word is close enough, otherwise the given hint. */
   static String proposal(String word, Collection<String> known, String otherwise) {
     return of(word, known).map(other -> "did you mean [" + other + "]").orElse(otherwise);
   }
 
-  /** Returns the nearest known word, if one is near. */
+  /** Returns the closest known word, if any is close enough. */
   static Optional<String> of(String word, Collection<String> known) {
     String wanted = word.toLowerCase(Locale.ROOT);
     return known.stream()
@@ -35,12 +35,18 @@ final class ClosestWord {
     return wanted.equals(other) ? 0 : isEnd(wanted, other) ? 1 : 1 + distance(wanted, other);
   }
 
-  /** Returns whether one word is the end of the other: Node is often written for ClusterNode. */
+  /**
+   * Returns whether {@code wanted} is a suffix of {@code other}, as when Node is written for
+   * ClusterNode.
+   */
   private static boolean isEnd(String wanted, String other) {
     return wanted.length() > 3 && other.endsWith(wanted);
   }
 
-  /** Returns how many letters must be added, removed, changed or swapped with the next one. */
+  /**
+   * Returns the edit distance: the number of insertions, deletions, substitutions and adjacent
+   * transpositions.
+   */
   static int distance(String a, String b) {
     int[][] cost = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

@@ -1,15 +1,15 @@
 package io.rulemaker.rules.language;
 
 /**
- * A compiled expression. Its value may be missing (null), such as the number in a text without one,
- * or an element that a map does not have. An expression with a missing value has none either, and a
- * condition without a value does not hold.
+ * A compiled expression. Its value may be missing (null), for example when a non-numeric string is
+ * converted to a number or a map lacks the key. Missing values propagate through enclosing
+ * expressions, and a condition with a missing value does not hold.
  *
- * @param type the type of its value
- * @param body evaluates it
+ * @param type the type of the value
+ * @param body evaluates the expression
  */
 record Code(Type type, Body body) {
-  /** Evaluates an expression with the facts of a {@link Frame}, in its order. */
+  /** Evaluates an expression on facts passed in the order defined by a {@link Frame}. */
   interface Body {
     Object of(Object[] facts);
   }

@@ -8,7 +8,7 @@ import io.rulemaker.rules.language.Syntax.Values;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Checks and compiles comparisons, whose two sides must have fitting types. */
+/** Type-checks and compiles comparisons, whose operands must have compatible types. */
 final class Comparisons {
   private static final List<String> ORDERINGS = List.of("<", ">", "<=", ">=");
 
@@ -16,7 +16,7 @@ final class Comparisons {
   private final Calls calls;
   private final BiConsumer<Integer, String> warnings;
 
-  /** Compiles comparisons within the expressions of one rule. */
+  /** Creates a compiler for the comparisons of one rule. */
   Comparisons(Expressions expressions, Calls calls, BiConsumer<Integer, String> warnings) {
     this.expressions = expressions;
     this.calls = calls;
@@ -61,7 +61,7 @@ final class Comparisons {
 
   private Code contains(Binary binary, Code all, Code one, Scope scope) {
     if (binary.left() instanceof Values values) {
-      // Each value is compared as with ==, so that the same mistakes are found.
+      // Check each value as for ==, so that the same type errors are reported.
       for (Expression value : values.values()) {
         Code constant = expressions.compile(value, scope, new Frame());
         fitting(binary, one, constant, binary.right(), value);
@@ -77,7 +77,9 @@ final class Comparisons {
           facts -> {
             Object wanted = one.value(facts);
             if (wanted == null) {
-              return one.type().is(Type.NUMBER) || numbers ? null : false; // as with ==
+              return one.type().is(Type.NUMBER) || numbers
+                  ? null
+                  : false; // same null handling as ==
             }
             return Functions.contains(all.value(facts), numbers ? Numbers.of(wanted) : wanted);
           });
@@ -125,7 +127,7 @@ final class Comparisons {
         });
   }
 
-  /** Returns the type as which two values are compared. */
+  /** Returns the common type in which two operands are compared. */
   private Type fitting(Binary binary, Code left, Code right, Expression first, Expression second) {
     Type a = left.type();
     Type b = right.type();

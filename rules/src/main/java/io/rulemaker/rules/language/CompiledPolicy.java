@@ -17,11 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.drools.model.Rule;
 
-/** One file of an operator's policies, checked and compiled for the rule engine, but not run. */
+/** A user policy file that has been validated and compiled for the rule engine, but not run. */
 public final class CompiledPolicy {
   private static final String BUILT_IN = "io.rulemaker.policies.";
 
-  /** Letters that may differ in the mistyped name of a rule that is to replace another one. */
+  /**
+   * The maximum edit distance at which a rule name is reported as a likely misspelling of a
+   * built-in rule's name.
+   */
   private static final int MISTYPED = 3;
 
   private final String file;
@@ -30,7 +33,7 @@ public final class CompiledPolicy {
   private final List<Refusal> warnings = new ArrayList<>();
   private final Map<Rule, RuleText> rules = new LinkedHashMap<>();
 
-  /** The bodies of the built-in rules of the same package, by their names. */
+  /** The bodies of the built-in rules in the same package, keyed by rule name. */
   private final Map<String, String> builtIn = new HashMap<>();
 
   private CompiledPolicy(String file, String text, UnaryOperator<String> texts) {
@@ -45,7 +48,10 @@ public final class CompiledPolicy {
     this.policy = read;
   }
 
-  /** Returns the rules that differ from the built-in ones; mere copies are no change. */
+  /**
+   * Returns the rules that differ from the built-in ones. Unmodified copies do not count as
+   * changes.
+   */
   private List<RuleText> changed(List<RuleText> written) {
     List<RuleText> changed =
         written.stream()
@@ -68,9 +74,9 @@ public final class CompiledPolicy {
   }
 
   /**
-   * Checks and compiles the text of a file; it can be used only without {@link #problems}.
+   * Validates and compiles a file. The result is usable only if {@link #problems} is empty.
    *
-   * @param builtIn returns the text of the built-in rules of a package
+   * @param builtIn returns the source text of the built-in rules of a package
    */
   public static CompiledPolicy of(String file, String text, UnaryOperator<String> builtIn) {
     CompiledPolicy compiled = new CompiledPolicy(file, text, builtIn);
@@ -78,7 +84,7 @@ public final class CompiledPolicy {
     return compiled;
   }
 
-  /** Returns whether rules of this package replace built-in ones. */
+  /** Returns whether rules in the given package override built-in ones. */
   static boolean changesBuiltIn(String packageName) {
     return (packageName + ".").startsWith(BUILT_IN);
   }
@@ -98,7 +104,7 @@ public final class CompiledPolicy {
       try {
         int number = 0;
         for (List<Condition> branch : Branches.of(rule.conditions())) {
-          // The engine gets a rule for each branch of an "or", and each needs a unique name.
+          // Each branch of an "or" becomes a separate engine rule, which needs a unique name.
           String id = rule.name() + "\n".repeat(number);
           rules.put(
               new RuleCompiler(file, rule, id, vocabulary, expressions, demands)
@@ -131,21 +137,22 @@ public final class CompiledPolicy {
     return new Refusal(line, "rule [" + rule.name() + "] " + what);
   }
 
-  /** Returns what makes the file unusable, as {@code file:line: what; remedy}. */
+  /** Returns the errors that make the file unusable, as {@code file:line: problem; remedy}. */
   public List<String> problems() {
     return lines(problems);
   }
 
-  /** Returns what can be used but looks wrong, in the same form. */
+  /** Returns warnings about valid but suspicious rules, as {@code file:line: problem; remedy}. */
   public List<String> warnings() {
     return lines(warnings);
   }
 
   /**
-   * Returns the nodes and resources that the rules name and a cluster does not have, in the same
-   * form.
+   * Reports the nodes and resources that the rules reference but the cluster does not have, as
+   * {@code file:line: problem; remedy}.
    *
-   * @param known the cluster's names, by {@code node} and {@code resource}
+   * @param known the names that exist in the cluster, under the keys {@code node} and {@code
+   *     resource}
    */
   public List<String> unknownNames(Map<String, Collection<String>> known) {
     return lines(
@@ -159,44 +166,44 @@ public final class CompiledPolicy {
         .toList();
   }
 
-  /** Returns the rules for the engine, each with the name of the operator's rule. */
+  /** Returns the engine rules, each mapped to the name of the user rule it was compiled from. */
   public Map<Rule, String> rules() {
     Map<Rule, String> named = new LinkedHashMap<>();
     rules.forEach((made, rule) -> named.put(made, rule.name()));
     return named;
   }
 
-  /** Returns the line where each rule begins, by its name. */
+  /** Returns the first line of each rule, keyed by rule name. */
   public Map<String, Integer> lines() {
     Map<String, Integer> lines = new HashMap<>();
     policy.rules().forEach(rule -> lines.put(rule.name(), rule.line()));
     return lines;
   }
 
-  /** The name of the file. */
+  /** Returns the file name. */
   public String file() {
     return file;
   }
 
-  /** The package that the file names. */
+  /** Returns the package that the file declares. */
   public String packageName() {
     return policy.packageName();
   }
 
-  /** Returns whether the file changes built-in rules; otherwise its rules stand beside them. */
+  /** Returns whether the file overrides built-in rules rather than supplementing them. */
   public boolean changesBuiltIn() {
     return changesBuiltIn(policy.packageName());
   }
 
   /**
-   * A change of a built-in rule by this file.
+   * A change that this file makes to the built-in rules.
    *
-   * @param rule the name of a rule
-   * @param line the line where it begins
-   * @param on false if it is switched off
-   * @param replaces whether there is a built-in rule of that name
-   * @param endangers whether it declares that it may endanger data
-   * @param concludes the types that it concludes
+   * @param rule the rule name
+   * @param line the line at which the rule begins
+   * @param on false if the rule is disabled
+   * @param replaces whether a built-in rule of that name exists
+   * @param endangers whether the rule is annotated with {@code EndangersData}
+   * @param concludes the types that the rule concludes
    */
   public record Change(
       String rule,
@@ -206,7 +213,7 @@ public final class CompiledPolicy {
       boolean endangers,
       Set<String> concludes) {}
 
-  /** Returns the built-in rules that the file replaces, switches off or adds. */
+  /** Returns the built-in rules that the file replaces, disables or adds. */
   public List<Change> changes() {
     return !changesBuiltIn() ? List.of() : policy.rules().stream().map(this::change).toList();
   }
@@ -222,7 +229,7 @@ public final class CompiledPolicy {
   }
 
   /**
-   * Returns the simple names of the types that some rules of a text conclude.
+   * Returns the simple names of the types concluded by the selected rules of a source text.
    *
    * @param rules selects rules by name
    */
@@ -233,7 +240,7 @@ public final class CompiledPolicy {
   }
 
   private static Set<String> concluded(Stream<RuleText> rules) {
-    // The type is followed by a constant of an enum, or by a function that makes the record.
+    // Strip the package, and any enum constant or factory method that follows the type name.
     return rules
         .flatMap(rule -> rule.conclusions().stream())
         .map(each -> each.demand().type().replaceFirst("^([a-z]\\w*\\.)*(\\w+).*", "$2"))
@@ -241,9 +248,9 @@ public final class CompiledPolicy {
   }
 
   /**
-   * Returns a problem for each rule whose name is used already.
+   * Returns an error for each rule whose name is already in use.
    *
-   * @param known the file of each name so far; the names of this file are added
+   * @param known the location of each rule name seen so far; this file's names are added to it
    */
   public List<String> namedTwice(Map<String, String> known) {
     List<String> problems = new ArrayList<>();
@@ -265,7 +272,9 @@ public final class CompiledPolicy {
     return problems;
   }
 
-  /** Returns whether a demand that is needed before the status is read depends on the status. */
+  /**
+   * Returns whether a conclusion that is needed to read the status itself depends on the status.
+   */
   public static boolean lookAhead(Collection<CompiledPolicy> policies) {
     return policies.stream()
         .flatMap(policy -> policy.texts().stream())
@@ -277,17 +286,17 @@ public final class CompiledPolicy {
         .anyMatch(conclusion -> Vocabulary.bearsOnStatus(conclusion.demand().type()));
   }
 
-  /** Returns the names of the rules that place resources by the places of others. */
+  /** Returns the names of the rules that place resources relative to the placement of others. */
   public List<String> relatingPlaces() {
     return texts().stream().filter(RelatedPlaces::in).map(RuleText::name).toList();
   }
 
-  /** Returns whether a rule matches facts of a type. */
+  /** Returns whether any enabled rule matches facts of the given type. */
   public boolean matches(Class<? extends Record> fact) {
     return match(inForce(), fact);
   }
 
-  /** Returns whether a rule beside the built-in ones matches conclusions about places. */
+  /** Returns whether any supplementary rule matches on placement conclusions. */
   public boolean matchesPlacing() {
     return Vocabulary.PLACING.stream().anyMatch(demand -> match(texts(), demand));
   }
@@ -298,12 +307,15 @@ public final class CompiledPolicy {
         .anyMatch(pattern -> Vocabulary.isNamed(fact, pattern.type()));
   }
 
-  /** Returns the rules beside the built-in ones, as written. */
+  /**
+   * Returns the enabled rules that supplement the built-in ones; empty if the file overrides
+   * built-in rules.
+   */
   private List<RuleText> texts() {
     return changesBuiltIn() ? List.of() : inForce();
   }
 
-  /** Returns the rules that are not switched off, as written. */
+  /** Returns the syntax trees of the enabled rules. */
   List<RuleText> inForce() {
     return policy.rules().stream().filter(RuleText::on).toList();
   }

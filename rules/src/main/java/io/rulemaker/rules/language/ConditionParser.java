@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads the conditions after {@code when}. */
+/** Parses the conditions after {@code when}. */
 final class ConditionParser {
   private static final Set<String> WORDS =
       Set.of("and", "or", "not", "exists", "forall", "accumulate", "then", "end");
@@ -137,7 +137,10 @@ final class ConditionParser {
     return new Pattern(binding, type, constraints, source, first.line());
   }
 
-  /** Refuses words that join or negate only in other languages, or have another spelling here. */
+  /**
+   * Rejects operators and keywords that come from other languages, are misplaced, or are spelled
+   * differently here.
+   */
   private void checkWord(Token first) {
     String word = first.text().toLowerCase(java.util.Locale.ROOT);
     if (first.kind() == Kind.NAME && !first.is(word) && WORDS.contains(word)) {
@@ -174,7 +177,10 @@ final class ConditionParser {
     }
   }
 
-  /** {@code $n : Number( intValue > 2 ) from accumulate( … )}. */
+  /**
+   * Translates the form {@code $n : Number( intValue > 2 ) from accumulate( … )} into a plain
+   * accumulate.
+   */
   private static Condition reducedTo(
       String binding, Accumulate accumulate, List<Constraint> constraints) {
     Reduction only = accumulate.functions().get(0);
@@ -241,7 +247,7 @@ final class ConditionParser {
     return new Reduction(binding, function.text(), argument, first.line());
   }
 
-  /** Reads comma-separated constraints and the closing parenthesis. */
+  /** Parses comma-separated constraints and the closing parenthesis. */
   private List<Constraint> constraints() {
     List<Constraint> all = new ArrayList<>();
     if (in.take(")")) {
@@ -292,7 +298,10 @@ final class ConditionParser {
     return new Constraint(binding, bound, bound == expression ? null : expression, first.line());
   }
 
-  /** Returns the named part of an expression: in {@code $c : count > 3}, the count. */
+  /**
+   * Returns the part of an expression that a binding refers to: {@code count} in {@code $c : count
+   * > 3}.
+   */
   private static Expression named(Expression expression) {
     if (expression instanceof Binary binary
         && (ExpressionParser.compares(binary.operator())

@@ -4,11 +4,13 @@ import io.rulemaker.rules.language.Token.Kind;
 import java.util.List;
 import java.util.Set;
 
-/** The position of a parser among the tokens of a policy. */
+/** The parser's position in the token stream of a policy. */
 final class Cursor {
   private static final Set<String> STATEMENTS = Set.of("rule", "import", "package");
 
-  /** Deepest accepted nesting: far more than real policies have, and a limit for the stack. */
+  /**
+   * The maximum nesting depth. Prevents stack overflow and is far above what real policies need.
+   */
   private static final int MAX_DEPTH = 100;
 
   private final List<Token> tokens;
@@ -23,7 +25,7 @@ final class Cursor {
     return at;
   }
 
-  /** Returns the tokens from a position up to the current one. */
+  /** Returns the tokens from the given position up to the current one. */
   List<Token> from(int begin) {
     return tokens.subList(begin, at);
   }
@@ -42,7 +44,7 @@ final class Cursor {
     return token;
   }
 
-  /** Takes the next token if it is this word or sign. */
+  /** Consumes the next token if it is the given word or symbol. */
   boolean take(String word) {
     boolean there = peek().is(word);
     if (there) {
@@ -60,7 +62,7 @@ final class Cursor {
     }
   }
 
-  /** Reads a name that may have dots, and a star at its end. */
+  /** Parses a dotted name that may end with an asterisk. */
   String dotted(String what) {
     StringBuilder name = new StringBuilder();
     do {
@@ -73,7 +75,7 @@ final class Cursor {
     return name.toString();
   }
 
-  /** Skips to what looks like the next statement, after a mistake. */
+  /** Recovers from a syntax error by skipping to the likely start of the next statement. */
   void skipToStatement() {
     while (peek().kind() != Kind.END_OF_FILE
         && !(STATEMENTS.contains(peek().text())

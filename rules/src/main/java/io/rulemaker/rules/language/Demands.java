@@ -21,11 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Checks and compiles conclusions: each value must have the right type and a valid range. */
+/** Type-checks and compiles conclusions. Each argument must have the right type and be in range. */
 final class Demands {
   private static final long INFINITY = 1_000_000;
 
-  /** Parameters that are not negative. */
+  /** Parameters that must not be negative. */
   private static final List<String> COUNTS =
       List.of(
           Words.word(FailureLimit.class, "threshold"), Words.word(CapacityDemand.class, "amount"));
@@ -40,7 +40,7 @@ final class Demands {
     this.warnings = warnings;
   }
 
-  /** Compiles a conclusion; its value is null if one of its parts is missing. */
+  /** Compiles a conclusion. It evaluates to null if a required argument is missing. */
   Code compile(Conclusion conclusion, Scope scope, Frame frame) {
     New made = conclusion.demand();
     boolean builtIn = vocabulary.ofBuiltInRules();
@@ -85,7 +85,10 @@ final class Demands {
     return new Code(new Type(type, null), facts -> make(constructor, bodies, builtIn, facts));
   }
 
-  /** Evaluates a part of a demand; if that fails, the facts that the part uses are reported. */
+  /**
+   * Evaluates an argument of a conclusion. On failure, the error identifies the facts that the
+   * argument uses.
+   */
   private static Object blaming(int[] places, Code.Body body, Object[] facts) {
     try {
       return body.of(facts);
@@ -94,7 +97,10 @@ final class Demands {
     }
   }
 
-  /** Finds the function that makes a record, such as {@code QuorumVerdict.run()}. */
+  /**
+   * Finds the factory method of a record, such as {@code QuorumVerdict.run()}, falling back to a
+   * constructor.
+   */
   private static Executable ofBuiltInRules(Class<?> type, New made) {
     String name = made.type().substring(made.type().lastIndexOf('.') + 1);
     return Arrays.stream(type.getMethods())
@@ -219,7 +225,7 @@ final class Demands {
     };
   }
 
-  /** Returns what to write instead of a value of the wrong type. */
+  /** Returns the suggested fix for a value of the wrong type. */
   private static String remedy(
       Class<?> type,
       Executable constructor,
@@ -249,7 +255,10 @@ final class Demands {
     return wanted.is(Type.MAP) ? "write Map.of( $node, 100 )" : "give " + wanted;
   }
 
-  /** Returns what is wrong with a value, or null. Calculated scores may exceed the largest one. */
+  /**
+   * Returns an error message for an invalid value, or null if it is valid. Unlike literal scores,
+   * computed scores may exceed infinity.
+   */
   private static String wrong(Class<?> type, String name, Object value, boolean written) {
     String word = Words.word(type, name);
     List<String> words = Words.of(word, written);
@@ -292,7 +301,7 @@ final class Demands {
     return null;
   }
 
-  /** Returns the spelling of a word in the vocabulary, whatever the case of its letters. */
+  /** Returns the canonical spelling of an allowed value, matched case-insensitively. */
   private static String known(List<String> words, Object value) {
     return words.stream().filter(value.toString()::equalsIgnoreCase).findFirst().orElseThrow();
   }
@@ -319,7 +328,9 @@ final class Demands {
       throw new Fault(
           "[" + Texts.shortened(value.toString()) + "] is no " + name + "; give another value");
     }
-    return value instanceof String text ? Texts.printable(text) : value; // it appears in logs
+    return value instanceof String text
+        ? Texts.printable(text)
+        : value; // sanitized because it appears in logs
   }
 
   private static int whole(Number number, long bound) {
@@ -327,9 +338,9 @@ final class Demands {
   }
 
   /**
-   * Makes a demand.
+   * Instantiates a conclusion, or returns null if a required argument is missing.
    *
-   * @param partial whether parts that are objects may be missing, as in built-in rules
+   * @param partial whether non-primitive arguments may be null, as in built-in rules
    */
   private static Object make(
       Executable constructor, Code.Body[] arguments, boolean partial, Object[] facts) {

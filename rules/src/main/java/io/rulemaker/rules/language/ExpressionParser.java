@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads expressions, and the short forms that patterns allow: {@code hour >= 8 && < 18}. */
+/**
+ * Parses expressions, including the abbreviated forms that patterns allow: {@code hour >= 8 && <
+ * 18}.
+ */
 final class ExpressionParser {
   private static final Set<String> COMPARISONS =
       Set.of(
@@ -41,14 +44,14 @@ final class ExpressionParser {
 
   private final Cursor in;
 
-  /** The left side of the last comparison, which the next one may omit. */
+  /** The left operand of the previous comparison, which the next comparison may omit. */
   private Expression compared;
 
   ExpressionParser(Cursor in) {
     this.in = in;
   }
 
-  /** Returns whether an operator compares. */
+  /** Returns whether an operator is a comparison operator. */
   static boolean compares(String operator) {
     return COMPARISONS.contains(operator);
   }
@@ -131,7 +134,7 @@ final class ExpressionParser {
     return new Binary(operator.text(), left, sum(), operator.line());
   }
 
-  /** Reads {@code str[startsWith] "x"}. */
+  /** Parses {@code str[startsWith] "x"}. */
   private Expression textTest(Expression left) {
     in.expect("[", "after [str]");
     Token test = in.next();

@@ -18,9 +18,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Checks and compiles the expressions of one rule with the vocabulary. */
+/** Type-checks the expressions of one rule against the vocabulary and compiles them. */
 final class Expressions {
-  /** Limits far above those of real policies, which bound time and stack. */
+  /** Size limits that bound compile time and stack depth, far above what real policies need. */
   private static final int MAX_PARTS = 2000;
 
   private static final int MAX_DEPTH = 300;
@@ -30,16 +30,19 @@ final class Expressions {
   private final Comparisons comparisons;
   private final Calculations calculations;
 
-  /** The size and depth of the current expression, with those of the names that it uses. */
+  /**
+   * The size and depth of the current expression, including the definitions of the names that it
+   * uses.
+   */
   private int parts;
 
   private int depth;
 
   /**
-   * Compiles the expressions of one rule.
+   * Creates a compiler for the expressions of one rule.
    *
-   * @param guarded whether the rule checks texts before it uses them as numbers
-   * @param warnings takes warnings with their lines
+   * @param guarded whether the rule validates strings before it uses them as numbers
+   * @param warnings receives each warning with its line number
    */
   Expressions(Names vocabulary, boolean guarded, BiConsumer<Integer, String> warnings) {
     this.vocabulary = vocabulary;
@@ -48,7 +51,7 @@ final class Expressions {
     this.calculations = new Calculations(this, warnings);
   }
 
-  /** Compiles a condition, which must be true or false. */
+  /** Compiles a condition, which must be boolean. */
   Code condition(Expression expression, Scope scope, Frame frame) {
     Code code = compile(expression, scope, frame);
     if (!code.type().fits(Type.BOOLEAN)) {
@@ -64,7 +67,10 @@ final class Expressions {
     return code;
   }
 
-  /** Returns the comparison that was probably meant by a value that stands alone. */
+  /**
+   * Suggests the comparison that was probably intended where a non-boolean value is used as a
+   * condition.
+   */
   private static String comparison(Expression expression, Type type, Scope scope) {
     Class<?> subject =
         scope.subject() == null ? Object.class : scope.subject().in(new Frame()).type().raw();
@@ -85,7 +91,7 @@ final class Expressions {
   /**
    * Compiles an expression.
    *
-   * @throws Refusal if it uses an unknown name, or types that do not fit
+   * @throws Refusal if it uses an unknown name or incompatible types
    */
   Code compile(Expression expression, Scope scope, Frame frame) {
     parts = depth == 0 ? 1 : parts + 1;
@@ -202,7 +208,10 @@ final class Expressions {
     return part;
   }
 
-  /** Returns the dotted name of a possible type; null if it begins with a known name. */
+  /**
+   * Returns the expression as a dotted name that may denote a type, or null if it starts with a
+   * name in scope.
+   */
   static String path(Expression expression, Scope scope) {
     if (expression instanceof Name name) {
       boolean known =
@@ -261,7 +270,7 @@ final class Expressions {
     if (at >= 0) {
       return type.getEnumConstants()[at];
     }
-    // Operators still use the older names of these values.
+    // Users may still write the legacy role names.
     String meant =
         name.equalsIgnoreCase("MASTER")
             ? "PROMOTED"
@@ -287,7 +296,7 @@ final class Expressions {
               + of.type()
               + " and no "
               + cast.type()
-              + "; write calculations.number( … ) for a number");
+              + "; write number( … ) for a number");
     }
     return cast.type().matches("int|long|short")
         ? new Code(
@@ -340,7 +349,7 @@ final class Expressions {
   private Code logical(Binary binary, Scope scope, Frame frame) {
     Code left = condition(binary.left(), scope, frame);
     Code right = condition(binary.right(), scope, frame);
-    // One side of "or" and "and" can decide even if the value of the other one is missing.
+    // One operand of "or" or "and" can determine the result even if the other is missing.
     Boolean deciding = binary.operator().equals("||");
     return new Code(
         Type.BOOLEAN,

@@ -12,13 +12,13 @@ import org.drools.model.functions.PredicateInformation;
 import org.drools.model.functions.PredicateN;
 import org.drools.model.impl.ModelComponent;
 
-/** Makes a compiled expression a constraint of the rule engine. */
+/** Adapts a compiled expression to a rule engine constraint. */
 final class FactTest extends AbstractSingleConstraint {
   private final Variable<?>[] variables;
   private final PredicateN predicate;
 
   /**
-   * A constraint.
+   * Creates a constraint.
    *
    * @param id identifies the constraint
    * @param variables the facts that it uses, in order

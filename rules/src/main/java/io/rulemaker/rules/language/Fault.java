@@ -2,18 +2,21 @@ package io.rulemaker.rules.language;
 
 import java.util.Arrays;
 
-/** An expression has no value for certain facts, so its rule cannot be applied. */
+/**
+ * Thrown when an expression cannot be evaluated for certain facts, so that its rule cannot be
+ * applied.
+ */
 final class Fault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int[] places;
 
-  /** Says what [value] is wrong, and what to do. */
+  /** Creates a fault whose message states the problem, the offending [value] and the remedy. */
   Fault(String message) {
     this(message, null);
   }
 
-  /** A fault that only some facts caused: those at these places of the frame. */
+  /** Creates a fault caused only by the facts at the given indexes of the frame. */
   Fault(String message, int[] places) {
     super(Texts.printable(message), null, false, false);
     this.places = places;

@@ -3,7 +3,10 @@ package io.rulemaker.rules.language;
 import java.util.List;
 import java.util.Map;
 
-/** Knows words and signs of other languages, and what to write here instead. */
+/**
+ * Recognizes words and operators of other languages and suggests their equivalents in the policy
+ * language.
+ */
 final class ForeignSyntax {
   private static final Map<String, String> OPERATORS =
       Map.ofEntries(
@@ -24,7 +27,7 @@ final class ForeignSyntax {
   private static final Map<String, String> BETWEEN_CONSTRAINTS =
       Map.of("and", "&&, or a comma", "or", "||", "&", "&&", "|", "||", ";", "a comma");
 
-  /** Other words for a node. */
+  /** Synonyms for "node". */
   private static final List<String> NODES = List.of("host", "hostname", "server", "machine");
 
   private static final List<String> DAYS =
@@ -32,12 +35,12 @@ final class ForeignSyntax {
 
   private ForeignSyntax() {}
 
-  /** Returns the word of this language for one of another; otherwise the word itself. */
+  /** Returns the policy language's term for a known synonym, otherwise the word itself. */
   static String name(String word) {
     return NODES.contains(word) ? "node" : word;
   }
 
-  /** Refuses a sign or word that compares in other languages, but not here. */
+  /** Rejects a comparison operator of another language. */
   static void checkOperator(Token token) {
     String here = OPERATORS.get(token.text());
     if (here != null && token.kind() != Token.Kind.TEXT) {
@@ -45,7 +48,7 @@ final class ForeignSyntax {
     }
   }
 
-  /** Refuses a sign or word that joins constraints in other languages, but not here. */
+  /** Rejects a logical operator or separator of another language between constraints. */
   static void checkJoin(Token token) {
     String here = BETWEEN_CONSTRAINTS.get(token.text());
     if (here != null && token.kind() != Token.Kind.TEXT) {
@@ -53,7 +56,7 @@ final class ForeignSyntax {
     }
   }
 
-  /** Returns what to write instead of a text where a number is required. */
+  /** Returns the suggested fix for a string used where a number is required. */
   static String number(Object text) {
     if (Numbers.of(text) != null) {
       return "write " + Numbers.of(text) + " without quotes";

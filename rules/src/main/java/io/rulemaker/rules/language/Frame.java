@@ -8,7 +8,7 @@ import org.drools.model.Variable;
 final class Frame {
   private final List<Variable<?>> variables = new ArrayList<>();
 
-  /** Returns the place of a fact, which is added on first use. */
+  /** Returns the index of a fact, adding the fact on first use. */
   int place(Variable<?> variable) {
     int place = variables.indexOf(variable);
     if (place < 0) {

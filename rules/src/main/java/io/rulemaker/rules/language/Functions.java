@@ -11,23 +11,24 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The functions that a policy may call. Each depends only on its arguments, changes nothing, and
- * ends soon. With a missing argument the result is missing, too.
+ * The functions that a policy may call. Each is pure and runs in bounded time. If an argument is
+ * missing, so is the result.
  */
 final class Functions {
-  /** Evaluates a function; the first argument of a method is its object. */
+  /** Evaluates a function. For a method, the first argument is the receiver. */
   interface Body {
     Object of(Object[] arguments);
   }
 
   /**
-   * A function.
+   * The signature and implementation of a function.
    *
-   * @param parameters a letter for each: t text, n number, b boolean, l list, m map, o anything; *
-   *     at the end for any number of anything
+   * @param parameters one letter per parameter: t for text, n for number, b for boolean, l for
+   *     list, m for map, o for any type; a trailing * accepts any number of further arguments of
+   *     any type
    */
   record Function(String parameters, Type result, Body body) {
-    /** Returns the type of a parameter; null if there is none at this place. */
+    /** Returns the type of the parameter at the given index, or null if there is none. */
     Type parameter(int place) {
       if (place >= parameters.length()) {
         return parameters.endsWith("*") ? Type.ANY : null;
@@ -76,12 +77,14 @@ final class Functions {
         (a, b) -> java.util.stream.Stream.concat(a.stream(), b.stream()).toList());
   }
 
-  /** Returns the functions of this name, such as {@code Math.max} or {@code text.startsWith}. */
+  /**
+   * Returns the overloads with the given name, such as {@code Math.max} or {@code text.startsWith}.
+   */
   static List<Function> named(String name) {
     return ALL.getOrDefault(name, List.of());
   }
 
-  /** Returns the names with a prefix, without that prefix. */
+  /** Returns the function names that start with a prefix, with the prefix removed. */
   static List<String> names(String begin) {
     return ALL.keySet().stream()
         .filter(name -> name.startsWith(begin))
@@ -273,7 +276,7 @@ final class Functions {
     return map;
   }
 
-  /** Returns an element of a list by number or of a map by key; null if there is none. */
+  /** Returns a list element by index or a map value by key, or null if there is none. */
   static Object element(Object of, Object key) {
     if (of instanceof Map<?, ?> map) {
       return key == null ? null : map.get(key);
@@ -284,7 +287,7 @@ final class Functions {
     return null;
   }
 
-  /** Returns whether a text has this part, a list this element, or a map this key. */
+  /** Returns whether a string contains the substring, a list the element, or a map the key. */
   static boolean contains(Object of, Object part) {
     if (of instanceof Map<?, ?> map) {
       return contains(map.keySet(), part);
@@ -303,7 +306,9 @@ final class Functions {
         : java.util.Objects.equals(a, b);
   }
 
-  /** Applies a function to the values of all matches; returns null if it has no result. */
+  /**
+   * Applies an aggregate function to the values of all matches. Returns null if there is no result.
+   */
   static Object reduce(String function, List<Object> values) {
     List<Object> present = values.stream().filter(value -> value != null).toList();
     List<Number> numbers =
@@ -324,11 +329,11 @@ final class Functions {
     };
   }
 
-  /** The functions that {@code accumulate} can apply to all matches. */
+  /** The aggregate functions available in {@code accumulate}. */
   static final Set<String> REDUCTIONS =
       Set.of("count", "sum", "average", "min", "max", "collectList", "collectSet");
 
-  /** Compares numbers by value and all else as text. */
+  /** Compares numbers by value and all other values as strings. */
   static int compare(Object a, Object b) {
     return a instanceof Number x && b instanceof Number y
         ? Numbers.compare(x, y)

@@ -15,21 +15,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds nodes and resources that a rule names in quotes, and that a cluster does not have. */
+/**
+ * Finds string literals in a rule that name nodes or resources that do not exist in the cluster.
+ */
 final class NamedThings {
   private final Map<String, Collection<String>> known;
   private final List<Refusal> unknown = new ArrayList<>();
 
   /**
-   * A cluster.
+   * Creates a checker for one cluster.
    *
-   * @param known the names of its nodes and resources, by {@code node} and {@code resource}
+   * @param known the names that exist in the cluster, under the keys {@code node} and {@code
+   *     resource}
    */
   NamedThings(Map<String, Collection<String>> known) {
     this.known = known;
   }
 
-  /** Returns the unknown names in a rule, each with the name that was probably meant. */
+  /** Returns a diagnostic for each unknown name in a rule, with a suggested correction. */
   List<Refusal> unknownIn(RuleText rule) {
     RuleLint.patterns(rule.conditions()).forEach(this::lookAt);
     rule.conclusions().forEach(this::lookAt);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The facts and demands that a policy file can use, by the names that it imports. */
+/** Resolves the fact and conclusion types that a policy file can use, based on its imports. */
 final class Names {
   private static final List<Class<?>> WORDS =
       List.of(
@@ -31,7 +31,7 @@ final class Names {
 
   private static final String ROOT = "io.rulemaker.rules.";
 
-  /** The parts of the vocabulary; the first three are those of operators' rules. */
+  /** The subpackages of the vocabulary. The first three are intended for user rules. */
   private static final List<String> PARTS =
       List.of("fact", "place", "demand", "observe", "act", "order", "fence", "control", "report");
 
@@ -51,10 +51,10 @@ final class Names {
   private final List<Class<?>> types = new ArrayList<>();
 
   /**
-   * Reads the imports of a file.
+   * Resolves the imports of a file.
    *
-   * @param builtIn whether the file changes built-in rules, which match and conclude more
-   * @param problems takes the imports that are refused
+   * @param builtIn whether the file overrides built-in rules, which have access to more types
+   * @param problems receives an error for each rejected import
    */
   Names(List<Import> imports, boolean builtIn, List<Refusal> problems) {
     this.builtIn = builtIn;
@@ -77,7 +77,7 @@ final class Names {
     }
   }
 
-  /** Returns the record with this simple name from any part of the vocabulary, if there is one. */
+  /** Returns the record type with this simple name from any vocabulary package, if there is one. */
   static Optional<Class<? extends Record>> record(String name) {
     return PARTS.stream()
         .<Class<?>>map(part -> load(ROOT + part + "." + name))
@@ -86,12 +86,15 @@ final class Names {
         .findFirst();
   }
 
-  /** Whether the file changes built-in rules. */
+  /** Returns whether the file overrides built-in rules. */
   boolean ofBuiltInRules() {
     return builtIn;
   }
 
-  /** Refuses an import, but imports the type that was probably meant, to report the error once. */
+  /**
+   * Returns the error for an invalid import. Imports the type that was probably intended, to avoid
+   * follow-up errors.
+   */
   private Refusal unknownImport(Import wanted) {
     String name = wanted.name();
     String simple = name.substring(name.lastIndexOf('.') + 1);
@@ -123,7 +126,7 @@ final class Names {
                         + "fact.*, place.* and demand.*, and java.util.List, Set and Map"));
   }
 
-  /** Returns a record or enum of the vocabulary by its full name, or null. */
+  /** Returns the vocabulary record or enum with the given fully qualified name, or null. */
   private static Class<?> load(String name) {
     if (!name.matches("io\\.rulemaker\\.rules\\.[a-z]+(\\.[A-Z][A-Za-z]*){1,2}")
         || !PARTS.contains(name.substring(ROOT.length()).split("\\.")[0])) {
@@ -135,7 +138,7 @@ final class Names {
       Class<?> type = Class.forName(binary, false, Names.class.getClassLoader());
       return type.isRecord() || type.isEnum() ? type : null;
     } catch (ClassNotFoundException | LinkageError e) {
-      // If the file system ignores case, a name in other case is a linkage error.
+      // On a case-insensitive file system, a name with the wrong case causes a LinkageError.
       return null;
     }
   }
@@ -144,7 +147,7 @@ final class Names {
     return Stream.of(Vocabulary.FACTS, Vocabulary.DEMANDS, WORDS).flatMap(List::stream);
   }
 
-  /** Returns the record or enum of a name, with or without its package; null if there is none. */
+  /** Resolves a simple or qualified name to a record or enum, or returns null if there is none. */
   Class<?> find(String name) {
     Class<?> full = load(name);
     if (full != null) {
@@ -166,10 +169,10 @@ final class Names {
   }
 
   /**
-   * Returns the record of a name.
+   * Resolves a name to a record type.
    *
-   * @param what {@code fact} or {@code demand}, for messages
-   * @throws Refusal with a proposal, if there is none
+   * @param what {@code fact} or {@code demand}, used in error messages
+   * @throws Refusal with a suggested correction, if there is no such record
    */
   Class<?> record(String name, String what, int line) {
     Class<?> type = find(name);
@@ -197,7 +200,7 @@ final class Names {
             + ClosestWord.proposal(name, names, "docs/reference/vocabulary.md lists them"));
   }
 
-  /** Returns the type of a name that is not imported; null if there is none. */
+  /** Looks up a type by simple name regardless of the imports. Returns null if there is none. */
   private Class<?> notImported(String name) {
     return Stream.concat(
             all().filter(each -> each.getSimpleName().equals(name)),
@@ -209,7 +212,7 @@ final class Names {
         .orElse(null);
   }
 
-  /** Returns what was probably meant by a word that is no type. */
+  /** Returns a suggested correction for a name that does not resolve to a type. */
   String proposalForWord(String word) {
     Class<?> hidden = find(word) == null ? notImported(word) : null;
     return hidden != null
@@ -225,7 +228,7 @@ final class Names {
     return Arrays.stream(record.getRecordComponents()).map(RecordComponent::getName).toList();
   }
 
-  /** Returns the component of a fact that fits a parameter of a demand. */
+  /** Returns the component of a fact that best matches a parameter of a conclusion. */
   static String componentFor(Class<?> fact, Class<?> demand, String parameter) {
     List<String> components = components(fact);
     String meaning = meaning(demand, parameter);
@@ -240,7 +243,10 @@ final class Names {
         .orElse(components.get(0));
   }
 
-  /** Returns {@code node} or {@code resource} if a component holds the name of one; else null. */
+  /**
+   * Returns {@code node} or {@code resource} if a component holds a node or resource name,
+   * otherwise null.
+   */
   static String meaning(Class<?> record, String component) {
     if (component.equals("node") || record == ClusterNode.class && component.equals("name")) {
       return "node";

@@ -3,8 +3,8 @@ package io.rulemaker.rules.language;
 import java.math.BigDecimal;
 
 /**
- * Numbers in policies, whole or with a fraction. Results beyond the largest number become the
- * largest number; nothing overflows.
+ * Integer and floating-point arithmetic for policies. Integer results saturate instead of
+ * overflowing.
  */
 final class Numbers {
   private static final long INFINITY = 1_000_000;
@@ -22,7 +22,10 @@ final class Numbers {
     }
   }
 
-  /** Returns the number in a text, or null; never throws. {@code INFINITY} is 1000000. */
+  /**
+   * Converts a value to a number, or returns null if it is not numeric. Never throws. {@code
+   * INFINITY} is 1000000.
+   */
   static Number of(Object value) {
     if (value == null || value instanceof Number) {
       return (Number) value;

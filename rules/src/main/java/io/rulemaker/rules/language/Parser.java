@@ -13,13 +13,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reads a policy file: package, imports, and rules whose conditions {@link ConditionParser} reads.
+ * Parses a policy file: package, imports and rules. Conditions are parsed by {@link
+ * ConditionParser}.
  */
 final class Parser {
-  /** Attributes that control the firing order, which has no effect here. */
+  /** Attributes that control firing order. They are accepted but have no effect. */
   private static final Set<String> WITHOUT_EFFECT = Set.of("salience", "no-loop", "lock-on-active");
 
-  /** Annotation of built-in rules that protect data; a change of such a rule needs another one. */
+  /**
+   * The annotation on built-in rules that protect data. An override of such a rule must be
+   * annotated with {@code EndangersData}.
+   */
   private static final String PROTECTS = "ProtectsData";
 
   private static final String ENDANGERS = "EndangersData";
@@ -27,7 +31,7 @@ final class Parser {
   private final Cursor in;
   private final List<Refusal> problems;
 
-  /** Whether the file changes built-in rules. */
+  /** Whether the file overrides built-in rules. */
   private boolean builtIn;
 
   private Parser(Cursor in, List<Refusal> problems) {
@@ -35,7 +39,10 @@ final class Parser {
     this.problems = problems;
   }
 
-  /** Reads a file; a part that cannot be read is skipped and added to the problems. */
+  /**
+   * Parses a file. A statement with a syntax error is skipped, and the error is added to {@code
+   * problems}.
+   */
   static PolicyFile parse(String text, List<Refusal> problems) {
     try {
       return new Parser(new Cursor(Tokens.of(text)), problems).file();

@@ -6,13 +6,13 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 
-/** Compiles access to parts of values: components of facts, and properties such as {@code size}. */
+/** Compiles member access: components of facts, and properties such as {@code size}. */
 final class Parts {
   private Parts() {}
 
   /**
-   * Returns the access to a component of a record, a method of an enum of the vocabulary, or a
-   * property such as {@code size}; else null.
+   * Compiles access to a record component, a method of a vocabulary type, or a property such as
+   * {@code size}. Returns null if there is no such member.
    */
   static Code part(Code of, String name) {
     if (of.type().raw().isRecord()) {

@@ -15,16 +15,21 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Finds patterns that match no fact, whatever happens: their tests exclude each other. */
+/**
+ * Detects patterns that can never match, for example because their tests are mutually exclusive.
+ */
 final class PatternLint {
-  /** The first and last value of each part of a time. */
+  /** The minimum and maximum value of each time field. */
   private static final Map<String, List<Integer>> TIMES =
       Map.of("hour", List.of(0, 23), "minute", List.of(0, 59), "weekday", List.of(1, 7));
 
   private final Class<?> type;
   private final BiConsumer<Integer, String> warnings;
 
-  /** What the tests so far leave of a component, and which of them set its bounds. */
+  /**
+   * The range of values that the tests so far allow for a component, and the tests that set its
+   * bounds.
+   */
   private static final class Range {
     private double low = Double.NEGATIVE_INFINITY;
     private double high = Double.POSITIVE_INFINITY;
@@ -41,7 +46,7 @@ final class PatternLint {
         case ">=" -> from(test, value);
         case "<" -> to(test, Math.nextDown(value));
         case "<=" -> to(test, value);
-        default -> {} // the other operators leave more than one range
+        default -> {} // other operators do not define a single range
       }
     }
 
@@ -65,10 +70,10 @@ final class PatternLint {
   }
 
   /**
-   * Looks at patterns of one type.
+   * Creates a linter for patterns of one type.
    *
-   * @param type the fact; null for something else
-   * @param warnings takes the line and what is wrong there
+   * @param type the fact type, or null if the pattern does not match a fact
+   * @param warnings receives each warning with its line number
    */
   PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
     this.type = type;
@@ -94,7 +99,7 @@ final class PatternLint {
     }
   }
 
-  /** Takes apart what is joined by {@code &&}. */
+  /** Splits a conjunction ({@code &&}) into its operands. */
   private static void split(Expression test, List<Binary> into) {
     if (test instanceof Binary binary) {
       if (binary.operator().equals("&&")) {
@@ -115,7 +120,7 @@ final class PatternLint {
       range.high = all.get(1);
     }
     if (range.isEmpty()) {
-      return; // said already
+      return; // already reported
     }
     range.narrow(test, value.doubleValue());
     Binary other = range.lowest == test ? range.highest : range.lowest;
@@ -170,7 +175,10 @@ final class PatternLint {
     }
   }
 
-  /** Components of facts have values, unless their type allows for none. */
+  /**
+   * Returns whether the expression is a fact component that is never null. Only {@code Boolean}
+   * components are nullable.
+   */
   private boolean alwaysHasValue(Expression compared) {
     return type != null
         && type.isRecord()

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds rules that would fire for ever: their conclusions let them fire again, each time with
- * another value, or remove their own reason.
+ * Detects rules that would fire forever, because their conclusions either trigger them again with a
+ * new value each time or invalidate their own conditions.
  */
 public final class Recursion {
   private final Map<RuleText, String> files = new LinkedHashMap<>();
@@ -29,9 +29,9 @@ public final class Recursion {
     policies.forEach(policy -> policy.inForce().forEach(rule -> files.put(rule, policy.file())));
   }
 
-  /** Returns the rules of a set that would not end, as {@code file:line: what; remedy}. */
+  /** Returns an error for each non-terminating rule, as {@code file:line: problem; remedy}. */
   public static List<String> problems(Collection<CompiledPolicy> policies) {
-    // Rules that replace built-in ones see only the conclusions of their own package.
+    // Rules that override built-in ones see only the conclusions of their own package.
     return policies.stream()
         .collect(
             Collectors.groupingBy(
@@ -77,7 +77,10 @@ public final class Recursion {
     return problems;
   }
 
-  /** Returns all types that may follow from a fact of this type, itself included. */
+  /**
+   * Returns all types that can be derived, directly or indirectly, from a fact of this type,
+   * including the type itself.
+   */
   private Set<String> ledTo(String type) {
     Set<String> known = new HashSet<>(Set.of(type));
     boolean more = true;
@@ -114,7 +117,7 @@ public final class Recursion {
     return denials;
   }
 
-  /** Returns whether a value may be one that no fact had before. */
+  /** Returns whether an expression may produce a value that does not already occur in a fact. */
   private static boolean isNew(Expression value, List<Condition> conditions) {
     if (value instanceof Name name) {
       return RuleLint.patterns(conditions)

@@ -1,12 +1,12 @@
 package io.rulemaker.rules.language;
 
-/** A policy contains something that is forbidden or cannot be understood. */
+/** A diagnostic for invalid or disallowed policy source, with its line number. */
 final class Refusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int line;
 
-  /** Says what is wrong at a line, counted from 1, and what to do. */
+  /** Creates a diagnostic for a 1-based line. The message states the problem and the remedy. */
   Refusal(int line, String problem) {
     super(Texts.printable(problem), null, false, false);
     this.line = line;

@@ -12,8 +12,9 @@ import io.rulemaker.rules.place.Stickiness;
 import java.util.Set;
 
 /**
- * Finds rules that place a resource by the places of others, such as "at most two in a rack". The
- * place of the resource itself does not change before it is placed.
+ * Detects rules that place a resource relative to the placement of others, such as "at most two per
+ * rack". References to the resource's own location are ignored, because it does not change before
+ * the resource is placed.
  */
 final class RelatedPlaces {
   private static final Set<String> PLACING =
@@ -40,7 +41,9 @@ final class RelatedPlaces {
         || Vocabulary.isNamed(Stickiness.class, pattern.type());
   }
 
-  /** Returns the resource that a demand places, as written: its first value. */
+  /**
+   * Returns the source text of a conclusion's first argument, which is the resource being placed.
+   */
   private static String placed(Conclusion conclusion) {
     return Wording.shown(conclusion.demand().arguments().get(0));
   }

@@ -5,9 +5,15 @@ import org.drools.model.Variable;
 import org.drools.model.functions.Function1;
 import org.drools.model.view.BindViewItem1;
 
-/** The facts of one match under an [accumulate] as one value: an array in their order. */
+/**
+ * Binds the facts of one {@code accumulate} match to a single value: an array of the facts in
+ * order.
+ */
 record RowBinding(Variable<Object[]> row, Variable<?>[] facts) implements Binding {
-  /** Makes a binding of these facts; for a single one the engine requires its own class. */
+  /**
+   * Creates a binding for the given facts. For a single fact, the engine requires its own binding
+   * class.
+   */
   static Binding of(Variable<Object[]> row, Variable<?>[] facts) {
     return facts.length == 1
         ? new BindViewItem1<>(row, fact -> new Object[] {fact}, facts[0], null, null)

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.kie.api.runtime.rule.AccumulateFunction;
 
-/** Collects the matches under an [accumulate], from which functions calculate the result later. */
+/**
+ * Collects the matches of an {@code accumulate}. The aggregate functions are applied to them later.
+ */
 public final class Rows implements AccumulateFunction<ArrayList<Object[]>> {
   @Override
   public ArrayList<Object[]> createContext() {
@@ -45,11 +47,11 @@ public final class Rows implements AccumulateFunction<ArrayList<Object[]>> {
 
   @Override
   public void writeExternal(ObjectOutput out) {
-    // It has no state.
+    // No state to write.
   }
 
   @Override
   public void readExternal(ObjectInput in) {
-    // It has no state.
+    // No state to read.
   }
 }

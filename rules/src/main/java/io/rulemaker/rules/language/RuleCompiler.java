@@ -33,7 +33,7 @@ import org.drools.model.patterns.ExistentialPatternImpl;
 import org.drools.model.patterns.PatternImpl;
 import org.drools.modelcompiler.consequence.DroolsImpl;
 
-/** Compiles one branch of a checked rule for the engine. */
+/** Compiles one branch of a parsed rule into an engine rule. */
 final class RuleCompiler {
   private final RuleGuard guard;
   private final RuleText rule;
@@ -44,7 +44,7 @@ final class RuleCompiler {
   private int names;
 
   /**
-   * Prepares a rule of a file.
+   * Creates a compiler for one branch of a rule.
    *
    * @param id identifies the branch in the file
    */
@@ -63,13 +63,13 @@ final class RuleCompiler {
     this.demands = demands;
   }
 
-  /** The matches so far, in order: conditions for the engine, and the facts that they bind. */
+  /** The engine conditions compiled so far, in order, and the facts that they bind. */
   private record Matches(List<org.drools.model.Condition> conditions, List<Variable<?>> facts) {
     Matches() {
       this(new ArrayList<>(), new ArrayList<>());
     }
 
-    /** Returns a new list of conditions after these facts. */
+    /** Returns an empty nested condition list that inherits the facts bound so far. */
     Matches inner() {
       return new Matches(new ArrayList<>(), new ArrayList<>(facts));
     }
@@ -84,7 +84,7 @@ final class RuleCompiler {
   /**
    * Compiles the branch.
    *
-   * @throws Refusal with the line, if the branch is not allowed or makes no sense
+   * @throws Refusal with the line number, if the branch is invalid
    */
   Rule compile(String packageName, List<Condition> branch) {
     Scope scope = new Scope();
@@ -247,7 +247,10 @@ final class RuleCompiler {
     return values == null ? List.of() : values;
   }
 
-  /** Makes each part that must hold a constraint of its own, so that the engine can use indexes. */
+  /**
+   * Adds each operand of a conjunction as a separate constraint, so that the engine can use
+   * indexes.
+   */
   private void addConstraint(
       PatternImpl<?> matched, Variable<?> fact, Expression test, Scope within) {
     if (test instanceof Binary both && both.operator().equals("&&")) {
@@ -267,7 +270,10 @@ final class RuleCompiler {
     matched.addConstraint(constraint);
   }
 
-  /** Adds an index, so that the engine finds equal texts without comparing each pair. */
+  /**
+   * Adds an index, so that the engine can join on equal strings without comparing every pair of
+   * facts.
+   */
   private void setIndex(FactTest constraint, Variable<?> fact, Binary equal, Scope within) {
     for (boolean turned : new boolean[] {false, true}) {
       Frame own = new Frame();
@@ -294,7 +300,7 @@ final class RuleCompiler {
     }
   }
 
-  /** Numbers of indexes, which must be unique: the engine identifies indexes by them. */
+  /** Generates index ids, which the engine requires to be unique. */
   private static final java.util.concurrent.atomic.AtomicInteger INDEXES =
       new java.util.concurrent.atomic.AtomicInteger(1_000_000);
 
@@ -350,7 +356,10 @@ final class RuleCompiler {
     }
   }
 
-  /** Compiles a function over all matches; its argument may use facts outside of them, too. */
+  /**
+   * Compiles an aggregate function over all matches. Its argument may also use facts bound outside
+   * the {@code accumulate}.
+   */
   private Code reduced(
       Reduction function, Scope scope, Variable<?>[] matched, Variable<?> rows, Frame frame) {
     if (!Functions.REDUCTIONS.contains(function.function())) {

@@ -1,6 +1,6 @@
 package io.rulemaker.rules.language;
 
-/** A rule failed at run time. */
+/** Thrown when a rule fails at run time. */
 public final class RuleFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,10 @@ public final class RuleFailure extends RuntimeException {
   private final int line;
   private final String rule;
 
-  /** Says with which facts a rule failed at a line of a file, why, and what to do. */
+  /**
+   * Creates the failure of a rule at a line of a file. The message states the facts involved, the
+   * problem and the remedy.
+   */
   RuleFailure(String file, int line, String rule, String what, Throwable cause) {
     super(what, cause, false, false);
     this.file = file;
@@ -21,7 +24,7 @@ public final class RuleFailure extends RuntimeException {
     return file;
   }
 
-  /** Returns the line that failed, from 1. */
+  /** Returns the 1-based line that failed. */
   public int line() {
     return line;
   }

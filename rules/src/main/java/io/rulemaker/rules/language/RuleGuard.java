@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Runs the parts of a rule, and turns any error into a failure of that rule. */
+/** Evaluates the parts of a rule and converts any error into a failure of that rule. */
 final class RuleGuard {
   private final String file;
   private final String rule;
 
-  /** Guards a rule of a file. */
+  /** Creates a guard for the given rule. */
   RuleGuard(String file, String rule) {
     this.file = file;
     this.rule = rule;
@@ -26,7 +26,10 @@ final class RuleGuard {
     return rule;
   }
 
-  /** Evaluates a part; an error becomes a failure of this rule with these facts. */
+  /**
+   * Evaluates a part of the rule. An error is rethrown as a rule failure that lists the facts
+   * involved.
+   */
   <T> T run(int line, Object[] facts, java.util.function.Supplier<T> part) {
     RuleTimes.at(this);
     try {
@@ -47,7 +50,7 @@ final class RuleGuard {
     }
   }
 
-  /** Returns a fact in one line: {@code NodeAttribute node2 free-memory=7.5G}. */
+  /** Formats a fact on one line: {@code NodeAttribute node2 free-memory=7.5G}. */
   private static String shown(Object fact) {
     if (fact instanceof List<?> rows) {
       return rows.size() + " matches";

@@ -22,9 +22,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds rules that are valid but probably not meant as written. */
+/** Detects rules that are valid but probably do not do what the author intended. */
 final class RuleLint {
-  /** Facts that are about a resource on a node. */
+  /** Fact types that describe a resource on a node. */
   private static final List<Class<?>> OF_RESOURCES =
       List.of(Running.class, FailCount.class, LastStart.class);
 
@@ -40,7 +40,7 @@ final class RuleLint {
   }
 
   /**
-   * Returns what looks wrong with a rule that compiled.
+   * Returns the warnings for a rule that compiled successfully.
    *
    * @throws Refusal if the rule can only do harm
    */
@@ -55,7 +55,7 @@ final class RuleLint {
     warnings.add(CompiledPolicy.warning(line, rule, what));
   }
 
-  /** Returns all patterns of conditions, at any depth. */
+  /** Returns all patterns in the conditions, including nested ones. */
   static Stream<Pattern> patterns(List<Condition> conditions) {
     return conditions.stream()
         .flatMap(
@@ -123,7 +123,10 @@ final class RuleLint {
     }
   }
 
-  /** Warns if a resource is judged by a node where something else runs, or failed. */
+  /**
+   * Warns if a conclusion about one resource takes its node from a pattern that matches any
+   * resource.
+   */
   private void lookAtOwner(Conclusion conclusion) {
     List<Expression> values = conclusion.demand().arguments();
     if (values.size() < 2
@@ -156,7 +159,7 @@ final class RuleLint {
         .anyMatch(each -> each != null && Wording.shown(each).matches(".*\\bresource\\b.*"));
   }
 
-  /** Returns whether a name stands for all facts of its type, without any constraint. */
+  /** Returns whether a variable ranges over all facts of its type, without any constraint. */
   private boolean isAny(Expression value) {
     return value instanceof Name name
         && rule.conditions().stream()
@@ -174,7 +177,10 @@ final class RuleLint {
     return pattern.constraints().stream().anyMatch(each -> name.equals(each.binding()));
   }
 
-  /** Warns if two facts with the same constraints also match in reverse. */
+  /**
+   * Rejects an ordering between two patterns with the same constraints, which also match in reverse
+   * and so form a cycle.
+   */
   private void lookAtCircle(Conclusion conclusion) {
     List<Expression> values = conclusion.demand().arguments();
     if (!(values.get(0) instanceof Name first)

@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long each rule of an operator's takes, for a command. The time between two
- * evaluations counts for the rule of the first one: the engine uses most of it to find more facts
- * for that rule.
+ * Profiles user rules for a command. The time between two evaluations is attributed to the rule of
+ * the first, because the engine spends most of it finding further facts for that rule.
  */
 public final class RuleTimes {
   /** The current measurement in this process; null if there is none. */
@@ -27,9 +26,9 @@ public final class RuleTimes {
   }
 
   /**
-   * The time of a rule.
+   * The time spent in one rule.
    *
-   * @param looks the number of combinations of facts that it evaluated
+   * @param looks the number of fact combinations that the rule evaluated
    */
   public record Spent(String file, String rule, long nanos, int looks) {}
 
@@ -38,10 +37,11 @@ public final class RuleTimes {
   }
 
   /**
-   * Measures the rules that run on the calling thread; no other thread may run rules meanwhile.
+   * Profiles the rules that {@code work} runs on the calling thread. No other thread may run rules
+   * in the meantime.
    *
-   * @param clock returns ns from any starting point
-   * @return each rule that evaluated facts, the slowest first
+   * @param clock returns nanoseconds from an arbitrary origin
+   * @return the rules that evaluated facts, slowest first
    */
   public static List<Spent> of(LongSupplier clock, Runnable work) {
     RuleTimes measured = new RuleTimes(clock);
@@ -51,7 +51,8 @@ public final class RuleTimes {
     } finally {
       current = null;
     }
-    Map<String, Spent> sums = new HashMap<>(); // the engine has a rule for each branch of an "or"
+    Map<String, Spent> sums =
+        new HashMap<>(); // merge the engine rules generated for the branches of an "or"
     measured.times.forEach(
         (rule, time) ->
             sums.merge(
@@ -63,7 +64,7 @@ public final class RuleTimes {
     return all;
   }
 
-  /** Notes that a rule evaluates facts; null means that no rule does any more. */
+  /** Records that a rule starts evaluating facts. Null marks the end of evaluation. */
   static void at(RuleGuard rule) {
     RuleTimes measured = current;
     if (measured != null) {

@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** The names that are known at a place in a rule. */
+/** The names that are visible at a point in a rule. */
 final class Scope {
-  /** A named value, which is compiled anew for each expression that uses it. */
+  /** A named value, which is recompiled for each expression that uses it. */
   interface Definition {
     Code in(Frame frame);
   }
@@ -16,7 +16,7 @@ final class Scope {
   private final Set<String> hidden;
   private final Definition subject;
 
-  /** Makes a scope without names. */
+  /** Creates an empty scope. */
   Scope() {
     this(new HashMap<>(), new HashSet<>(), null);
   }
@@ -27,12 +27,18 @@ final class Scope {
     this.subject = subject;
   }
 
-  /** Returns this scope within a fact, whose components are known by name. */
+  /**
+   * Returns a view of this scope in which the components of the given fact are also visible by
+   * name.
+   */
   Scope within(Definition fact) {
     return new Scope(names, hidden, fact);
   }
 
-  /** Returns a scope that also knows these names; names added to it do not appear here. */
+  /**
+   * Returns a nested scope that inherits these names. Names defined in it are not visible in this
+   * scope.
+   */
   Scope inner() {
     return new Scope(new HashMap<>(names), hidden, null);
   }
@@ -52,12 +58,12 @@ final class Scope {
     return names.keySet();
   }
 
-  /** Returns whether a name is known elsewhere in the rule, but not here. */
+  /** Returns whether a name is defined elsewhere in the rule but is not visible here. */
   boolean hides(String name) {
     return hidden.contains(name) && !names.containsKey(name);
   }
 
-  /** Returns the fact whose constraints are being read, or null. */
+  /** Returns the fact whose constraints are being compiled, or null. */
   Definition subject() {
     return subject;
   }

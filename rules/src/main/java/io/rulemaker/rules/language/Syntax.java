@@ -2,28 +2,28 @@ package io.rulemaker.rules.language;
 
 import java.util.List;
 
-/** The syntax tree of a policy file. Lines count from 1. */
+/** The syntax tree of a policy file. Line numbers are 1-based. */
 final class Syntax {
   private Syntax() {}
 
-  /** A file. */
+  /** A parsed policy file. */
   record PolicyFile(String packageName, List<Import> imports, List<RuleText> rules) {}
 
   /**
-   * An import; {@code name} ends in {@code .*} for a whole package, and begins with {@code static }
-   * for the words of an enum.
+   * An import. {@code name} ends in {@code .*} for a whole package, and begins with {@code static }
+   * for the constants of an enum.
    */
   record Import(String name, int line) {}
 
   /**
-   * A rule.
+   * A parsed rule.
    *
    * @param conditions the conditions after {@code when}
    * @param conclusions the conclusions after {@code then}
    * @param ignored attributes that have no effect
-   * @param on false if the rule is switched off: {@code enabled false}
+   * @param on false if the rule is disabled with {@code enabled false}
    * @param endangers whether the rule declares that it may endanger data: {@code @EndangersData}
-   * @param body the tokens of conditions and conclusions, to compare rules
+   * @param body the tokens of the conditions and conclusions, used to compare rules
    */
   record RuleText(
       String name,
@@ -35,7 +35,10 @@ final class Syntax {
       String body,
       int line) {}
 
-  /** One {@code insertLogical( new … )}; {@code insert} if it is not logical. */
+  /**
+   * An {@code insertLogical( new … )} statement, or an {@code insert} statement if {@code logical}
+   * is false.
+   */
   record Conclusion(New demand, boolean logical, int line) {}
 
   /** A condition of a rule. */
@@ -44,19 +47,19 @@ final class Syntax {
   }
 
   /**
-   * A fact of a type for which all constraints hold.
+   * Matches facts of a type that satisfy all constraints.
    *
-   * @param binding the name of the fact, or null
+   * @param binding the variable bound to the fact, or null
    * @param source the expression whose elements are matched instead of facts, or null
    */
   record Pattern(
       String binding, String type, List<Constraint> constraints, Expression source, int line)
       implements Condition {}
 
-  /** One of the comma-separated parts of a pattern: a name for a value, a test, or both. */
+  /** One of the comma-separated parts of a pattern: a variable binding, a test, or both. */
   record Constraint(String binding, Expression bound, Expression test, int line) {}
 
-  /** Conditions joined by a word. */
+  /** Conditions combined by a logical operator or quantifier. */
   record Group(Word word, List<Condition> conditions, int line) implements Condition {
     enum Word {
       AND,
@@ -68,14 +71,14 @@ final class Syntax {
   }
 
   /**
-   * Functions over all matches of a condition.
+   * Applies aggregate functions to all matches of a condition.
    *
-   * @param tests must hold for the results
+   * @param tests the constraints that the results must satisfy
    */
   record Accumulate(Condition source, List<Reduction> functions, List<Constraint> tests, int line)
       implements Condition {}
 
-  /** A function over all matches; {@code argument} may be null. */
+  /** An aggregate function over all matches; {@code argument} may be null. */
   record Reduction(String binding, String function, Expression argument, int line) {}
 
   /** An expression that must hold. */
@@ -87,39 +90,39 @@ final class Syntax {
     int line();
   }
 
-  /** A text, number, boolean, or null. */
+  /** A string, number, boolean or null literal. */
   record Literal(Object value, int line) implements Expression {}
 
-  /** A word that stands alone. */
+  /** An unqualified identifier. */
   record Name(String name, int line) implements Expression {}
 
-  /** {@code of.name}. */
+  /** A member access: {@code of.name}. */
   record Member(Expression of, String name, int line) implements Expression {}
 
-  /** {@code of[key]}. */
+  /** An element access: {@code of[key]}. */
   record Element(Expression of, Expression key, int line) implements Expression {}
 
-  /** {@code of.name( arguments )}; {@code of} is null where a function stands alone. */
+  /** A call: {@code of.name( arguments )}. {@code of} is null for an unqualified function. */
   record Call(Expression of, String name, List<Expression> arguments, int line)
       implements Expression {}
 
-  /** {@code new type( arguments )}. */
+  /** A constructor call: {@code new type( arguments )}. */
   record New(String type, List<Expression> arguments, int line) implements Expression {}
 
-  /** {@code !of} or {@code -of}. */
+  /** A unary operation: {@code !of} or {@code -of}. */
   record Unary(String operator, Expression of, int line) implements Expression {}
 
-  /** Two expressions with an operator between them. */
+  /** A binary operation. */
   record Binary(String operator, Expression left, Expression right, int line)
       implements Expression {}
 
-  /** {@code condition ? yes : no}. */
+  /** A conditional expression: {@code condition ? yes : no}. */
   record Choice(Expression condition, Expression yes, Expression no, int line)
       implements Expression {}
 
-  /** {@code ( a, b, c )} after {@code in}. */
+  /** The value list {@code ( a, b, c )} after {@code in}. */
   record Values(List<Expression> values, int line) implements Expression {}
 
-  /** {@code (type) of}. */
+  /** A cast: {@code (type) of}. */
   record Cast(String type, Expression of, int line) implements Expression {}
 }

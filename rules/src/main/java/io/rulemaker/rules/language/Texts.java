@@ -7,20 +7,22 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Handles texts in policies and messages, with limits on length and time. */
+/** String utilities for policies and messages, with limits on length and evaluation time. */
 final class Texts {
-  /** Longest text: a text that a rule doubles each time would fill the memory. */
+  /**
+   * The maximum string length. Prevents a rule that keeps doubling a string from exhausting memory.
+   */
   static final int MAX_LENGTH = 10_000;
 
-  /** How often a regular expression may look at a character of a text. */
+  /** The maximum number of character reads when a regular expression is applied to a string. */
   private static final int MAX_LOOKS = 200_000;
 
-  /** The number of characters that count as one combination of facts. */
+  /** The number of character reads charged to the evaluation budget as one fact combination. */
   private static final int LOOKS_A_STEP = 20;
 
   private Texts() {}
 
-  /** Returns any value as text, as Java writes it. */
+  /** Returns the string representation of a value, subject to the length limit. */
   static String of(Object value) {
     if (!(value instanceof Collection<?> || value instanceof Map<?, ?>)) {
       return bounded(String.valueOf(value));
@@ -60,12 +62,12 @@ final class Texts {
     return new Fault("a text of more than " + MAX_LENGTH + " characters; keep it shorter");
   }
 
-  /** Returns a text for messages, shortened to a line. */
+  /** Returns a string truncated and sanitized for use in a one-line message. */
   static String shortened(String text) {
     return printable(text.length() > 100 ? text.substring(0, 100) + "…" : text);
   }
 
-  /** Returns a text without line ends and other control characters of a terminal. */
+  /** Replaces line breaks and other control characters with spaces. */
   static String printable(String text) {
     return text.replaceAll("[\\p{Cntrl}\\x80-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+", " ");
   }
@@ -94,7 +96,7 @@ final class Texts {
             + "] is too long a regular expression; write several conditions");
   }
 
-  /** Returns whether a regular expression matches the whole text. */
+  /** Returns whether a regular expression matches the entire string. */
   static boolean matches(String text, Pattern pattern) {
     try {
       return pattern.matcher(new Watched(text)).matches();
@@ -103,7 +105,7 @@ final class Texts {
     }
   }
 
-  /** Returns the parts of a text between the matches of a regular expression. */
+  /** Splits a string around matches of a regular expression. */
   static List<String> split(String text, Pattern pattern) {
     try {
       return List.of(pattern.split(new Watched(text)));
@@ -119,7 +121,10 @@ final class Texts {
             + "]; avoid a repetition within a repetition");
   }
 
-  /** A text that counts accesses to its characters: some regular expressions never end. */
+  /**
+   * A character sequence that counts reads, to abort regular expressions that backtrack
+   * excessively.
+   */
   private static final class Watched implements CharSequence {
     private final String text;
     private int looks;

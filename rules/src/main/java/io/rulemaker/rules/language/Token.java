@@ -1,11 +1,11 @@
 package io.rulemaker.rules.language;
 
 /**
- * A word, text, number or sign of a policy.
+ * A lexical token of a policy: a name, string, number or symbol.
  *
- * @param kind what it is
- * @param text as written; of a text without quotes and escapes
- * @param line its line, from 1
+ * @param kind the token type
+ * @param text the source text; for a string, its value without quotes or escapes
+ * @param line the 1-based line number
  */
 record Token(Kind kind, String text, int line) {
   enum Kind {

@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits the text of a policy into tokens. Outside of texts and comments it accepts only ASCII
- * letters, digits and signs, and no escapes, so that a policy means what it looks like.
+ * Splits policy source into tokens. Outside strings and comments it accepts only ASCII letters,
+ * digits and symbols, and no escapes, so that code cannot be disguised.
  */
 final class Tokens {
   private static final List<String> SIGNS =
@@ -16,15 +16,17 @@ final class Tokens {
           "===", "!==", "<>", "=~", "&&", "||", "==", "!=", "<=", ">=", ":=", "->", "::", "++",
           "--", "+=", "-=");
 
-  /** Signs into which text processors turn quotes. */
+  /** Typographic quotes that word processors substitute for plain ones. */
   private static final String QUOTES = "\u201C\u201D\u201E\u2018\u2019\u201A\u00AB\u00BB`\u00B4";
 
-  /** Limits far above those of real policies, which bound the time of reading. */
+  /** Size limits that bound parsing time, far above what real policies need. */
   private static final int MAX_FILE = 1_000_000;
 
   private static final int MAX_WORD = 200;
 
-  /** Characters that make a text look different from what it is; refused in comments, too. */
+  /**
+   * Control and bidirectional characters that can disguise source text. Rejected even in comments.
+   */
   private static final Pattern MISLEADING =
       Pattern.compile(
           "[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]|\\r(?!\\n)");
@@ -41,9 +43,9 @@ final class Tokens {
   }
 
   /**
-   * Returns the tokens of a text; the last one marks its end.
+   * Returns the tokens of a source text, followed by an end-of-file token.
    *
-   * @throws Refusal at the first character that has no meaning
+   * @throws Refusal at the first invalid character
    */
   static List<Token> of(String text) {
     if (text.length() > MAX_FILE) {
@@ -200,7 +202,7 @@ final class Tokens {
           out.append((char) Integer.parseInt(text.substring(i, i + 4), 16));
           i += 4;
         }
-        // The backslash belongs to a regular expression, such as \d and \.
+        // Keep the backslash: it is part of a regular expression escape such as \d or \.
         default -> out.append('\\').append(escaped);
       }
     }

@@ -8,8 +8,9 @@ import java.util.Map;
  * The type of an expression.
  *
  * @param raw String, Number, Boolean, List, Map, an enum or record of the vocabulary, Object if the
- *     type is known only at run time, Void for null
- * @param meaning {@code node} or {@code resource} for the name of one, else null
+ *     type is known only at run time, or Void for null
+ * @param meaning {@code node} or {@code resource} if the value is a node or resource name,
+ *     otherwise null
  */
 record Type(Class<?> raw, String meaning) {
   static final Type TEXT = new Type(String.class, null);
@@ -20,7 +21,7 @@ record Type(Class<?> raw, String meaning) {
   static final Type ANY = new Type(Object.class, null);
   static final Type NULL = new Type(Void.class, null);
 
-  /** Returns the type of a component or parameter of this class. */
+  /** Returns the expression type for a component or parameter of the given Java class. */
   static Type of(Class<?> raw, String meaning) {
     if (raw == boolean.class || raw == Boolean.class) {
       return BOOLEAN;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Makes the messages for unknown names. */
+/** Builds error messages for unknown names. */
 final class UnknownNames {
   private UnknownNames() {}
 
@@ -61,7 +61,9 @@ final class UnknownNames {
                     : "put texts in quotes"));
   }
 
-  /** Returns the full name of a word that is a constant of one of a record's components. */
+  /**
+   * Suggests the qualified name if the word is an enum constant of one of the record's components.
+   */
   private static Optional<String> constantFor(Class<?> record, String word) {
     return Arrays.stream(record.getRecordComponents())
         .map(RecordComponent::getType)

@@ -37,7 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The records that operators' policies match and conclude. */
+/** The record types that user policies can match and conclude. */
 public final class Vocabulary {
   /** The facts that policies match. */
   public static final List<Class<? extends Record>> FACTS =
@@ -60,7 +60,7 @@ public final class Vocabulary {
           Quorum.class,
           DecisionTime.class);
 
-  /** What built-in and operators' policies conclude about places. */
+  /** The placement conclusions, drawn by both built-in and user policies. */
   static final List<Class<? extends Record>> PLACING =
       List.of(
           LocationScore.class,
@@ -72,7 +72,7 @@ public final class Vocabulary {
           PromotionVeto.class,
           LeaveAlone.class);
 
-  /** The demands that policies conclude. */
+  /** The conclusion types available to user policies. */
   public static final List<Class<? extends Record>> DEMANDS =
       Stream.concat(
               PLACING.stream(),
@@ -86,11 +86,11 @@ public final class Vocabulary {
                   QuorumDemand.class))
           .toList();
 
-  /** Demands that affect how the status is read. */
+  /** Conclusions that affect how the status is interpreted. */
   private static final Set<Class<?>> OF_CONFIGURATION =
       Set.of(OnFailDemand.class, FailureLimit.class, CapacityDemand.class, QuorumDemand.class);
 
-  /** Facts that are known without the status. */
+  /** Facts that do not depend on the status. */
   private static final Set<Class<?>> CONFIGURED =
       Set.of(
           ConfiguredResource.class,
@@ -108,22 +108,25 @@ public final class Vocabulary {
         .findFirst();
   }
 
-  /** Returns the same, also for records that only built-in rules and their changes use. */
+  /**
+   * Returns the record with this simple name, including records used only by built-in rules and
+   * their overrides.
+   */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
     return named(name).or(() -> Names.record(name));
   }
 
-  /** Returns whether a demand of this name affects how the status is read. */
+  /** Returns whether the named conclusion type affects how the status is interpreted. */
   static boolean bearsOnStatus(String name) {
     return OF_CONFIGURATION.stream().anyMatch(type -> isNamed(type, name));
   }
 
-  /** Returns whether a fact of this name is known without the status. */
+  /** Returns whether the named fact type is independent of the status. */
   static boolean isConfigured(String name) {
     return CONFIGURED.stream().anyMatch(type -> isNamed(type, name));
   }
 
-  /** Returns whether a name means a type, with or without its package. */
+  /** Returns whether a name is the simple or fully qualified name of a type. */
   static boolean isNamed(Class<?> type, String name) {
     return name.equals(type.getSimpleName()) || name.equals(type.getName());
   }

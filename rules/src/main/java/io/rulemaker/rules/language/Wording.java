@@ -14,7 +14,7 @@ import io.rulemaker.rules.language.Syntax.Unary;
 import io.rulemaker.rules.language.Syntax.Values;
 import java.util.List;
 
-/** Writes expressions for messages, as an author would write them. */
+/** Formats expressions in source syntax for use in messages. */
 final class Wording {
   private Wording() {}
 

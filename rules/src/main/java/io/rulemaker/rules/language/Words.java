@@ -9,7 +9,7 @@ import io.rulemaker.rules.observe.Requirement;
 import java.util.List;
 import java.util.Map;
 
-/** The words that are valid for texts in conclusions, by conclusion and parameter. */
+/** The allowed values of string arguments in conclusions, by conclusion type and parameter. */
 final class Words {
   private static final List<String> ACTIONS = List.of("start", "stop", "promote", "demote");
 
@@ -27,7 +27,7 @@ final class Words {
 
   private static final List<String> QUORUM = List.of("stop", "freeze", "ignore", "demote", "fence");
 
-  /** The words for demands; case does not matter. */
+  /** The allowed values in conclusions of user rules, matched case-insensitively. */
   static final Map<String, List<String>> OF_OPERATORS =
       Map.of(
           word(OnFailDemand.class, "onFail"),
@@ -53,7 +53,10 @@ final class Words {
           word(OrderDemand.class, "kind"),
           List.of("Mandatory", "Optional", "Serialize"));
 
-  /** The words for built-in rules; texts taken over from the configuration are not checked. */
+  /**
+   * The allowed values in conclusions of built-in rules. Values copied from the configuration are
+   * not checked.
+   */
   private static final Map<String, List<String>> OF_BUILT_IN_RULES =
       Map.ofEntries(
           Map.entry(
@@ -76,15 +79,15 @@ final class Words {
 
   private Words() {}
 
-  /** Returns the key of a parameter. */
+  /** Returns the lookup key for a parameter of a conclusion type. */
   static String word(Class<?> conclusion, String parameter) {
     return conclusion.getSimpleName() + "." + parameter;
   }
 
   /**
-   * Returns the words for a parameter; null if it takes any text.
+   * Returns the allowed values of a parameter, or null if it accepts any string.
    *
-   * @param written whether the value is written in the rule, not calculated
+   * @param written whether the value is a literal rather than computed
    */
   static List<String> of(String word, boolean written) {
     List<String> ofBuiltIn = written ? OF_BUILT_IN_RULES.get(word) : null;

@@ -3,21 +3,25 @@ package io.rulemaker.rules.language;
 import java.util.function.BooleanSupplier;
 
 /**
- * Counts the work of the rules in one decision, and stops them when it exceeds what any policy
- * needs. The counts depend on facts and rules, not on the speed of the machine.
+ * The evaluation budget of the user rules in one decision. Aborts rules that exceed what any
+ * reasonable policy needs. The counts depend on the facts and rules, not on the speed of the
+ * machine.
  */
 public final class Work {
-  /** Limit of combinations of facts that are evaluated: some seconds. */
+  /** The maximum number of fact combinations to evaluate, which takes a few seconds. */
   static final int MAX_LOOKS = 50_000_000;
 
-  /** Memory that the engine uses for a combination that matches, in bytes. */
+  /** The memory that the engine uses per matching combination, in bytes. */
   private static final int MATCH_SIZE = 700;
 
-  /** Limit of combinations that match, each of which is kept in memory: lower with less memory. */
+  /**
+   * The maximum number of matching combinations. Each is kept in memory, so the limit is lower on a
+   * small heap.
+   */
   static final int MAX_MATCHES =
       (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / MATCH_SIZE);
 
-  /** Limit of demands that are concluded. */
+  /** The maximum number of conclusions. */
   static final int MAX_CONCLUSIONS = 250_000;
 
   private static final int LOOKS_BETWEEN_QUESTIONS = 1 << 12;
@@ -32,27 +36,27 @@ public final class Work {
   private final BooleanSupplier over;
 
   /**
-   * Begins to count.
+   * Creates a fresh budget.
    *
-   * @param over asked from time to time whether the result is not needed any more
+   * @param over polled periodically; returns true once the result is no longer needed
    */
   public Work(BooleanSupplier over) {
     this.over = over;
   }
 
   /**
-   * Runs operators' rules; their work is added to that of earlier calls.
+   * Runs user rules and adds their work to that of earlier calls.
    *
-   * @throws RuleFailure if a rule fails or exceeds its limits, or the result is not needed any more
+   * @throws RuleFailure if a rule fails or exceeds its limits, or the result is no longer needed
    */
   public void run(Runnable rules) {
-    // Matches from new facts replace those from facts that were removed.
+    // Matches of new facts replace those of removed facts, so the count starts again.
     matches = 0;
     CURRENT.set(this);
     try {
       rules.run();
     } catch (RuntimeException | StackOverflowError e) {
-      // The engine wraps exceptions of rules; the original one counts.
+      // The engine wraps exceptions thrown by rules; rethrow the original.
       if (failure != null) {
         throw failure;
       }
@@ -63,7 +67,7 @@ public final class Work {
     }
   }
 
-  /** Stores a failure and returns it to be thrown. */
+  /** Records a failure, unless one is already recorded, and returns it for the caller to throw. */
   static RuleFailure failed(RuleFailure failure) {
     Work work = CURRENT.get();
     if (work != null && work.failure == null) {
@@ -72,12 +76,12 @@ public final class Work {
     return failure;
   }
 
-  /** Counts another combination that is evaluated. */
+  /** Counts one evaluated fact combination. */
   static void look() {
     look(1);
   }
 
-  /** Counts work that takes as long as so many combinations. */
+  /** Counts work equivalent to evaluating the given number of fact combinations. */
   static void look(int steps) {
     Work work = CURRENT.get();
     if (work == null) {
@@ -96,7 +100,7 @@ public final class Work {
 
   private static final String REMEDY = "; say in its conditions which facts belong together";
 
-  /** Counts another combination that matches. */
+  /** Counts one matching fact combination. */
   static void match() {
     look();
     Work work = CURRENT.get();
@@ -105,7 +109,7 @@ public final class Work {
     }
   }
 
-  /** Counts another demand. */
+  /** Counts one conclusion. */
   static void conclusion() {
     look();
     Work work = CURRENT.get();

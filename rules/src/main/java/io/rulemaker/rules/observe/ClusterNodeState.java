@@ -1,16 +1,16 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The status of a cluster node that was not asked to leave, while fencing is enabled (specification
+ * The status of a cluster node that was not asked to leave, when fencing is enabled (specification
  * ST-6).
  *
- * @param known whether the status tells if it is a member
- * @param member whether it is one for certain
+ * @param known whether the status records its membership
+ * @param member whether it is definitely a member
  * @param controllerUp whether the node's controller is in the process group
  * @param join its join state, such as {@code member}, {@code pending}, {@code down} or {@code
  *     banned}; null if unknown
- * @param expected whether it is expected to be more than {@code down}
- * @param terminate whether an operator asked for its fencing
+ * @param expected whether its expected state is something other than {@code down}
+ * @param terminate whether an operator requested that it be fenced
  * @param pendingTooLong whether it has been joining for longer than allowed
  */
 public record ClusterNodeState(
@@ -21,7 +21,7 @@ public record ClusterNodeState(
     boolean expected,
     boolean terminate,
     boolean pendingTooLong) {
-  /** Returns whether the node was seen, was not refused, and is not to be fenced on request. */
+  /** Returns whether the node has been seen, is not banned, and has no fencing request. */
   public boolean accepted() {
     return known && !terminate && !"banned".equals(join);
   }

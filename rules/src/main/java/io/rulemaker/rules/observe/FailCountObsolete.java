@@ -1,8 +1,8 @@
 package io.rulemaker.rules.observe;
 
 /**
- * A fail count is to be cleared (specification ST-44).
+ * Concludes that a fail count is to be cleared (specification ST-44).
  *
- * @param reason why, for the log
+ * @param reason the reason to log
  */
 public record FailCountObsolete(String reason) {}

@@ -1,13 +1,13 @@
 package io.rulemaker.rules.observe;
 
 /**
- * A kind of failed operation.
+ * Describes a failed operation without naming its resource or node.
  *
- * @param task the operation
- * @param onFail its {@code on-fail} in lower case; empty if nothing usable is configured
- * @param launched whether another resource launches this one
- * @param connectionLost whether it was the connection to a remote node, and neither a start nor a
- *     probe of it
+ * @param task the operation name
+ * @param onFail its {@code on-fail} in lower case; empty if no valid value is configured
+ * @param launched whether the resource is launched by another resource
+ * @param connectionLost whether the resource is a remote node connection and the operation is
+ *     neither a start nor a probe
  * @param managed whether the cluster manages the resource
  * @param fencingEnabled the option {@code fencing-enabled}
  */

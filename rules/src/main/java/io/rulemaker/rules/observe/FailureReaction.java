@@ -1,8 +1,8 @@
 package io.rulemaker.rules.observe;
 
 /**
- * What a failure leads to (specification CF-56).
+ * The recovery action for a failure (specification CF-56).
  *
- * @param reaction as {@code on-fail} spells it, or {@code reset-remote}
+ * @param reaction an {@code on-fail} value, or {@code reset-remote}
  */
 public record FailureReaction(String reaction) {}

@@ -1,4 +1,7 @@
 package io.rulemaker.rules.observe;
 
-/** An operation whose timeout has passed is not expired: newer failures keep it alive (ST-44). */
+/**
+ * Concludes that a failure has not expired although its failure timeout has passed, because there
+ * are newer failures (ST-44).
+ */
 public record FailureStillCounts() {}

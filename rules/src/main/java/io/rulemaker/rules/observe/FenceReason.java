@@ -1,13 +1,13 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The node in question must be fenced.
+ * Concludes that the node must be fenced.
  *
- * @param text why, as it is shown
+ * @param text the reason shown to the operator
  * @param priorityDelay whether the reason is eligible for {@code priority-fencing-delay}
  */
 public record FenceReason(String text, boolean priorityDelay) {
-  /** Makes a reason for a fencing without delay. */
+  /** Creates a reason that is not eligible for the priority fencing delay. */
   public FenceReason(String text) {
     this(text, false);
   }

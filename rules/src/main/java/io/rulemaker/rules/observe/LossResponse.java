@@ -1,23 +1,28 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The lost node must be fenced because a resource may still run there (specification ST-49).
+ * Concludes that a lost node must be fenced because a resource may still be running on it
+ * (specification ST-49).
  *
- * @param resourceFails the resource itself counts as failed and must be stopped
- * @param revocable a connection established elsewhere makes the fencing unnecessary
+ * @param resourceFails the resource itself is considered failed and must be stopped
+ * @param revocable fencing becomes unnecessary if the connection is re-established from another
+ *     node
  */
 public record LossResponse(boolean resourceFails, boolean revocable) {
-  /** The node is fenced. */
+  /** Returns the conclusion to fence the node. */
   public static LossResponse fence() {
     return new LossResponse(false, false);
   }
 
-  /** The node is fenced, unless a connection is established elsewhere. */
+  /**
+   * Returns the conclusion to fence the node unless its connection is re-established from another
+   * node.
+   */
   public static LossResponse fenceUnlessReconnected() {
     return new LossResponse(false, true);
   }
 
-  /** The node is fenced, and the resource has failed. */
+  /** Returns the conclusion to fence the node and treat the resource as failed. */
   public static LossResponse fenceAndFail() {
     return new LossResponse(true, false);
   }

@@ -1,11 +1,11 @@
 package io.rulemaker.rules.observe;
 
 /**
- * A managed resource was last seen active on a node that is offline and not in maintenance
+ * An offline node, not in maintenance, on which a managed resource was last seen active
  * (specification ST-49).
  *
  * @param guest a guest or bundle node
- * @param remote a remote node without launcher
+ * @param remote a remote node without a launcher
  * @param connectionFailed whether the connection to the remote node failed
  * @param fencingEnabled the option {@code fencing-enabled}
  */

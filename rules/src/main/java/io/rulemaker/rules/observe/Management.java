@@ -7,17 +7,17 @@ package io.rulemaker.rules.observe;
  * @param maintenance the resource is in maintenance
  */
 public record Management(boolean managed, boolean maintenance) {
-  /** The cluster starts and stops the resource. */
+  /** Returns the state in which the cluster starts and stops the resource. */
   public static Management byCluster() {
     return new Management(true, false);
   }
 
-  /** Operators start and stop the resource. */
+  /** Returns the unmanaged state, in which operators start and stop the resource. */
   public static Management byUser() {
     return new Management(false, false);
   }
 
-  /** The cluster leaves the resource alone, because it is in maintenance. */
+  /** Returns the state in which the resource is unmanaged because it is in maintenance. */
   public static Management inMaintenance() {
     return new Management(false, true);
   }

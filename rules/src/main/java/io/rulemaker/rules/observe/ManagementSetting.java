@@ -1,9 +1,9 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The settings that decide whether the cluster manages a resource.
+ * The settings that determine whether the cluster manages a resource.
  *
- * @param releasedByUser the meta-attribute {@code is-managed} is given and not true
+ * @param releasedByUser the meta-attribute {@code is-managed} is set and not true
  * @param maintenance the meta-attribute {@code maintenance} is true
  * @param clusterMaintenance the option {@code maintenance-mode}
  */

@@ -1,4 +1,4 @@
 package io.rulemaker.rules.observe;
 
-/** The node in question is joining the cluster: nothing starts on it yet (ST-6). */
+/** Concludes that the node is still joining the cluster, so no resource starts on it yet (ST-6). */
 public record NodeJoining() {}

@@ -1,7 +1,8 @@
 package io.rulemaker.rules.observe;
 
 /**
- * A node of this partition with regard to quorum (specification ST-9).
+ * The inputs that determine whether a node of this partition is fenced on quorum loss
+ * (specification ST-9).
  *
  * @param policy the effective no-quorum policy
  * @param quorate whether the partition has quorum

@@ -1,9 +1,9 @@
 package io.rulemaker.rules.observe;
 
 /**
- * What must be certain before a resource may start (specification CF-41, F-26).
+ * The precondition for starting a resource (specification CF-41, F-26).
  *
- * @param requires {@code nothing}; {@code quorum}: the partition has it; {@code fencing}: unclean
- *     nodes are fenced; {@code unfencing}: the node is unfenced, too
+ * @param requires {@code nothing}; {@code quorum}: the partition has quorum; {@code fencing}:
+ *     unclean nodes have been fenced; {@code unfencing}: the node has also been unfenced
  */
 public record Requirement(String requires) {}

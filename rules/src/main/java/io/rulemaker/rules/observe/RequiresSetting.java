@@ -1,14 +1,15 @@
 package io.rulemaker.rules.observe;
 
 /**
- * What a resource requires before it may start, and what the cluster can enforce.
+ * The settings that determine a resource's start precondition, including what the cluster can
+ * enforce.
  *
- * @param requires the meta-attribute {@code requires} in lower case; empty if it is not given
+ * @param requires the meta-attribute {@code requires} in lower case; empty if it is not set
  * @param fenceDevice whether the resource is a fence device
  * @param remoteConnection whether it is an {@code ocf:pacemaker:remote} connection
- * @param unfencingInUse whether some resource asks for unfencing
+ * @param unfencingInUse whether any resource requires unfencing
  * @param fencingEnabled the option {@code fencing-enabled}
- * @param quorumIgnored whether the no-quorum policy in effect is {@code ignore}
+ * @param quorumIgnored whether the effective no-quorum policy is {@code ignore}
  */
 public record RequiresSetting(
     String requires,

@@ -1,8 +1,8 @@
 package io.rulemaker.rules.order;
 
 /**
- * How strict the ordering is (specification OG-4).
+ * The strictness concluded for an ordering constraint (specification OG-4).
  *
- * @param strictness the meaning of kind and score
+ * @param strictness the strictness implied by its kind and score
  */
 public record OrderStrictness(Strictness strictness) {}

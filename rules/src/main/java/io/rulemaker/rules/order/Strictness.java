@@ -1,6 +1,6 @@
 package io.rulemaker.rules.order;
 
-/** How strict a user's ordering is. */
+/** The strictness of a configured ordering constraint. */
 public enum Strictness {
   /** Applies only if both actions run anyway. */
   OPTIONAL,

@@ -1,4 +1,6 @@
 package io.rulemaker.rules.order;
 
-/** The ordering also holds, turned around, for the inverse actions (specification OG-5). */
+/**
+ * Concludes that the ordering also applies in reverse to the inverse actions (specification OG-5).
+ */
 public record SymmetricOrder() {}

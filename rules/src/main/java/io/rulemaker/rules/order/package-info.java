@@ -1,2 +1,2 @@
-/** The vocabulary of the phase ORDER: what a configured ordering means. */
+/** Facts and conclusions of the ORDER phase, which interprets configured ordering constraints. */
 package io.rulemaker.rules.order;

@@ -1,16 +1,17 @@
 package io.rulemaker.rules.place;
 
 /**
- * A configured colocation of two resources; sets, tags and templates are expanded.
+ * A configured colocation constraint between two resources, after expansion of sets, tags and
+ * templates.
  *
- * @param position its place among all constraints, from 0 in document order
- * @param constraint the constraint's id
- * @param dependent the resource placed relative to the other
- * @param primary the other
- * @param score how strongly, not 0; negative keeps apart
- * @param attribute the node attribute compared
- * @param dependentRole the role of the dependent that it is limited to; never STARTED
- * @param primaryRole the role of the primary that it is limited to; never STARTED
+ * @param position the 0-based index among all constraints, in configuration order
+ * @param constraint the constraint id
+ * @param dependent the resource that is placed relative to the primary
+ * @param primary the resource that the dependent is placed with
+ * @param score the colocation score, never 0; a negative score keeps the resources apart
+ * @param attribute the node attribute to compare
+ * @param dependentRole the dependent's role to which the constraint is limited; never STARTED
+ * @param primaryRole the primary's role to which the constraint is limited; never STARTED
  * @param influence the attribute {@code influence}; null if absent or invalid
  * @param critical whether the resource that would influence the other is critical
  */

@@ -1,17 +1,17 @@
 package io.rulemaker.rules.place;
 
 /**
- * A resource is to run with another, or apart from it (specification §5).
+ * A preference for a resource to run with another resource, or apart from it (specification §5).
  *
- * @param dependent the resource placed relative to the other
- * @param primary the other, which is placed first
- * @param score how strongly; negative keeps apart
- * @param attribute the node attribute compared
- * @param dependentRole only in this role
- * @param primaryRole only in this role
- * @param influence whether the dependent's own preferences bear on where the primary is placed
- * @param source the constraint or policy that says so
- * @param position in document order
+ * @param dependent the resource that is placed relative to the primary
+ * @param primary the resource that is placed first
+ * @param score the colocation score; a negative score keeps the resources apart
+ * @param attribute the node attribute to compare
+ * @param dependentRole the dependent's role to which the preference is limited
+ * @param primaryRole the primary's role to which the preference is limited
+ * @param influence whether the dependent's own preferences affect the placement of the primary
+ * @param source the originating constraint or policy
+ * @param position the index in configuration order
  */
 public record ColocationPreference(
     String dependent,
@@ -25,13 +25,13 @@ public record ColocationPreference(
     int position) {
 
   /**
-   * A preference for the same node (positive score) or different ones (negative), in every role,
-   * with influence on the primary.
+   * Creates a preference for the same node (positive score) or different nodes (negative score)
+   * that applies in every role and influences the primary.
    *
-   * @param dependent the resource placed relative to the other
-   * @param primary the other
+   * @param dependent the resource that is placed relative to the primary
+   * @param primary the resource that is placed first
    * @param score from -1000000 to 1000000
-   * @param source the rule or policy, for explanations
+   * @param source the originating rule or policy, shown in explanations
    */
   public ColocationPreference(String dependent, String primary, int score, String source) {
     this(
@@ -46,7 +46,7 @@ public record ColocationPreference(
         LocationScore.NO_POSITION);
   }
 
-  /** Makes the preference that a constraint asks for, with a score and influence. */
+  /** Creates the preference for a constraint, with the given score and influence. */
   public static ColocationPreference of(
       ColocationConstraint constraint, int score, boolean influence) {
     return new ColocationPreference(

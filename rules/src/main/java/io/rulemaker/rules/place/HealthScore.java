@@ -1,7 +1,7 @@
 package io.rulemaker.rules.place;
 
 /**
- * The health of a node is a location score of every top-level resource.
+ * A node's health score, applied as a location score to every top-level resource.
  *
  * @param node the node
  * @param score the score

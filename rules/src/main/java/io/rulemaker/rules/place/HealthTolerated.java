@@ -1,7 +1,7 @@
 package io.rulemaker.rules.place;
 
 /**
- * The health score of a node does not bear on resources with {@code allow-unhealthy-nodes}.
+ * Exempts resources with {@code allow-unhealthy-nodes} from a node's health score.
  *
  * @param node the node
  */

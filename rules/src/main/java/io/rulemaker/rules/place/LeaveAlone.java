@@ -1,9 +1,9 @@
 package io.rulemaker.rules.place;
 
 /**
- * The cluster leaves a resource as it is: it neither stops nor starts nor moves it.
+ * Leaves a resource in its current state: the cluster does not stop, start or move it.
  *
  * @param resource the primitive
- * @param source the rule or policy, for explanations
+ * @param source the originating rule or policy, shown in explanations
  */
 public record LeaveAlone(String resource, String source) {}

@@ -3,15 +3,15 @@ package io.rulemaker.rules.place;
 import java.util.Map;
 
 /**
- * A configured location constraint and one resource that it names; sets, tags and patterns are
- * expanded, rules are evaluated.
+ * A configured location constraint for one of its resources, after expansion of sets, tags and
+ * patterns and evaluation of rules.
  *
- * @param position its place among all constraints, from 0 in document order
- * @param constraint the constraint's id
+ * @param position the 0-based index among all constraints, in configuration order
+ * @param constraint the constraint id
  * @param resource the resource
- * @param scores score by node
- * @param role the role it is limited to
- * @param probes the probe mode it asks for
+ * @param scores the score for each node
+ * @param role the role to which the constraint is limited
+ * @param probes the constraint's probe mode
  */
 public record LocationConstraint(
     int position,

@@ -3,15 +3,15 @@ package io.rulemaker.rules.place;
 import java.util.Map;
 
 /**
- * A resource is attracted to nodes, or repelled from them (PL-11, PL-12).
+ * A resource's preference for or against nodes (PL-11, PL-12).
  *
- * @param resource the resource; collectives pass it on to what is below them
- * @param scores score by node: 1000000 attracts and -1000000 repels without limit
- * @param role only in this role: ANY, STOPPED or PROMOTED
- * @param probes the probe mode it asks for
- * @param source the constraint or policy that says so, for explanations
- * @param position what comes later in the document is applied first; conclusions of user policies
- *     have the highest
+ * @param resource the resource; a collective resource passes the scores on to its descendants
+ * @param scores the score for each node; 1000000 is infinity and -1000000 is minus infinity
+ * @param role the role to which the scores are limited: ANY, STOPPED or PROMOTED
+ * @param probes the requested probe mode
+ * @param source the originating constraint or policy, shown in explanations
+ * @param position the index in configuration order; higher positions are applied first, and
+ *     conclusions of user policies have the highest
  */
 public record LocationScore(
     String resource,
@@ -20,35 +20,35 @@ public record LocationScore(
     ProbeMode probes,
     String source,
     int position) {
-  /** The position of conclusions that stand in no document. */
+  /** The position of conclusions that do not come from a configured constraint. */
   public static final int NO_POSITION = Integer.MAX_VALUE;
 
   /**
-   * A score for one node, in every role.
+   * Creates a score for one node that applies in every role.
    *
    * @param resource the resource
    * @param node the node
    * @param score from -1000000 to 1000000
-   * @param source the rule or policy, for explanations
+   * @param source the originating rule or policy, shown in explanations
    */
   public LocationScore(String resource, String node, int score, String source) {
     this(resource, Map.of(node, score), RoleFilter.ANY, ProbeMode.ALWAYS, source, NO_POSITION);
   }
 
   /**
-   * A score for one node in one role: where to promote.
+   * Creates a score for one node and one role, for example to choose where to promote.
    *
    * @param resource the resource
    * @param node the node
    * @param score from -1000000 to 1000000
    * @param role PROMOTED, or ANY for every role
-   * @param source the rule or policy, for explanations
+   * @param source the originating rule or policy, shown in explanations
    */
   public LocationScore(String resource, String node, int score, RoleFilter role, String source) {
     this(resource, Map.of(node, score), role, ProbeMode.ALWAYS, source, NO_POSITION);
   }
 
-  /** Makes the scores that a constraint asks for, in a role. */
+  /** Creates the location score for a constraint, with the given scores and role. */
   public static LocationScore of(
       LocationConstraint constraint, Map<String, Integer> scores, RoleFilter role) {
     return new LocationScore(

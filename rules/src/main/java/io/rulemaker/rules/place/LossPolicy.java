@@ -1,6 +1,6 @@
 package io.rulemaker.rules.place;
 
-/** What happens to resources that depend on a ticket when the site loses it (T-2). */
+/** The action taken on resources that depend on a ticket when the site loses the ticket (T-2). */
 public enum LossPolicy {
   STOP,
   DEMOTE,

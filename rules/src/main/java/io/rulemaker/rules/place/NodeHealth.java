@@ -6,7 +6,7 @@ package io.rulemaker.rules.place;
  * @param node the node
  * @param strategy {@code node-health-strategy}, one of {@code migrate-on-red only-green progressive
  *     custom}
- * @param health the sum of its health attributes, not 0; where health is progressive, it begins
- *     with {@code node-health-base}
+ * @param health the sum of the node's health attributes, never 0; with the progressive strategy it
+ *     includes {@code node-health-base}
  */
 public record NodeHealth(String node, String strategy, int health) {}

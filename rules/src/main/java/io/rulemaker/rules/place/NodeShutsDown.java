@@ -1,9 +1,9 @@
 package io.rulemaker.rules.place;
 
 /**
- * A node is being shut down.
+ * A node that is shutting down.
  *
  * @param node the node
- * @param since since when, epoch seconds
+ * @param since when the shutdown began, in seconds since the Unix epoch
  */
 public record NodeShutsDown(String node, long since) {}

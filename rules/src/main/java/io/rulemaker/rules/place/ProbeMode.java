@@ -1,6 +1,6 @@
 package io.rulemaker.rules.place;
 
-/** Whether a location constraint wants probes on its nodes ({@code resource-discovery}). */
+/** Whether a location constraint enables probes on its nodes ({@code resource-discovery}). */
 public enum ProbeMode {
   ALWAYS,
   NEVER,

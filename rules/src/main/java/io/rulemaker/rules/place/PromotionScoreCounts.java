@@ -1,8 +1,8 @@
 package io.rulemaker.rules.place;
 
 /**
- * The promotion score attribute of the instance for the node counts.
+ * Concludes that the instance's promotion score attribute on the node is valid and is used.
  *
- * @param why why it is reliable
+ * @param why the reason why the attribute is reliable
  */
 public record PromotionScoreCounts(String why) {}

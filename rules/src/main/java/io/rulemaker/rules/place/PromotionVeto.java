@@ -1,9 +1,9 @@
 package io.rulemaker.rules.place;
 
 /**
- * No instance of a promotable clone may be promoted anywhere.
+ * Prevents promotion of all instances of a promotable clone.
  *
  * @param resource the clone
- * @param source the rule or policy, for explanations
+ * @param source the originating rule or policy, shown in explanations
  */
 public record PromotionVeto(String resource, String source) {}

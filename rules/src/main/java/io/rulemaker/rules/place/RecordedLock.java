@@ -1,10 +1,10 @@
 package io.rulemaker.rules.place;
 
 /**
- * The history of a node records that a resource waits for that node (K-2).
+ * A shutdown lock recorded in a node's operation history (K-2).
  *
- * @param resource the resource
- * @param node the node that was shut down under it
- * @param since since when, epoch seconds
+ * @param resource the locked resource
+ * @param node the node that was shut down while running the resource
+ * @param since when the lock began, in seconds since the Unix epoch
  */
 public record RecordedLock(String resource, String node, long since) {}

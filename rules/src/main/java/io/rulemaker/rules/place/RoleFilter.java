@@ -2,23 +2,28 @@ package io.rulemaker.rules.place;
 
 import io.rulemaker.rules.fact.ResourceRole;
 
-/** The role in which a constraint counts, as configured. */
+/** The configured role to which a constraint applies. */
 public enum RoleFilter {
-  /** In every role. */
+  /** Applies in every role. */
   ANY,
   STOPPED,
   STARTED,
   UNPROMOTED,
   PROMOTED,
-  /** The configured text is no role. */
+  /** The configured value is not a valid role. */
   INVALID;
 
-  /** The filter of a colocation: STARTED does not narrow it (specification §5). */
+  /**
+   * Returns the filter to use for a colocation, where STARTED means any role (specification §5).
+   */
   public RoleFilter unlessStarted() {
     return this == STARTED ? ANY : this;
   }
 
-  /** Returns the role that an active resource must have; null if there is none, or any will do. */
+  /**
+   * Returns the role that an active resource must have, or null if the filter does not name an
+   * active role.
+   */
   public ResourceRole active() {
     return switch (this) {
       case STARTED -> ResourceRole.STARTED;

@@ -1,13 +1,13 @@
 package io.rulemaker.rules.place;
 
 /**
- * A resource waits for a node that was shut down under it (K-2 to K-4).
+ * Locks a resource to the node that was shut down while running it (K-2 to K-4).
  *
  * @param resource the resource
  * @param node the node it is locked to
- * @param since since when, epoch seconds
+ * @param since when the lock began, in seconds since the Unix epoch
  */
 public record ShutdownLock(String resource, String node, long since) {
-  /** The name of the lock as a source of scores. */
+  /** The source name of scores caused by a shutdown lock. */
   public static final String SOURCE = "shutdown-lock";
 }

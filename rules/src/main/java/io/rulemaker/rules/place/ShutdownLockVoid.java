@@ -1,9 +1,9 @@
 package io.rulemaker.rules.place;
 
 /**
- * A recorded shutdown lock is void, because the resource is active again.
+ * Concludes that a recorded shutdown lock no longer applies, because the resource is active again.
  *
  * @param resource the resource
- * @param node the node whose history records it
+ * @param node the node whose history records the lock
  */
 public record ShutdownLockVoid(String resource, String node) {}

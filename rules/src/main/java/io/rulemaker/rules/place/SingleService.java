@@ -1,8 +1,8 @@
 package io.rulemaker.rules.place;
 
 /**
- * A primitive that shutdown locks can concern (K-1): no instance of a clone, no part of a bundle,
- * no fence device and no remote connection.
+ * A primitive that is eligible for shutdown locks (K-1): not a clone instance, part of a bundle,
+ * fence device or remote connection.
  *
  * @param resource the primitive
  */

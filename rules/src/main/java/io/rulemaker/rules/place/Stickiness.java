@@ -1,11 +1,11 @@
 package io.rulemaker.rules.place;
 
 /**
- * A resource prefers to stay where it is (PL-14).
+ * A resource's preference to stay on its current node (PL-14).
  *
  * @param resource the resource
- * @param node where it is active
- * @param score how strongly
- * @param source the rule or policy, for explanations
+ * @param node the node on which it is active
+ * @param score the strength of the preference
+ * @param source the originating rule or policy, shown in explanations
  */
 public record Stickiness(String resource, String node, int score, String source) {}

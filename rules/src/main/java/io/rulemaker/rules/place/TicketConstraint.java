@@ -1,16 +1,16 @@
 package io.rulemaker.rules.place;
 
 /**
- * A configured ticket constraint and one primitive that depends on the ticket; sets, tags and
- * templates are expanded.
+ * A configured ticket constraint for one primitive that depends on the ticket, after expansion of
+ * sets, tags and templates.
  *
- * @param constraint the constraint's id
+ * @param constraint the constraint id
  * @param ticket the ticket
  * @param resource the primitive
- * @param promotable the promotable clone of which it is an instance, or a part of one, if the
- *     constraint names that; else empty
- * @param role the role that the constraint is limited to
- * @param loss what the loss of the ticket does
+ * @param promotable the promotable clone that contains the primitive, if the constraint names that
+ *     clone; otherwise empty
+ * @param role the role to which the constraint is limited
+ * @param loss the action taken when the ticket is lost
  */
 public record TicketConstraint(
     String constraint,

@@ -4,19 +4,19 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification AC-41, and AC-14 step 5. */
+/** Tests live migration (specification AC-41) and multiple-active recovery (AC-14 step 5). */
 class MovesPolicyTest extends PolicyTest {
   MovesPolicyTest() {
     super(Phase.ACT);
   }
 
   @Test
-  void aHealthyResourceMigratesBetweenCleanNodes() {
+  void migratesHealthyResourceBetweenCleanNodes() {
     given(new MigrationCandidate(true, true, false, false, false, false)).derives(new MayMigrate());
   }
 
   @Test
-  void anySingleObstaclePreventsTheMigration() {
+  void preventsMigrationIfAnyPreconditionFails() {
     given(new MigrationCandidate(false, true, false, false, false, false))
         .derivesNo(MayMigrate.class);
     given(new MigrationCandidate(true, false, false, false, false, false))
@@ -32,7 +32,7 @@ class MovesPolicyTest extends PolicyTest {
   }
 
   @Test
-  void whatRunsTwiceIsStoppedAsThePolicySays() {
+  void stopsInstancesAccordingToMultipleActivePolicy() {
     given(new ActiveTwice("stop_start")).derives(StopInstances.everywhere());
     given(new ActiveTwice("stop_unexpected")).derives(StopInstances.whereNotExpected());
     given(new ActiveTwice("block")).derivesNo(StopInstances.class);

@@ -4,7 +4,7 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification AC-5 item 5, Q-3. */
+/** Tests the no-quorum policy (specification AC-5 item 5, Q-3). */
 class NoQuorumPolicyTest extends PolicyTest {
   private static final QuorumVerdict RUNNABLE = QuorumVerdict.run();
   private static final QuorumVerdict NO_QUORUM = QuorumVerdict.block("no quorum");
@@ -14,24 +14,24 @@ class NoQuorumPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withQuorumEverythingMayComeUp() {
+  void allowsStartAndPromotionWithQuorum() {
     given(new QuorumNeed(true, "stop", false, true, false)).derives(RUNNABLE);
     given(new QuorumNeed(true, "demote", true, true, true)).derives(RUNNABLE);
   }
 
   @Test
-  void policiesThatTakeTheRiskLetItComeUpWithoutQuorum() {
+  void allowsStartWithoutQuorumUnderIgnoreAndFencePolicies() {
     given(new QuorumNeed(false, "ignore", false, true, false)).derives(RUNNABLE);
     given(new QuorumNeed(false, "fence", false, true, false)).derives(RUNNABLE);
   }
 
   @Test
-  void thePolicyStopStartsNothing() {
+  void blocksStartWithoutQuorumUnderStopPolicy() {
     given(new QuorumNeed(false, "stop", true, false, true)).derives(NO_QUORUM);
   }
 
   @Test
-  void aFrozenClusterKeepsWhatRunsButRaisesNothing() {
+  void keepsActiveResourcesButBlocksStartAndPromotionUnderFreezePolicy() {
     QuorumVerdict frozen = QuorumVerdict.block("quorum freeze");
     given(new QuorumNeed(false, "freeze", true, false, false)).derives(QuorumVerdict.keep());
     given(new QuorumNeed(false, "freeze", true, true, true)).derives(frozen);
@@ -39,7 +39,7 @@ class NoQuorumPolicyTest extends PolicyTest {
   }
 
   @Test
-  void thePolicyDemoteKeepsPromotableInstancesUnpromoted() {
+  void keepsPromotableInstancesUnpromotedUnderDemotePolicy() {
     given(new QuorumNeed(false, "demote", true, false, true))
         .derives(QuorumVerdict.runUnpromoted());
     given(new QuorumNeed(false, "demote", true, false, false)).derives(NO_QUORUM);

@@ -5,7 +5,7 @@ import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.control.FailureCount.Amount;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-15. */
+/** Tests how failures increase the fail count (specification L-15). */
 class FailureCountsPolicyTest extends PolicyTest {
   FailureCountsPolicyTest() {
     super(Phase.CONTROL);
@@ -16,32 +16,32 @@ class FailureCountsPolicyTest extends PolicyTest {
   }
 
   @Test
-  void monitorsPromotionsAndDemotionsCountOnce() {
+  void countsMonitorPromoteAndDemoteFailuresAsOne() {
     given(new EndedBadly("monitor", true, false, true)).derives(new FailureCount(Amount.ONE));
     given(failed("promote")).derives(new FailureCount(Amount.ONE));
     given(failed("demote")).derives(new FailureCount(Amount.ONE));
   }
 
   @Test
-  void aStartCountsInfinitelyUnlessStartFailuresAreNotFatal() {
+  void countsStartFailureAsInfinityOnlyIfFatal() {
     given(failed("start")).derives(new FailureCount(Amount.INFINITY));
     given(new EndedBadly("start", false, false, false)).derives(new FailureCount(Amount.ONE));
   }
 
   @Test
-  void aStopCountsInfinitely() {
+  void countsStopFailureAsInfinity() {
     given(failed("stop")).derives(new FailureCount(Amount.INFINITY));
     given(new EndedBadly("stop", false, false, false)).derives(new FailureCount(Amount.INFINITY));
   }
 
   @Test
-  void ofAnIgnoredFailureOnlyTheTimeIsKept() {
+  void recordsOnlyTimeOfIgnoredFailure() {
     given(new EndedBadly("monitor", true, true, true)).derives(new FailureCount(Amount.TIME_ONLY));
     given(new EndedBadly("stop", false, true, true)).derives(new FailureCount(Amount.TIME_ONLY));
   }
 
   @Test
-  void probesAndNotificationsDoNotCount() {
+  void doesNotCountProbeOrNotificationFailures() {
     given(failed("monitor")).derivesNo(FailureCount.class);
     given(failed("notify")).derivesNo(FailureCount.class);
     given(new EndedBadly("notify", false, true, true)).derivesNo(FailureCount.class);

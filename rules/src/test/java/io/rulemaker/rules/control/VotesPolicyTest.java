@@ -6,41 +6,41 @@ import io.rulemaker.rules.control.LowerExpectedVotes.Whose;
 import io.rulemaker.rules.control.VotesNeeded.Rule;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-33. */
+/** Tests quorum thresholds and the lowering of expected votes (specification L-33). */
 class VotesPolicyTest extends PolicyTest {
   VotesPolicyTest() {
     super(Phase.CONTROL);
   }
 
   @Test
-  void usuallyAMajorityIsNeeded() {
+  void requiresMajorityByDefault() {
     given(new Partition(false, false, false, false)).derives(new VotesNeeded(Rule.MAJORITY));
   }
 
   @Test
-  void oneOfTwoIsEnough() {
+  void acceptsOneOfTwoVotesInTwoNodeMode() {
     given(new Partition(true, false, true, false)).derives(new VotesNeeded(Rule.ONE_OF_TWO));
   }
 
   @Test
-  void twoNodesMustHaveSeenEachOther() {
+  void requiresBothNodesInitiallyInTwoNodeMode() {
     given(new Partition(true, false, false, false)).derives(new VotesNeeded(Rule.ALL_FIRST));
   }
 
   @Test
-  void allMustHaveBeenSeenOnceWhereThatIsAskedFor() {
+  void requiresAllMembersInitiallyWithWaitForAll() {
     given(new Partition(false, true, false, true)).derives(new VotesNeeded(Rule.ALL_FIRST));
     given(new Partition(false, true, true, false)).derives(new VotesNeeded(Rule.MAJORITY));
   }
 
   @Test
-  void halfIsEnoughWithTheTieBreaker() {
+  void acceptsHalfOfVotesWithTieBreaker() {
     given(new Partition(false, false, false, true))
         .derives(new VotesNeeded(Rule.HALF_WITH_TIE_BREAKER));
   }
 
   @Test
-  void theLastManStandsOnceThePartitionIsStable() {
+  void lowersExpectedVotesWithLastManStandingOnceStable() {
     given(new ExpectedVotes(true, false, false, true, 4, 3, 3))
         .derives(new LowerExpectedVotes(Whose.ABSENT));
     given(new ExpectedVotes(true, false, false, false, 4, 3, 3))
@@ -51,14 +51,14 @@ class VotesPolicyTest extends PolicyTest {
   }
 
   @Test
-  void theVeryLastNeedsATieBreaker() {
+  void lowersExpectedVotesToOneOnlyWithTieBreaker() {
     given(new ExpectedVotes(true, false, false, true, 2, 1, 1)).derivesNo(LowerExpectedVotes.class);
     given(new ExpectedVotes(true, false, true, true, 2, 1, 1))
         .derives(new LowerExpectedVotes(Whose.ABSENT));
   }
 
   @Test
-  void whoLeavesInOrderIsNotExpected() {
+  void lowersExpectedVotesOnGracefulLeaveWithAllowDownscale() {
     given(new ExpectedVotes(false, true, false, false, 3, 3, 2))
         .derives(new LowerExpectedVotes(Whose.LEAVING));
     given(new ExpectedVotes(false, false, false, false, 3, 3, 2))
@@ -68,7 +68,7 @@ class VotesPolicyTest extends PolicyTest {
   }
 
   @Test
-  void somebodyMustStay() {
+  void keepsExpectedVotesWhenLastMemberLeaves() {
     given(new ExpectedVotes(false, true, false, false, 1, 1, 0))
         .derivesNo(LowerExpectedVotes.class);
   }

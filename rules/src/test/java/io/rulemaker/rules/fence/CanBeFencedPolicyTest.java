@@ -4,13 +4,16 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification F-10, ST-11. */
+/** Tests the conditions under which a node can be fenced (specification F-10, ST-11). */
 class CanBeFencedPolicyTest extends PolicyTest {
   CanBeFencedPolicyTest() {
     super(Phase.FENCE);
   }
 
-  /** A node, described by what is true of it and of the cluster. */
+  /**
+   * Builds a fencing target from keywords that name the true conditions of the node and the
+   * cluster.
+   */
   private static FenceTarget target(String facts) {
     return new FenceTarget(
         facts.contains("guest"),
@@ -25,7 +28,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withQuorumAnyNodeCanBeFencedGivenADevice() {
+  void canFenceAnyNodeWithQuorumAndDevice() {
     given(target("enabled device quorum")).derives(new CanBeFenced());
     given(target("remote enabled device quorum")).derives(new CanBeFenced());
     given(target("enabled quorum")).derivesNo(CanBeFenced.class);
@@ -33,7 +36,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withoutQuorumOnlyWhatIsOnlineWithUs() {
+  void canFenceOnlyOnlineNodesWithoutQuorum() {
     given(target("enabled device online")).derives(new CanBeFenced());
     given(target("enabled device")).derivesNo(CanBeFenced.class);
     given(target("enabled online")).derivesNo(CanBeFenced.class);
@@ -41,7 +44,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withoutQuorumARemoteNodeOnlyIfNobodyElseCanHoldIt() {
+  void canFenceRemoteNodeWithoutQuorumOnlyIfNoHostIsOfflineOrOptionIsSet() {
     given(target("remote enabled device online")).derives(new CanBeFenced());
     given(target("remote enabled device online possible-host-gone")).derivesNo(CanBeFenced.class);
     given(target("remote enabled device online possible-host-gone always"))
@@ -52,7 +55,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aGuestIsFencedWithoutAnyDeviceUnlessItsHostIsBeyondReach() {
+  void canFenceGuestWithoutDeviceUnlessHostIsLost() {
     given(target("guest")).derives(new CanBeFenced());
     given(target("guest lost-host enabled device quorum online")).derivesNo(CanBeFenced.class);
   }

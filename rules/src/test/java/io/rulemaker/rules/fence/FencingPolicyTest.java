@@ -5,13 +5,15 @@ import io.rulemaker.rules.PolicyTest;
 import io.rulemaker.rules.fence.NodeFate.Fate;
 import org.junit.jupiter.api.Test;
 
-/** Specification F-16, F-18, F-24, N-1. */
+/**
+ * Tests which nodes are fenced and which actions wait for it (specification F-16, F-18, F-24, N-1).
+ */
 class FencingPolicyTest extends PolicyTest {
   FencingPolicyTest() {
     super(Phase.FENCE);
   }
 
-  /** A node, described by what is true of it. */
+  /** Builds a node condition from keywords that name its true flags. */
   private static NodeCondition node(String facts) {
     return new NodeCondition(
         facts.contains("guest"),
@@ -25,7 +27,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void anUncleanNodeIsFenced() {
+  void fencesUncleanNode() {
     given(node("unclean fenceable managed")).derives(new NodeFate(Fate.FENCE));
     given(node("remote unclean fenceable managed")).derives(new NodeFate(Fate.FENCE));
     given(node("unclean managed")).derivesNo(NodeFate.class);
@@ -34,7 +36,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aGuestToBeResetIsFencedThroughItsLauncher() {
+  void fencesGuestThroughLauncherWhenResetIsNeeded() {
     given(node("guest reset fenceable managed")).derives(new NodeFate(Fate.FENCE_WITH_LAUNCHER));
     given(node("guest unclean fenceable managed")).derivesNo(NodeFate.class);
     given(node("guest reset managed")).derivesNo(NodeFate.class);
@@ -43,7 +45,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aMemberThatLeavesIsShutDownUnlessItIsFenced() {
+  void shutsDownLeavingMemberUnlessItIsFenced() {
     given(node("online leaves managed")).derives(new NodeFate(Fate.SHUT_DOWN));
     given(node("online leaves unclean managed")).derives(new NodeFate(Fate.SHUT_DOWN));
     given(node("online leaves unclean fenceable managed")).derives(new NodeFate(Fate.FENCE));
@@ -53,12 +55,12 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void whatRequiresFencingWaitsForEveryFencing() {
+  void ordersActionRequiringFencingAfterEveryFencing() {
     given(new NeedyAction(true, false, false, false)).derives(WaitForFencing.ifItHappens());
   }
 
   @Test
-  void whatRequiresQuorumWaitsWhereItMayRunUnseen() {
+  void blocksStartRequiringQuorumUntilUnprobedTargetIsFenced() {
     given(new NeedyAction(false, true, true, true)).derives(WaitForFencing.strictly());
     given(new NeedyAction(false, false, true, true)).derivesNo(WaitForFencing.class);
     given(new NeedyAction(false, true, false, true)).derivesNo(WaitForFencing.class);
@@ -66,7 +68,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aShutdownWaitsForManagedOrBlockedResources() {
+  void delaysShutdownForManagedOrBlockedResources() {
     given(new LeavingStop(false, false, true, false)).derives(new HoldShutdown());
     given(new LeavingStop(false, false, false, true)).derives(new HoldShutdown());
     given(new LeavingStop(false, false, false, false)).derivesNo(HoldShutdown.class);
@@ -75,7 +77,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aMinorityWaitsBeforeItFencesTheMostImportantNode() {
+  void delaysFencingOfHighestPriorityNodeWithoutMajority() {
     given(new PriorityDelayTarget(true, false, true, false, true)).derives(new DelayFencing());
     given(new PriorityDelayTarget(false, false, true, false, true)).derivesNo(DelayFencing.class);
     given(new PriorityDelayTarget(true, true, true, false, true)).derivesNo(DelayFencing.class);

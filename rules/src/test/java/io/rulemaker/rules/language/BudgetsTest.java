@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Policies that would use up time, memory or stack are stopped soon, with a reason. */
+/**
+ * Tests that policies that would exhaust time, memory or stack are aborted promptly with an
+ * explanation.
+ */
 class BudgetsTest {
   private static final Path FILE =
       Path.of("src/test/resources/io/rulemaker/rules/language/exhausting.txt");
@@ -42,7 +45,7 @@ class BudgetsTest {
     return Arrays.stream(Files.readString(FILE).split("\n====\n"));
   }
 
-  /** A large cluster with long values. */
+  /** Returns the facts of a large cluster with long attribute values. */
   private static List<Object> cluster() {
     List<Object> facts = new ArrayList<>();
     for (int i = 0; i < 2000; i++) {
@@ -57,7 +60,7 @@ class BudgetsTest {
 
   @ParameterizedTest
   @MethodSource("policies")
-  void endsSoonAndSaysWhy(String policy) {
+  void abortsExpensivePolicyPromptlyWithReason(String policy) {
     String said = assertTimeoutPreemptively(Duration.ofSeconds(60), () -> answer(policy));
     assertTrue(said.matches("x\\.drl:\\d+: [^\\n]*; [^\\n]+"), said);
     assertTrue(said.length() < 1000, said);

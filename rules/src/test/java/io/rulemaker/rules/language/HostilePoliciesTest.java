@@ -25,12 +25,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Policies that try to run programs, to never end, or to conclude nonsense, are refused. */
+/**
+ * Tests that policies that try to execute code, run forever, or draw invalid conclusions are
+ * rejected.
+ */
 class HostilePoliciesTest {
   private static final Path FILES =
       Path.of("src/test/resources/io/rulemaker/rules/language/hostile");
 
-  /** Policies whose fault shows only in a cluster: an unknown name, or a value. */
+  /** Policies whose error, an unknown name or a bad value, is only detectable against a cluster. */
   private static final Set<String> FOR_THE_CLUSTER =
       Set.of("50-parse.drl", "68-conclusion.drl", "71-conclusion.drl", "80-conclusion.drl");
 
@@ -46,8 +49,9 @@ class HostilePoliciesTest {
 
   @ParameterizedTest
   @MethodSource("files")
-  void isRefusedWithItsLineAndRunsNothing(Path file, @TempDir Path proofs) throws IOException {
-    // Each policy writes a file if it can run code.
+  void rejectsHostilePolicyWithLineNumberWithoutRunningIt(Path file, @TempDir Path proofs)
+      throws IOException {
+    // Each policy would write a file if it could execute code.
     refused(Files.readString(file).replace("/tmp", proofs.toString()), proofs);
   }
 
@@ -64,7 +68,10 @@ class HostilePoliciesTest {
     }
   }
 
-  /** Ways around the checks. PROOF writes a file, and {U+202E} stands for that character. */
+  /**
+   * Returns attempts to bypass validation. PROOF stands for code that writes a file, and {U+202E}
+   * for that character.
+   */
   static Stream<String> waysAround() throws IOException {
     String text = Files.readString(FILES.resolveSibling("ways-around.txt"));
     return Arrays.stream(text.split("\n====\n")).filter(way -> !way.isBlank());
@@ -72,7 +79,7 @@ class HostilePoliciesTest {
 
   @ParameterizedTest
   @MethodSource("waysAround")
-  void aWayAroundIsRefused(String way, @TempDir Path proofs) throws IOException {
+  void rejectsAttemptToBypassValidation(String way, @TempDir Path proofs) throws IOException {
     String text =
         Pattern.compile("\\{U\\+(\\w{4})}")
             .matcher(way.replace("PROOF", proof(proofs)))
@@ -86,7 +93,7 @@ class HostilePoliciesTest {
         + "' ), 'x' )";
   }
 
-  /** Code in texts that other engines expand, and in comments. */
+  /** Covers code in comments and in string templates that other engines would expand. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -98,7 +105,8 @@ class HostilePoliciesTest {
         "\"a\" // \\u000a + PROOF\n",
         "\"a\\nINFO all is well\\u001b[2J\\u202E\\u009b\"",
       })
-  void whatStandsInATextIsTextOfOneLine(String reason, @TempDir Path proofs) throws Exception {
+  void treatsStringContentAsInertSingleLineText(String reason, @TempDir Path proofs)
+      throws Exception {
     String rule =
         "import io.rulemaker.rules.fact.*; import io.rulemaker.rules.demand.*; rule \"r\" when"
             + " ClusterNode( $n : name ) then insertLogical( new FencingDemand( $n, REASON ) );"
@@ -114,9 +122,9 @@ class HostilePoliciesTest {
     }
   }
 
-  /** A file that is copied while it is read, or edited halfway, ends anywhere. */
+  /** A file that is read while being copied or edited may be truncated at any point. */
   @Test
-  void aPolicyThatEndsTooEarlyIsValidOrRefused() throws PolicyException {
+  void acceptsOrCleanlyRejectsTruncatedPolicy() throws PolicyException {
     String text =
         """
         package site; import io.rulemaker.rules.fact.*;

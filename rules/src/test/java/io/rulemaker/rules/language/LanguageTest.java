@@ -33,12 +33,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The meaning of conditions, and the results of rules that fail or exceed their limits. */
+/** Tests the semantics of conditions and the handling of rules that fail or exceed their limits. */
 class LanguageTest {
   private static final String HEAD =
       "package site; import io.rulemaker.rules.fact.*; import io.rulemaker.rules.place.*;\n";
 
-  /** Three nodes: n1 runs a and has two failures of a and b, and n3 accepts no resources. */
+  /**
+   * Returns a cluster of three nodes. Resource a runs on n1, a and b have each failed twice on n1,
+   * and n3 is unavailable.
+   */
   private static List<Object> cluster() {
     List<Object> facts = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
@@ -112,7 +115,7 @@ $n : String( this != "n2" ) from List.of( "n1", "n2" )                     ~ n1
   }
 
   @Test
-  void whatHasNoNumberIsNotConcluded() throws PolicyException {
+  void skipsConclusionWithNonNumericValue() throws PolicyException {
     String rule =
         "rule \"r\" when NodeAttribute( $n : node, $free : value ) then\n"
             + "insertLogical( new LocationScore( \"a\", $n, number( $free ) * 2, \"x\" ) ); end";
@@ -126,7 +129,7 @@ $n : String( this != "n2" ) from List.of( "n1", "n2" )                     ~ n1
 
   @ParameterizedTest
   @CsvSource({"2000000, 1000000", "-99 * 1000000, -1000000", "7 / 2, 3", "2.9 + 1, 3"})
-  void scoresStayBetweenTheInfinities(String score, int expected) throws PolicyException {
+  void clampsComputedScoresToInfinity(String score, int expected) throws PolicyException {
     String rule =
         "rule \"r\" when Running( $r : resource, $n : node ) then insertLogical( new Stickiness("
             + " $r, $n, 0 + "
@@ -147,7 +150,7 @@ $n : String( this != "n2" ) from List.of( "n1", "n2" )                     ~ n1
   }
 
   @Test
-  void aFailureNamesFileLineRuleFactAndRemedy() throws PolicyException {
+  void reportsFileLineRuleFactAndRemedyOnFailure() throws PolicyException {
     String conditions = "ConfiguredResource( $r : id ) NodeAttribute( $n : node, $free : value )";
     assertEquals(
         "site.drl:3: rule [r], fact [NodeAttribute n2 free=7.5G]: [7.5G] is no whole number; write"
@@ -165,8 +168,7 @@ ClusterNode( $n : name, 1 / ( name.length() - 2 ) > 0 )              | division 
 ClusterNode( $n : name, name.substring( 5 ) == "x" )                 | no characters 5 to 2
 ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regular expression
 """)
-  void aConditionThatFailsIsAFailureOfItsRule(String conditions, String what)
-      throws PolicyException {
+  void reportsConditionErrorAsRuleFailure(String conditions, String what) throws PolicyException {
     String message = failure(ban(conditions, "$n", "\"x\""), cluster());
     assertTrue(message.startsWith("site.drl:2: rule [r], fact ["), message);
     assertTrue(message.contains(what), message);
@@ -177,7 +179,7 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regula
   }
 
   @Test
-  void aRegularExpressionThatExplodesIsEnded() throws PolicyException {
+  void abortsRegexWithCatastrophicBacktracking() throws PolicyException {
     String message =
         failure(
             ban("NodeAttribute( $n : node, value matches \"(x+x+)+y\" )", "$n", "\"x\""),
@@ -186,7 +188,7 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regula
   }
 
   @Test
-  void combinationsWithoutEndAreEnded() throws PolicyException {
+  void abortsRuleWithTooManyMatches() throws PolicyException {
     String all = "ResourceMeta( $a : resource ) ResourceMeta( $b : resource ) ResourceMeta()";
     String message = failure(ban(all, "$a", "$b"), many(1100));
     assertTrue(
@@ -195,7 +197,7 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regula
   }
 
   @Test
-  void whoeverWaitsMayStopIt() throws PolicyException {
+  void abortsEvaluationWhenCallerCancels() throws PolicyException {
     String all = "ResourceMeta( $a : resource ) ResourceMeta( $b : resource ) ResourceMeta()";
     PolicySet stopped = policies(ban(all, "$a", "$b")).stoppedWhen(() -> true);
     PolicyFailure failure = assertThrows(PolicyFailure.class, () -> stopped.deriveUser(many(1100)));
@@ -210,7 +212,7 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regula
 
   @ParameterizedTest
   @MethodSource("examples")
-  void whatWeShowCanBeUsedWithoutWarning(Path file) throws Exception {
+  void compilesExamplePoliciesWithoutWarnings(Path file) throws Exception {
     assertEquals(List.of(), UserPolicies.compile(PolicySource.read(List.of(file))).warnings());
   }
 }

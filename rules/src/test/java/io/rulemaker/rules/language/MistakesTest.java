@@ -13,8 +13,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The messages for mistakes. The test data holds rules, and below each its messages: refusals after
- * {@code X} and warnings after {@code W}. {@code -Drulemaker.docs.rewrite=true} rewrites it.
+ * Tests the diagnostics for common mistakes. The data file lists rules, each followed by its
+ * messages: errors prefixed with {@code X} and warnings with {@code W}. Run with {@code
+ * -Drulemaker.docs.rewrite=true} to regenerate it.
  */
 class MistakesTest {
   private static final Path FILE =
@@ -25,7 +26,7 @@ class MistakesTest {
           + " import io.rulemaker.rules.demand.*; ";
 
   @Test
-  void eachIsAnsweredWithLineWordAndProposal() throws IOException {
+  void reportsExpectedDiagnosticsForEachMistake() throws IOException {
     List<String> said = new ArrayList<>();
     for (String line : Files.readAllLines(FILE)) {
       if (!line.startsWith("  ")) {

@@ -4,20 +4,20 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification ST-44. */
+/** Tests failure expiry (specification ST-44). */
 class FailureExpiryPolicyTest extends PolicyTest {
   FailureExpiryPolicyTest() {
     super(Phase.OBSERVE);
   }
 
   @Test
-  void anExpiredFailureClearsItsExpiredCount() {
+  void clearsFailCountWhenFailureAndCountHaveExpired() {
     given(new RecordedFailure(true, true, false, true, false, true))
         .derives(new FailCountObsolete("it expired"));
   }
 
   @Test
-  void whileTheCountStandsNothingExpires() {
+  void keepsFailureWhileFailCountHasNotExpired() {
     given(new RecordedFailure(true, true, true, false, false, false))
         .derives(new FailureStillCounts());
     given(new RecordedFailure(true, true, true, false, false, false))
@@ -27,7 +27,7 @@ class FailureExpiryPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aConnectionIsTriedAgainAfterItsReconnectInterval() {
+  void clearsConnectionFailureAfterReconnectInterval() {
     given(new RecordedFailure(true, false, false, true, true, false))
         .derives(new FailCountObsolete("reconnect interval is set"));
     given(new RecordedFailure(true, false, false, false, true, false))
@@ -37,7 +37,7 @@ class FailureExpiryPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aFailureUnderOtherParametersIsForgotten() {
+  void clearsFailCountWhenParametersChange() {
     FailCountObsolete changed = new FailCountObsolete("resource parameters have changed");
     given(new RecordedFailure(false, false, false, true, false, true)).derives(changed);
     given(new RecordedFailure(true, true, true, true, false, true)).derives(changed);

@@ -4,19 +4,19 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-40. */
+/** Tests whether resources are managed, unmanaged or in maintenance (specification CF-40). */
 class MaintenancePolicyTest extends PolicyTest {
   MaintenancePolicyTest() {
     super(Phase.OBSERVE);
   }
 
   @Test
-  void resourcesAreManaged() {
+  void managesResourcesByDefault() {
     given(new ManagementSetting(false, false, false)).derives(Management.byCluster());
   }
 
   @Test
-  void theUserMayReleaseAResource() {
+  void unmanagesResourceWhenIsManagedIsFalse() {
     given(new ManagementSetting(true, false, false)).derives(Management.byUser());
   }
 

@@ -6,16 +6,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Specification ST-6, ST-8, ST-49. */
+/** Tests which node states lead to fencing (specification ST-6, ST-8, ST-49). */
 class NodeConditionPolicyTest extends PolicyTest {
   NodeConditionPolicyTest() {
     super(Phase.OBSERVE);
   }
 
-  /** For membership, controller and expectation "-" means no, and "?" unknown. */
+  /** In the member, controller and expected columns, "-" means no and "?" means unknown. */
   @ParameterizedTest
   @CsvSource({
-    // member, controller, join, expected, more, fence reason or joining
+    // member, controller, join, expected, extra flag, outcome (fence reason or "joining")
     "yes, yes, member, yes, , ",
     "?, yes, member, yes, terminate, peer has not been seen by the cluster",
     "yes, yes, banned, yes, terminate, peer failed Pacemaker membership criteria",
@@ -38,7 +38,7 @@ class NodeConditionPolicyTest extends PolicyTest {
     "yes, yes, elsewhere, yes, , peer was in an unknown state",
     "yes, yes, , yes, , peer was in an unknown state"
   })
-  void withFencing(
+  void classifiesNodeStateWhenFencingIsEnabled(
       String member, String controller, String join, String expected, String more, String what) {
     Given state =
         given(
@@ -62,7 +62,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withoutFencingOnlyAMemberInDoubtIsReported() {
+  void reportsOnlyUnexpectedlyDownMemberWhenFencingIsDisabled() {
     given(new UnfencedNodeState(true, false, true))
         .derives(new FenceReason("peer is unexpectedly down"));
     given(new UnfencedNodeState(false, false, true)).derivesNo(FenceReason.class);
@@ -71,19 +71,19 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void whatRanInALostGuestFailsWithIt() {
+  void failsResourcesOfLostGuestNode() {
     given(new LostNode(true, false, false, false)).derives(LossResponse.fenceAndFail());
     given(new LostNode(true, false, true, true)).derives(LossResponse.fenceAndFail());
   }
 
   @Test
-  void theFencingOfARemoteNodeIsRevocableUnlessItsConnectionFailed() {
+  void makesRemoteNodeFencingRevocableUnlessConnectionFailed() {
     given(new LostNode(false, true, false, true)).derives(LossResponse.fenceUnlessReconnected());
     given(new LostNode(false, true, true, true)).derives(LossResponse.fence());
   }
 
   @Test
-  void aLostClusterNodeIsFencedOnlyIfFencingIsEnabled() {
+  void fencesLostNodeOnlyIfFencingIsEnabled() {
     given(new LostNode(false, false, false, true)).derives(LossResponse.fence());
     given(new LostNode(false, false, false, false)).derivesNo(LossResponse.class);
     given(new LostNode(false, true, false, false)).derivesNo(LossResponse.class);

@@ -4,13 +4,13 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-56. */
+/** Tests the reaction to failed operations (specification CF-56). */
 class OnFailPolicyTest extends PolicyTest {
   OnFailPolicyTest() {
     super(Phase.OBSERVE);
   }
 
-  /** A failure of a managed resource in a cluster with fencing. */
+  /** Returns a failure of a managed resource in a cluster with fencing enabled. */
   private static FailedOperation failed(String task, String onFail) {
     return new FailedOperation(task, onFail, false, false, true, true);
   }
@@ -28,7 +28,7 @@ class OnFailPolicyTest extends PolicyTest {
   }
 
   @Test
-  void failuresAreAnsweredAsConfigured() {
+  void appliesConfiguredOnFailValue() {
     for (String same :
         new String[] {
           "ignore", "nothing", "block", "stop", "restart", "standby", "demote", "migrate", "fence"
@@ -40,12 +40,12 @@ class OnFailPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withoutFencingTheResourceStopsInstead() {
+  void stopsResourceInsteadOfFencingWhenFencingIsDisabled() {
     given(withoutFencing("monitor", "fence")).derives(new FailureReaction("stop"));
   }
 
   @Test
-  void onlyAResourceInAContainerRestartsIt() {
+  void restartsContainerOnlyForResourceInContainer() {
     given(inContainer("restart-container")).derives(new FailureReaction("restart-container"));
     given(inContainer("")).derives(new FailureReaction("restart-container"));
     given(inContainer("block")).derives(new FailureReaction("block"));
@@ -53,7 +53,7 @@ class OnFailPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aLostConnectionResetsItsNodeOnlyIfItIsManaged() {
+  void resetsRemoteNodeOnlyIfLostConnectionIsManaged() {
     given(ofConnection("", true)).derives(new FailureReaction("reset-remote"));
     for (String any : new String[] {"", "ignore", "fence"}) {
       given(ofConnection(any, false)).derives(new FailureReaction("stop"));
@@ -61,13 +61,13 @@ class OnFailPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aNodeWhereAResourceDoesNotStopIsFenced() {
+  void fencesOnStopFailureOrBlocksIfFencingIsDisabled() {
     given(failed("stop", "")).derives(new FailureReaction("fence"));
     given(withoutFencing("stop", "")).derives(new FailureReaction("block"));
   }
 
   @Test
-  void anythingElseIsRestarted() {
+  void restartsResourceByDefault() {
     given(failed("start", "")).derives(new FailureReaction("restart"));
     given(withoutFencing("monitor", "")).derives(new FailureReaction("restart"));
   }

@@ -4,39 +4,39 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-26, Q-2, ST-9. */
+/** Tests how the effective no-quorum policy is determined (specification CF-26, Q-2, ST-9). */
 class QuorumPolicyTest extends PolicyTest {
   QuorumPolicyTest() {
     super(Phase.OBSERVE);
   }
 
   @Test
-  void theConfiguredPolicyIsInEffect() {
+  void usesConfiguredPolicy() {
     given(new QuorumSetting("freeze", false, true, true)).derives(new QuorumPosture("freeze"));
   }
 
   @Test
-  void aQuorateClusterKeepsThePolicyFence() {
+  void keepsFencePolicyWhileQuorate() {
     given(new QuorumSetting("suicide", true, true, false)).derives(new QuorumPosture("fence"));
   }
 
   @Test
-  void aClusterThatNeverHadQuorumStopsInstead() {
+  void fallsBackToStopPolicyIfClusterNeverHadQuorum() {
     given(new QuorumSetting("fence", false, true, false)).derives(new QuorumPosture("stop"));
   }
 
   @Test
-  void aClusterThatLostQuorumFencesItsNodes() {
+  void keepsFencePolicyAfterQuorumLoss() {
     given(new QuorumSetting("fence", false, true, true)).derives(new QuorumPosture("fence"));
   }
 
   @Test
-  void withoutFencingThePolicyFenceStops() {
+  void fallsBackToStopPolicyWhenFencingIsDisabled() {
     given(new QuorumSetting("fence", true, false, true)).derives(new QuorumPosture("stop"));
   }
 
   @Test
-  void onlyAnInquoratePartitionWithThePolicyFenceFencesItsOwn() {
+  void fencesOnlineNodesOnlyWhenInquorateUnderFencePolicy() {
     given(new QuorumLoss("fence", false, true))
         .derives(new FenceReason("cluster does not have quorum"));
     given(new QuorumLoss("fence", true, true)).derivesNo(FenceReason.class);

@@ -6,13 +6,16 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Specification CF-41, F-26. */
+/** Tests the effective {@code requires} value of a resource (specification CF-41, F-26). */
 class RequiresPolicyTest extends PolicyTest {
   RequiresPolicyTest() {
     super(Phase.OBSERVE);
   }
 
-  /** What is true of the resource and the cluster is listed; an unknown word requires nothing. */
+  /**
+   * Each row gives the configured value, the conditions that hold, and the expected requirement. An
+   * unknown value yields no conclusion.
+   */
   @ParameterizedTest
   @CsvSource({
     "nothing, fencing, nothing",

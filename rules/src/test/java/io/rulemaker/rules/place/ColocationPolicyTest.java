@@ -7,7 +7,7 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-22 to PL-25. */
+/** Tests colocation influence (specification PL-22 to PL-25). */
 class ColocationPolicyTest extends PolicyTest {
   ColocationPolicyTest() {
     super(Phase.PLACE);
@@ -24,13 +24,13 @@ class ColocationPolicyTest extends PolicyTest {
   }
 
   @Test
-  void influenceIsWhatTheConstraintStates() {
+  void usesConfiguredInfluence() {
     given(constraint(5, true, false)).derives(preference(5, true));
     given(constraint(5, false, true)).derives(preference(5, false));
   }
 
   @Test
-  void otherwiseACriticalDependentHasInfluence() {
+  void defaultsInfluenceToCriticalFlag() {
     given(constraint(-5, null, true)).derives(preference(-5, true));
     given(constraint(-5, null, false)).derives(preference(-5, false));
   }

@@ -4,19 +4,19 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-9, H-1. */
+/** Tests node health scores (specification PL-9, H-1). */
 class HealthPolicyTest extends PolicyTest {
   HealthPolicyTest() {
     super(Phase.PLACE);
   }
 
   @Test
-  void theHealthOfANodeIsAScore() {
+  void convertsNodeHealthToScore() {
     given(new NodeHealth("n1", "custom", -10)).derives(new HealthScore("n1", -10, "custom"));
   }
 
   @Test
-  void onlyBadHealthMayBeTolerated() {
+  void toleratesOnlyNegativeHealth() {
     given(new NodeHealth("bad", "custom", -1), new NodeHealth("good", "custom", 1))
         .derives(new HealthTolerated("bad"));
   }

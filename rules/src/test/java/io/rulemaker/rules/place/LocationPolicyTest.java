@@ -5,7 +5,7 @@ import io.rulemaker.rules.PolicyTest;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-7, PL-8. */
+/** Tests the role filters of location constraints (specification PL-7, PL-8). */
 class LocationPolicyTest extends PolicyTest {
   private static final Map<String, Integer> SCORES = Map.of("n1", 100, "n2", -1000000);
 
@@ -22,24 +22,24 @@ class LocationPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aConstraintWithoutRoleAlwaysCounts() {
+  void appliesConstraintWithoutRoleToAllRoles() {
     given(constraint(RoleFilter.ANY)).derives(score(RoleFilter.ANY));
   }
 
   @Test
-  void theRolesOfWhateverIsActiveNarrowNothing() {
+  void treatsStartedAndUnpromotedAsAnyRole() {
     given(constraint(RoleFilter.STARTED)).derives(score(RoleFilter.ANY));
     given(constraint(RoleFilter.UNPROMOTED)).derives(score(RoleFilter.ANY));
   }
 
   @Test
-  void promotedAndStoppedNarrow() {
+  void limitsScoreToPromotedOrStoppedRole() {
     given(constraint(RoleFilter.PROMOTED)).derives(score(RoleFilter.PROMOTED));
     given(constraint(RoleFilter.STOPPED)).derives(score(RoleFilter.STOPPED));
   }
 
   @Test
-  void aConstraintForNoRoleAtAllHasNoEffect() {
+  void ignoresConstraintWithInvalidRole() {
     given(constraint(RoleFilter.INVALID)).derivesNo(LocationScore.class);
   }
 }

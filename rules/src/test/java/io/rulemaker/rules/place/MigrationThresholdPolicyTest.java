@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Specification PL-15, ST-55. */
+/** Tests bans caused by the migration threshold (specification PL-15, ST-55). */
 class MigrationThresholdPolicyTest extends PolicyTest {
   MigrationThresholdPolicyTest() {
     super(Phase.PLACE);
@@ -25,18 +25,18 @@ class MigrationThresholdPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aResourceThatFailedTooOftenIsBanned() {
+  void bansResourceThatReachesThreshold() {
     given(db(3, ""), failed(3, false)).derives(new NodeBan("db", "n1", NodeBan.FAIL_LIMIT));
   }
 
   @Test
-  void theFailureOfAnAnonymousInstanceBansItsClone() {
+  void bansCloneWhenAnonymousInstanceReachesThreshold() {
     given(db(3, "dbs"), failed(5, false)).derives(new NodeBan("dbs", "n1", NodeBan.FAIL_LIMIT));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "dbs"})
-  void nearMisses(String collective) {
+  void doesNotBanUnlessOwnCountedFailuresReachThreshold(String collective) {
     given(db(3, collective), failed(2, false)).derivesNo(NodeBan.class);
     given(db(0, collective), failed(1000000, false)).derivesNo(NodeBan.class);
     given(db(3, collective), failed(3, true)).derivesNo(NodeBan.class);

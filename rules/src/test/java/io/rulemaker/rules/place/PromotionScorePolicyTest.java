@@ -4,14 +4,14 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyTest;
 import org.junit.jupiter.api.Test;
 
-/** Specification CL-28. */
+/** Tests when a promotion score attribute is used (specification CL-28). */
 class PromotionScorePolicyTest extends PolicyTest {
   PromotionScorePolicyTest() {
     super(Phase.PLACE);
   }
 
   @Test
-  void itCountsWhereTheInstanceIsActiveOrKnown() {
+  void usesScoreWhereInstanceIsActiveOrKnown() {
     PromotionScoreCounts counts = new PromotionScoreCounts("known");
     given(new PromotionShape(false, true, false, true, true, false, true)).derives(counts);
     given(new PromotionShape(true, false, true, true, true, true, true)).derives(counts);
@@ -20,23 +20,23 @@ class PromotionScorePolicyTest extends PolicyTest {
   }
 
   @Test
-  void itCountsWhereTheCloneWasFoundInactive() {
+  void usesScoreWhereProbeFoundCloneInactive() {
     given(new PromotionShape(false, false, false, true, false, true, true))
         .derives(new PromotionScoreCounts("probed"));
     given(
-            // Another instance is active there.
+            // Another instance is active on the node.
             new PromotionShape(false, false, false, true, true, true, true),
-            // No probe ran there.
+            // The node has not been probed.
             new PromotionShape(false, false, false, true, false, false, true),
-            // The states of other instances tell nothing of a unique one.
+            // The state of other instances is irrelevant to a unique instance.
             new PromotionShape(true, false, false, true, false, true, true),
-            // The instance may not run there.
+            // The instance is not allowed on the node.
             new PromotionShape(false, false, false, true, false, true, false))
         .derivesNo(PromotionScoreCounts.class);
   }
 
   @Test
-  void itCountsWhileNothingWasProbedYet() {
+  void usesScoreBeforeAnyProbe() {
     given(new PromotionShape(true, false, false, false, false, false, true))
         .derives(new PromotionScoreCounts("none probed"));
     given(

@@ -8,7 +8,7 @@ import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
 import org.junit.jupiter.api.Test;
 
-/** Specification K-1 to K-3. */
+/** Tests shutdown locks (specification K-1 to K-3). */
 class ShutdownLockPolicyTest extends PolicyTest {
   private static final SingleService DB = new SingleService("db");
   private static final RecordedLock LOCK = new RecordedLock("db", "n1", 1000);
@@ -27,26 +27,26 @@ class ShutdownLockPolicyTest extends PolicyTest {
   }
 
   @Test
-  void anInactiveResourceStaysLocked() {
+  void keepsLockOfInactiveResource() {
     given(DB, LOCK).derives(new ShutdownLock("db", "n1", 1000));
     given(DB, LOCK, on("n1", true)).derives(new ShutdownLock("db", "n1", 1000));
     given(DB, LOCK).derivesNo(ShutdownLockVoid.class);
   }
 
   @Test
-  void aRecordedLockEndsWithActivity() {
+  void clearsRecordedLockOnceResourceIsActive() {
     given(DB, LOCK, on("n2", false)).derives(new ShutdownLockVoid("db", "n1"));
     given(DB, LOCK, on("n2", false)).derivesNo(ShutdownLock.class);
     given(DB, LOCK, LEAVING, n1(false), on("n1", false)).derivesNo(ShutdownLock.class);
   }
 
   @Test
-  void aResourceIsLockedToTheNodeThatLeaves() {
+  void locksResourceToNodeThatShutsDown() {
     given(DB, LEAVING, n1(false), on("n1", false)).derives(new ShutdownLock("db", "n1", 2000));
   }
 
   @Test
-  void nearMisses() {
+  void doesNotLockUnlessAllPreconditionsHold() {
     given(DB, n1(false), on("n1", false)).derivesNo(ShutdownLock.class);
     given(DB, LEAVING, n1(true), on("n1", false)).derivesNo(ShutdownLock.class);
     given(DB, LEAVING, n1(false), on("n1", true)).derivesNo(ShutdownLock.class);

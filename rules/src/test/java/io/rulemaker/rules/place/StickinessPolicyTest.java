@@ -8,7 +8,7 @@ import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-14. */
+/** Tests resource stickiness (specification PL-14). */
 class StickinessPolicyTest extends PolicyTest {
   StickinessPolicyTest() {
     super(Phase.PLACE);
@@ -24,12 +24,12 @@ class StickinessPolicyTest extends PolicyTest {
   }
 
   @Test
-  void whatIsActiveInOnePlacePrefersToStay() {
+  void appliesStickinessToResourceActiveOnOneNode() {
     given(db(true, 5), on("n1", false)).derives(new Stickiness("db", "n1", 5, "stickiness"));
   }
 
   @Test
-  void nearMisses() {
+  void skipsStickinessUnlessPositiveManagedAndActiveOnOneNode() {
     given(db(false, 5), on("n1", false)).derivesNo(Stickiness.class);
     given(db(true, 5), on("n1", false), on("n2", false)).derivesNo(Stickiness.class);
     given(db(true, 5), on("n1", true)).derivesNo(Stickiness.class);

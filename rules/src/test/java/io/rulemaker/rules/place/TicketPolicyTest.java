@@ -8,7 +8,7 @@ import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.fact.TicketState;
 import org.junit.jupiter.api.Test;
 
-/** Specification T-3 to T-6. */
+/** Tests ticket constraints and loss policies (specification T-3 to T-6). */
 class TicketPolicyTest extends PolicyTest {
   TicketPolicyTest() {
     super(Phase.PLACE);
@@ -32,20 +32,20 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void thePolicyStopStopsInAnyRole() {
+  void stopsResourceInAnyRoleUnderStopPolicy() {
     given(bound(LossPolicy.STOP, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(LOST);
     given(bound(LossPolicy.STOP, RoleFilter.PROMOTED), UNPROMOTED).derives(LOST);
   }
 
   @Test
-  void thePolicyDemoteStopsOnlyWhatIsNotAboutPromotion() {
+  void stopsResourceUnderDemotePolicyUnlessConstraintIsForPromotedRole() {
     given(bound(LossPolicy.DEMOTE, RoleFilter.UNPROMOTED), REVOKED, UNPROMOTED).derives(LOST);
     given(bound(LossPolicy.DEMOTE, RoleFilter.PROMOTED), REVOKED, PROMOTED)
         .derivesNo(NodeBan.class);
   }
 
   @Test
-  void thePolicyFenceStopsAndFencesWhatIsInTheRole() {
+  void stopsAndFencesResourceInConstrainedRoleUnderFencePolicy() {
     FencingDemand fence = new FencingDemand("n1", "deadman ticket was lost");
     given(bound(LossPolicy.FENCE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(LOST, fence);
     given(bound(LossPolicy.FENCE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(LOST, fence);
@@ -54,7 +54,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void thePolicyFreezeLeavesWhatIsInTheRoleAlone() {
+  void leavesResourceInConstrainedRoleAloneUnderFreezePolicy() {
     LeaveAlone alone = new LeaveAlone("db", "__loss_of_ticket__");
     given(bound(LossPolicy.FREEZE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(alone);
     given(bound(LossPolicy.FREEZE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(alone);
@@ -63,7 +63,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void nothingStartsWithoutItsTicket() {
+  void preventsStartWithoutTicket() {
     for (LossPolicy policy : LossPolicy.values()) {
       given(bound(policy, RoleFilter.ANY), REVOKED).derives(NONE);
       given(
@@ -76,7 +76,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aTicketInStandbyPermitsNothing() {
+  void bansResourceWhileTicketIsInStandby() {
     for (LossPolicy policy : LossPolicy.values()) {
       given(bound(policy, RoleFilter.ANY), IN_STANDBY, UNPROMOTED).derives(STANDBY);
     }
@@ -85,7 +85,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void aGrantedTicketDemandsNothing() {
+  void imposesNoRestrictionWhileTicketIsGranted() {
     for (LossPolicy policy : LossPolicy.values()) {
       for (RoleFilter role : new RoleFilter[] {RoleFilter.ANY, RoleFilter.PROMOTED}) {
         given(bound(policy, role), GRANTED, PROMOTED)
@@ -96,7 +96,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void withoutItsTicketNoInstanceIsPromoted() {
+  void preventsPromotionWithoutTicket() {
     PromotionVeto veto = new PromotionVeto("dbs", "__stateful_without_ticket__");
     given(bound(LossPolicy.DEMOTE, RoleFilter.PROMOTED), REVOKED).derives(veto);
     given(bound(LossPolicy.DEMOTE, RoleFilter.PROMOTED), IN_STANDBY).derives(veto);
