@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Names the changed rule when a step of a decision fails. Built-in rules conclude what the steps
- * need; one that an operator changed may conclude anything, or nothing.
+ * Identifies the changed rule that caused a scheduler phase to fail. The built-in rules derive the
+ * facts that the phases need; a rule that an operator changed may derive anything, or nothing.
  */
 final class ChangedRuleGuard {
   private ChangedRuleGuard() {}
 
   /**
-   * Runs steps of a decision.
+   * Runs scheduler phases.
    *
    * @throws PolicyFailure if they fail because of a changed rule
    */
@@ -29,7 +29,7 @@ final class ChangedRuleGuard {
       Optional<BuiltInChange> culprit =
           cluster.policies.culprit(policies -> decides(policies, snapshot));
       if (culprit.isEmpty()) {
-        throw e; // a defect of this program
+        throw e; // no changed rule is at fault, so this is a bug in Rulemaker
       }
       throw new PolicyFailure(
           culprit.get().file(),

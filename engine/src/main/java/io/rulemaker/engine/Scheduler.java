@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 
 /**
  * A pure function from a cluster snapshot to a decision: no clock, no I/O, no randomness. The
- * phases are observe → place → act → fence → order → graph, in the order that chapter 03 §2 of the
- * specification lists.
+ * phases are observe → place → act → fence → order → graph, as listed in chapter 03 §2 of the
+ * specification.
  */
 public final class Scheduler {
   private final PolicySet policies;
@@ -35,14 +35,14 @@ public final class Scheduler {
     this.policies = policies;
   }
 
-  /** Reads configuration and status, before anything is decided. */
+  /** Reads the configuration and status without making any decisions. */
   public Cluster observe(ClusterSnapshot snapshot) {
     return observe(snapshot, PlacementRecorder.NONE);
   }
 
   /**
-   * Like {@link #observe(ClusterSnapshot)}, with a recorder for the reasons of placement, the first
-   * of which arise while failures are read.
+   * Like {@link #observe(ClusterSnapshot)}, but with a recorder for placement reasons, the first of
+   * which arise while failures are read.
    */
   public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
     Cluster cluster = newCluster(snapshot, recorder);
@@ -50,12 +50,12 @@ public final class Scheduler {
     return cluster;
   }
 
-  /** Returns the operator's rules, to be kept from one decision to the next. */
+  /** Returns the user rules, which the caller reuses across decisions. */
   UserRules userRules() {
     return new UserRules(policies);
   }
 
-  /** The empty working set of a decision. */
+  /** Creates the empty working set for a decision. */
   Cluster newCluster(ClusterSnapshot snapshot, PlacementRecorder recorder) {
     return new Cluster(snapshot.cib(), snapshot.now(), policies, recorder);
   }
@@ -77,7 +77,7 @@ public final class Scheduler {
     UserPolicyRun.afterStatus(cluster);
   }
 
-  /** Makes a decision only to see whether that is possible; exceptions are passed on. */
+  /** Computes a decision only to test whether it succeeds. Exceptions are propagated unchanged. */
   void attempt(ClusterSnapshot snapshot) {
     Cluster cluster = newCluster(snapshot, PlacementRecorder.NONE);
     read(cluster);
@@ -85,12 +85,12 @@ public final class Scheduler {
     GraphBuilder.build(cluster);
   }
 
-  /** Decides for a snapshot. */
+  /** Computes the decision for a snapshot. */
   public Decision schedule(ClusterSnapshot snapshot) {
     return decide(observe(snapshot), ScoreListener.NONE);
   }
 
-  /** Decides for an observed cluster, which cannot be used again. */
+  /** Computes the decision for an observed cluster. The cluster cannot be reused afterwards. */
   public Decision decide(Cluster cluster, ScoreListener scores) {
     return ChangedRuleGuard.run(
         cluster,
@@ -101,10 +101,11 @@ public final class Scheduler {
   }
 
   /**
-   * Decides for an observed cluster whose graph may be larger than memory.
+   * Computes the decision for an observed cluster, streaming the transition graph because it may
+   * not fit in memory.
    *
-   * @param synapses takes the synapses of the graph one by one, in order; the graph of the decision
-   *     has none
+   * @param synapses receives the synapses one at a time, in order; the graph of the returned
+   *     decision has none
    */
   public Decision decide(Cluster cluster, ScoreListener scores, Consumer<Synapse> synapses) {
     return ChangedRuleGuard.run(

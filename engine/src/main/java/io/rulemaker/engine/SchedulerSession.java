@@ -7,11 +7,11 @@ import io.rulemaker.engine.policy.UserRules;
 import io.rulemaker.engine.status.RecordedHistories;
 
 /**
- * Makes successive decisions for one cluster as it changes. Each is the same as {@link
- * Scheduler#schedule} would make, but unchanged parts of the document are not read again.
+ * Computes successive decisions for one cluster as it changes. Each result equals that of {@link
+ * Scheduler#schedule}, but unchanged parts of the CIB are not parsed again.
  *
- * <p>The document may be changed in place between decisions, or be another one that shares parts
- * with it. Not thread-safe.
+ * <p>Between decisions, the CIB may be modified in place or replaced by one that shares parts with
+ * it. Not thread-safe.
  */
 public final class SchedulerSession {
   private final Scheduler scheduler;
@@ -23,12 +23,15 @@ public final class SchedulerSession {
     this.rules = scheduler.userRules();
   }
 
-  /** Decides for a snapshot. */
+  /** Computes the decision for a snapshot. */
   public Decision decide(ClusterSnapshot snapshot) {
     return decide(observe(snapshot, PlacementRecorder.NONE), ScoreListener.NONE);
   }
 
-  /** Decides for a cluster that was observed in this session, which cannot be used again. */
+  /**
+   * Computes the decision for a cluster that was observed in this session. The cluster cannot be
+   * reused afterwards.
+   */
   public Decision decide(Cluster cluster, ScoreListener scores) {
     return scheduler.decide(cluster, scores);
   }

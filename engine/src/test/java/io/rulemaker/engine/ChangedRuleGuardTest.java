@@ -16,7 +16,7 @@ import io.rulemaker.rules.UserPolicies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Changed built-in rules with which a decision cannot go on are named. */
+/** Tests that a changed built-in rule that makes a decision fail is identified in the error. */
 class ChangedRuleGuardTest {
   private static final String HARMLESS =
       """
@@ -61,7 +61,7 @@ class ChangedRuleGuardTest {
   }
 
   @Test
-  void aRuleThatIsNeededAndSwitchedOff() throws CibException, PolicyException {
+  void identifiesDisabledRuleThatIsRequired() throws CibException, PolicyException {
     PolicyFailure failure =
         failure(
             """
@@ -75,7 +75,7 @@ class ChangedRuleGuardTest {
   }
 
   @Test
-  void aRuleThatConcludesWhatDoesNotExist() throws CibException, PolicyException {
+  void identifiesRuleThatDerivesInvalidValue() throws CibException, PolicyException {
     PolicyFailure failure =
         failure(
             """

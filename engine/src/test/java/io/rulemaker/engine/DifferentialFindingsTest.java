@@ -15,7 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Faults that comparing with another scheduler found, each as the smallest cluster that shows it.
+ * Regression tests for bugs found by differential testing against another scheduler, each reduced
+ * to a minimal cluster.
  */
 class DifferentialFindingsTest {
   private static final String DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
@@ -114,9 +115,9 @@ class DifferentialFindingsTest {
     return found;
   }
 
-  /** F-29: what the history of a device on one node says is no reason to unfence others. */
+  /** F-29: a device's history on one node does not cause other nodes to be unfenced. */
   @Test
-  void aDeviceWithOtherParametersUnfencesOnlyTheNodeWhereItRuns() throws Exception {
+  void changedDeviceUnfencesOnlyNodeWhereItRuns() throws Exception {
     String device = "class='stonith' type='fence_xvm'";
     String stopped = operation("s", "monitor", 0, 7, 7, 1, DIGEST);
     Decision decision =
@@ -141,9 +142,12 @@ class DifferentialFindingsTest {
     }
   }
 
-  /** F-28: only a changed device has other nodes unfenced in place of one that is not there. */
+  /**
+   * F-28: if a device's node is unavailable, other nodes are unfenced in its place only if the
+   * device has changed.
+   */
   @Test
-  void aDeviceThatStaysOnALostNodeUnfencesNoOtherNode() throws Exception {
+  void unchangedDeviceOnLostNodeUnfencesNoOtherNode() throws Exception {
     String device = "class='stonith' type='fence_xvm'";
     String stopped = operation("s", "monitor", 0, 7, 7, 1, DIGEST);
     String lost =
@@ -191,20 +195,23 @@ class DifferentialFindingsTest {
                         MONITOR_DIGEST)))));
   }
 
-  /** ST-47, AC-26: the first entry of an operation tells whether restarts count. */
+  /**
+   * ST-47, AC-26: an operation's first history entry determines whether an expired failure
+   * reschedules it.
+   */
   @Test
-  void anExpiredFailureAfterAnotherResultOfTheOperationIsNotIssuedAgain() throws Exception {
+  void doesNotRescheduleMonitorIfExpiredFailureIsLaterEntry() throws Exception {
     assertFalse(actions(afterAnExpiredFailure(2, 3), "p_monitor_10000").get(0).required());
   }
 
   @Test
-  void anExpiredFailureBeforeAnotherResultOfTheOperationIsIssuedAgain() throws Exception {
+  void reschedulesMonitorIfExpiredFailureIsFirstEntry() throws Exception {
     assertTrue(actions(afterAnExpiredFailure(3, 2), "p_monitor_10000").get(0).required());
   }
 
-  /** CL-42: a group whose members are on different nodes is on none of them. */
+  /** CL-42: a group whose members are on different nodes does not count as being on any of them. */
   @Test
-  void aNodeIsProbedByTheInstanceThatGoesThereAsAWhole() throws Exception {
+  void probesNodeWithInstanceAssignedThereAsWholeGroup() throws Exception {
     String resources =
         """
         <clone id="c"><group id="g">
@@ -223,9 +230,9 @@ class DifferentialFindingsTest {
     assertEquals("remote4", probes.get(0).node().name);
   }
 
-  /** OG-39.2: the stop would wait for ever for a connection that does not come up. */
+  /** OG-39.2: otherwise the stop would wait forever for a connection that never starts. */
   @Test
-  void aStopDoesNotWaitForAConnectionThatCannotStart() throws Exception {
+  void stopDoesNotWaitForConnectionThatCannotStart() throws Exception {
     String anywhere =
         "<rsc_location id='l' rsc='bun'><rule id='r' score='INFINITY'><expression id='e'"
             + " attribute='#uname' operation='ne' value='x'/></rule></rsc_location>";
@@ -248,7 +255,7 @@ class DifferentialFindingsTest {
 
   /** BR-10: a required stop without a node would block the start of the container. */
   @Test
-  void aFailedConnectionDoesNotStopAContainerThatRunsNowhere() throws Exception {
+  void failedConnectionDoesNotStopInactiveContainer() throws Exception {
     String failed =
         """
         <lrm_resource id="bun-0" class="ocf" provider="pacemaker" type="remote">
@@ -269,9 +276,9 @@ class DifferentialFindingsTest {
     assertTrue(actions(decision, "bun-docker-0_start_0").get(0).runnable());
   }
 
-  /** CF-18, CF-36: a clone's #default leaves alone what its child says for itself. */
+  /** CF-18, CF-36: #default on a clone does not override a value set on its child. */
   @Test
-  void aDefaultOfAnAncestorTakesNothingFromItsDescendants() throws Exception {
+  void ancestorDefaultDoesNotOverrideDescendantValue() throws Exception {
     String stopped =
         """
         <clone id="c">
@@ -289,9 +296,11 @@ class DifferentialFindingsTest {
     assertTrue(actions(decision, "p:0_start_0").stream().noneMatch(Action::required));
   }
 
-  /** OG-2, OG-30: what serializes two clones serializes their paired instances. */
+  /**
+   * OG-2, OG-30: a constraint that serializes two clones also serializes their paired instances.
+   */
   @Test
-  void interleavedInstancesDoNotStartAtTheSameTimeIfTheirClonesMayNot() throws Exception {
+  void serializesInterleavedInstancesOfSerializedClones() throws Exception {
     String clones =
         """
         <clone id="a"><primitive id="pa" class="ocf" provider="heartbeat" type="Dummy"/></clone>
@@ -312,9 +321,9 @@ class DifferentialFindingsTest {
     assertTrue(inputs.contains("pa:0_start_0"), inputs.toString());
   }
 
-  /** F-18: a probe of one member of a group says nothing about the others. */
+  /** F-18: a probe of one group member does not establish the state of the others. */
   @Test
-  void aMemberThatWasNeverProbedWaitsForTheFencingOfTheNode() throws Exception {
+  void unprobedGroupMemberWaitsForFencing() throws Exception {
     String group =
         """
         <clone id="c"><group id="g">
@@ -337,9 +346,12 @@ class DifferentialFindingsTest {
     assertTrue(inputsOf(decision, "b:0_start_0").contains("stonith-node2-reboot"));
   }
 
-  /** OG-20.2: probes are ordered before flags spread, when no instance has lost its node yet. */
+  /**
+   * OG-20.2: probes are ordered before flags are propagated, while all instances are still assigned
+   * to a node.
+   */
   @Test
-  void aProbePrecedesTheStopOfAnInterleavedInstanceThatMayNotStay() throws Exception {
+  void ordersProbeBeforeStopOfBlockedInterleavedInstance() throws Exception {
     String clones =
         """
         <clone id="a">

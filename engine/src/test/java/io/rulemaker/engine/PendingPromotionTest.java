@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A new leader finds a promotion that the previous leader began, and that may still fail. */
+/**
+ * Tests a new leader that finds a pending promotion, begun by the previous leader, that may still
+ * fail.
+ */
 class PendingPromotionTest {
   private static final String CIB =
       """
@@ -51,12 +54,12 @@ class PendingPromotionTest {
       """;
 
   @Test
-  void dependentsWaitForAPendingPromotion() throws CibException {
+  void dependentsWaitForPendingPromotion() throws CibException {
     assertEquals(List.of("disk promote"), firstOperations("call-id='-1' op-status='-1'"));
   }
 
   @Test
-  void dependentsStartAfterACompletedPromotion() throws CibException {
+  void dependentsStartAfterCompletedPromotion() throws CibException {
     assertEquals(List.of("files start"), firstOperations("call-id='2' op-status='0'"));
   }
 

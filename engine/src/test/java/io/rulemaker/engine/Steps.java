@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is planned for a small cluster, step by step, for tests. What stands in one line can happen
- * at once; each line waits for something in the line before.
+ * Test helper that renders the transition for a small cluster as steps, one per line. Actions on
+ * the same line can run concurrently; each waits for an action on the previous line.
  */
 public final class Steps {
   private static final long NOW = 1_700_000_000L;
@@ -51,13 +51,13 @@ public final class Steps {
   }
 
   /**
-   * Decides, and gives the steps.
+   * Runs the scheduler and returns the steps.
    *
-   * @param configuration in the language of crmsh; node 1 is the designated controller
-   * @param status what is known beside that all nodes are up and every resource is stopped: {@code
-   *     db on a}, {@code db promoted on a}, {@code db failed on a} (its monitor says so), {@code db
-   *     stuck on a} (its stop failed), {@code db unknown on a}; {@code a lost}, {@code a gone} (it
-   *     was shut down), {@code a unseen}; {@code no quorum}
+   * @param configuration the configuration in crmsh syntax; node 1 is the designated controller
+   * @param status deviations from the default state, in which all nodes are up and all resources
+   *     are stopped: {@code db on a}, {@code db promoted on a}, {@code db failed on a} (its monitor
+   *     failed), {@code db stuck on a} (its stop failed), {@code db unknown on a}; {@code a lost},
+   *     {@code a gone} (it was shut down), {@code a unseen}; {@code no quorum}
    */
   public static String of(String configuration, String... status) {
     try {
@@ -193,7 +193,8 @@ public final class Steps {
   }
 
   /**
-   * The step of an action: one more than that of the latest that it waits for; events take none.
+   * Returns the step number of an action: one more than the highest among its inputs.
+   * Pseudo-actions add no step.
    */
   private static int step(int id, Map<Integer, Synapse> synapses, Map<Integer, Integer> known) {
     if (!known.containsKey(id)) {

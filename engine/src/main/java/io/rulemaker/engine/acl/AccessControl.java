@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides what one user may see and change (L-37). The permission of the nearest selected element
- * counts, from the element itself upwards. Of several permissions for one element deny counts
- * first, then write, then read. Without any permission an element is hidden. Confined to one
- * thread.
+ * Determines what one user may read and change (L-37). The permission on the nearest selected
+ * element applies, searching from the element itself upwards. If an element has several
+ * permissions, deny takes precedence over write, and write over read. An element without any
+ * permission is hidden. Not thread-safe.
  */
 public final class AccessControl {
-  /** Users without restrictions. */
+  /** The users to whom ACLs do not apply. */
   private static final Set<String> EXEMPT = Set.of("root", "hacluster");
 
   private final List<AclPermission> permissions;
@@ -32,20 +32,20 @@ public final class AccessControl {
     this.permissions = permissions;
   }
 
-  /** Returns whether access control lists are in force. */
+  /** Returns whether access control lists are enabled. */
   public static boolean enabled(ClusterSnapshot snapshot) {
     return ClusterProperties.of(snapshot.cib(), snapshot.now()).flag("enable-acl", false);
   }
 
-  /** Returns whether lists do not apply to a user. */
+  /** Returns whether a user is exempt from ACLs. */
   public static boolean isExempt(String user) {
     return EXEMPT.contains(user);
   }
 
   /**
-   * Reads the restrictions of a user.
+   * Reads the permissions of a user.
    *
-   * @param cib of the newest schema, with the lists
+   * @param cib the CIB that contains the ACLs, in the newest schema
    * @param groups the groups of the user
    */
   public static AccessControl of(Element cib, String user, Collection<String> groups) {
@@ -72,7 +72,10 @@ public final class AccessControl {
     return new AccessControl(permissions);
   }
 
-  /** Returns the permission of each element that one selects; remembered for the next call. */
+  /**
+   * Returns the permission of each element that an ACL selects. The result is cached until the CIB
+   * changes.
+   */
   private Map<Element, Kind> granted(Element cib) {
     if (cib != document || cib.revision() != revision) {
       grants = granted(cib, cib);
@@ -83,10 +86,10 @@ public final class AccessControl {
   }
 
   /**
-   * Returns the permission of each element that one selects.
+   * Returns the permission of each element that an ACL selects.
    *
-   * @param before the document before a change: a user who may write the element with some id must
-   *     not create another one with that id elsewhere
+   * @param before the CIB before a change; needed so that a user with write access to an ID cannot
+   *     create an element with that ID elsewhere
    */
   private Map<Element, Kind> granted(Element cib, Element before) {
     AclDocument searched = new AclDocument(cib);
@@ -106,8 +109,8 @@ public final class AccessControl {
   }
 
   /**
-   * Returns the part of a document that the user may see; empty if there is none. A hidden element
-   * with a visible one below it is reduced to its id, the document itself to its version.
+   * Returns the part of a CIB that the user may read, or empty if there is none. A hidden element
+   * with a visible descendant is reduced to its ID, and the root to its version.
    */
   public Optional<Element> readable(Element cib) {
     return Optional.ofNullable(readable(cib, Kind.DENY, granted(cib)));
@@ -137,12 +140,13 @@ public final class AccessControl {
   }
 
   /**
-   * Restores hidden parts in a change by a user who did not see the whole document.
+   * Restores the hidden parts in a CIB that was changed by a user who could not see all of it.
    *
-   * @param before the whole document
-   * @param after the changed one, which is completed
-   * @return the path of the first hidden element that the user wrote; empty if there is none. It
-   *     does not matter whether its content is the right one: the answer would reveal that.
+   * @param before the complete CIB
+   * @param after the changed CIB, to which the hidden parts are added
+   * @return the path of the first hidden element that the user wrote; empty if there is none. It is
+   *     reported even if its content is unchanged, because the response would otherwise confirm a
+   *     guess.
    */
   public Optional<String> restore(Element before, Element after) {
     return Optional.ofNullable(
@@ -181,7 +185,7 @@ public final class AccessControl {
     return null;
   }
 
-  /** Returns the position of an element, which is usually the expected one. */
+  /** Returns the index of an element, searching from the expected index first. */
   private static int place(Element element, List<Element> among, int first) {
     int at = Math.min(first, among.size() - 1);
     while (among.get(at) != element) {
@@ -190,12 +194,18 @@ public final class AccessControl {
     return at;
   }
 
-  /** Hidden sections are shown empty, because tools expect them. */
+  /**
+   * Returns whether an element is an empty placeholder. Hidden sections are shown as empty because
+   * tools expect them to exist.
+   */
   private static boolean mayBeEmpty(Element before, Element after) {
     return before.id() == null && after.attributeCount() == 0 && after.children().isEmpty();
   }
 
-  /** Restores the order of sections, since hidden ones may be anywhere in the changed document. */
+  /**
+   * Restores the original order of sections, because hidden ones may be anywhere in the changed
+   * CIB.
+   */
   private static void putInOrder(Element before, Element after) {
     Counterparts siblings = new Counterparts();
     List<Element> known = new ArrayList<>();
@@ -212,9 +222,9 @@ public final class AccessControl {
   }
 
   /**
-   * Checks a change.
+   * Checks whether the user may make a change.
    *
-   * @return the path of the first element that the user may not change like this; empty if none
+   * @return the path of the first element whose change is not permitted; empty if there is none
    */
   public Optional<String> refused(Element before, Element after) {
     Map<Element, Kind> grantedAfter = granted(after, before);
@@ -226,7 +236,7 @@ public final class AccessControl {
     return Optional.ofNullable(path);
   }
 
-  /** Returns whether the user may write the lists, and could thus get every permission. */
+  /** Returns whether the user may write the ACLs, and could therefore obtain any permission. */
   public boolean mayWriteLists(Element cib) {
     Element configuration = cib.child("configuration");
     Element lists = configuration == null ? null : configuration.child("acls");
@@ -234,14 +244,14 @@ public final class AccessControl {
   }
 
   /**
-   * Returns whether a node attribute has the effect of a command that restricted users may not
-   * give.
+   * Returns whether setting a node attribute is equivalent to a command that restricted users may
+   * not run.
    */
   public static boolean commands(String attribute) {
     return AclReach.COMMANDS.contains(attribute);
   }
 
-  /** Returns whether the user may change an element of a document. */
+  /** Returns whether the user may change an element of a CIB. */
   public boolean mayWrite(Element cib, Element element) {
     Map<Element, Kind> granted = granted(cib);
     for (Element each = element; each != null; each = each.parent()) {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds changes without permission between two documents. They must be allowed in both: a change
- * must not make the element one that the user may change.
+ * Finds unauthorized changes between two versions of the CIB. A change must be permitted in both
+ * versions, so that it cannot grant itself the permission it needs.
  */
 final class AclChanges {
   private final Map<Element, Kind> grantedBefore;
@@ -48,7 +48,7 @@ final class AclChanges {
       }
     }
     for (Element child : after.children()) {
-      // A second element with the same id is a new one.
+      // A second element with the same ID counts as newly added.
       String path = known.contains(child) ? null : allWritable(child, is, grantedAfter);
       if (path != null) {
         return path;
@@ -70,7 +70,10 @@ final class AclChanges {
     return after.children().stream().filter(kept::contains).allMatch(child -> child == next.next());
   }
 
-  /** An element that was added or removed has to be writable with all its contents. */
+  /**
+   * Checks that an added or removed element and all its descendants are writable. Returns the path
+   * of the first that is not, or null.
+   */
   private static String allWritable(Element element, Kind above, Map<Element, Kind> granted) {
     Kind kind = granted.getOrDefault(element, above);
     if (!kind.mayWrite()) {

@@ -16,14 +16,14 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** A document in which permissions select elements; it is converted for XPath once. */
+/** A CIB in which permissions select elements. It is converted to a DOM for XPath at most once. */
 final class AclDocument {
   private static final String ORIGIN = "origin";
 
-  /** The longest expression, in characters. */
+  /** The maximum length of an XPath expression, in characters. */
   private static final int LONGEST = 2_000;
 
-  /** How many steps of an expression may go to any depth. */
+  /** The maximum number of descendant steps ({@code //}) in an XPath expression. */
   private static final int MOST_DEEP_STEPS = 4;
 
   private final Element cib;
@@ -44,7 +44,7 @@ final class AclDocument {
   /**
    * Returns the elements with a tag.
    *
-   * @param attribute one that they must have; null for none
+   * @param attribute an attribute that they must have; null for none
    */
   Collection<Element> ofType(String tag, String attribute) {
     return all(element -> element.is(tag) && (attribute == null || element.has(attribute)));
@@ -62,9 +62,9 @@ final class AclDocument {
   }
 
   /**
-   * Returns the elements at an XPath.
+   * Returns the elements that match an XPath expression.
    *
-   * @param otherwise the result for an expression that is invalid or may take long
+   * @param otherwise the result if the expression is invalid or potentially slow
    */
   Collection<Element> at(String path, Collection<Element> otherwise) {
     if (!isQuick(path)) {
@@ -90,9 +90,9 @@ final class AclDocument {
   }
 
   /**
-   * Returns whether the time of an expression grows no faster than the document: the leader
-   * evaluates it while others wait. Only predicates, parents and unusual axes can search the whole
-   * document again for each element.
+   * Returns whether an expression's evaluation time is at most linear in the document size. This
+   * matters because evaluation blocks the leader. Only predicates, parent steps and explicit axes
+   * can rescan the whole document for each element.
    */
   static boolean isQuick(String path) {
     int open = 0;

@@ -8,15 +8,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A permission for some elements of a document, or its denial (L-37).
+ * Grants or denies access to a set of CIB elements (L-37).
  *
- * @param kind the permission
+ * @param kind the access level
  * @param selection finds the elements, by {@code xpath}, {@code reference} or {@code object-type}
- * @param byId whether only an id selects the element: any user who may write elements can use that
- *     id
+ * @param byId whether the element is selected by ID alone, which any user with write access could
+ *     assign to another element
  */
 record AclPermission(Kind kind, Selection selection, boolean byId) {
-  /** An XPath that selects any element with an id, such as {@code //*[@id='web']}. */
+  /**
+   * Matches an XPath that selects by ID regardless of element type, such as {@code //*[@id='web']}.
+   */
   private static final Pattern ANYTHING_BY_ID =
       Pattern.compile(".*\\*\\[[^\\[\\]]*@id[^\\[\\]]*\\]");
 
@@ -24,7 +26,7 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     this(kind, selection, false);
   }
 
-  /** The permissions; of several for one element the first in this order counts. */
+  /** The access levels, in order of precedence when several apply to one element. */
   enum Kind {
     DENY,
     WRITE,
@@ -51,7 +53,7 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     Collection<Element> in(AclDocument document);
   }
 
-  /** Reads an element {@code acl_permission}; an invalid one denies everything. */
+  /** Reads an {@code acl_permission} element. One with an invalid kind denies everything. */
   static AclPermission read(Element permission) {
     Optional<Kind> kind = Kind.of(permission.get("kind"));
     if (kind.isEmpty()) {
@@ -60,7 +62,7 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     String type = permission.get("object-type");
     String attribute = permission.get("attribute");
     if (permission.has("xpath")) {
-      boolean denies = kind.get() == Kind.DENY; // an invalid expression must not give more
+      boolean denies = kind.get() == Kind.DENY; // an invalid expression must not widen access
       return new AclPermission(
           kind.get(),
           document ->

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds changes of writable elements whose effect reaches further than the permission: changes of
- * the lists themselves or of whether they are in force, requests for fencing, and references to
- * hidden elements, which the effects would reveal.
+ * Finds changes to writable elements whose effect exceeds the user's permissions: changing,
+ * enabling or disabling the ACLs, requesting fencing, and referring to hidden elements, whose
+ * content the effects would reveal.
  */
 final class AclReach {
-  /** Options and attributes with the effect of commands that restricted users may not give. */
+  /** Options and attributes that are equivalent to commands that restricted users may not run. */
   static final Set<String> COMMANDS = Set.of("enable-acl", "terminate", "shutdown");
 
   private final Element before;
@@ -22,13 +22,15 @@ final class AclReach {
   private final Map<Element, Kind> granted;
   private final Counterparts siblings = new Counterparts();
 
-  /** Whether the user sees all elements to which a reference or the name of a setting leads. */
+  /**
+   * For each reference target and setting name, whether the user can read all matching elements.
+   */
   private Map<String, Boolean> seen;
 
   /**
-   * Compares two documents.
+   * Creates a check of the change between two versions of the CIB.
    *
-   * @param granted the permissions of elements in the changed document
+   * @param granted the permissions of the elements in the changed CIB
    */
   AclReach(Element before, Element after, Map<Element, Kind> granted) {
     this.before = before;
@@ -36,7 +38,10 @@ final class AclReach {
     this.granted = granted;
   }
 
-  /** Returns the path of the first element that reaches too far; null if there is none. */
+  /**
+   * Returns the path of the first element whose effect exceeds the user's permissions, or null if
+   * there is none.
+   */
   String tooFar() {
     if (!same(lists(before), lists(after))) {
       return "/cib/configuration/acls";
@@ -62,7 +67,10 @@ final class AclReach {
     return configuration == null ? List.of() : configuration.children("acls");
   }
 
-  /** Returns all settings with these names, each with the score and the rules of its set. */
+  /**
+   * Returns all settings named in {@code COMMANDS}, each within a copy of its set that retains the
+   * score and rules.
+   */
   private static List<Element> commands(Element cib) {
     List<Element> found = new ArrayList<>();
     Element configuration = cib.child("configuration");
@@ -91,7 +99,9 @@ final class AclReach {
     return same;
   }
 
-  /** Returns whether an element refers to others, or compares with a value of theirs. */
+  /**
+   * Returns whether an element references another element or compares against a setting's value.
+   */
   private static boolean uses(Element element) {
     return element.has("id-ref") || comparesWithSetting(element);
   }
@@ -100,7 +110,10 @@ final class AclReach {
     return element.has("value-source") && !"literal".equals(element.get("value-source"));
   }
 
-  /** Returns whether the element existed before; a comparison also needs the same resource. */
+  /**
+   * Returns whether the element existed unchanged before. For a comparison, its ancestors must be
+   * unchanged too.
+   */
   private boolean stoodThere(Element element) {
     Element is = element;
     Element was = siblings.counterpart(element, before);
@@ -114,7 +127,10 @@ final class AclReach {
     return false;
   }
 
-  /** Missing elements count as hidden: the answer must not tell one from the other. */
+  /**
+   * Returns whether the user can read everything that an element refers to. Missing elements count
+   * as hidden, so that the response does not reveal which case applies.
+   */
   private boolean seesSources(Element element) {
     if (seen == null) {
       seen = new HashMap<>();
@@ -135,7 +151,10 @@ final class AclReach {
     return element.name() + " " + id;
   }
 
-  /** Notes by what an element can be found; returns whether all of it is visible. */
+  /**
+   * Indexes the visibility of a subtree by ID and setting name, and returns whether all of it is
+   * visible.
+   */
   private boolean look(Element element, Kind above) {
     Kind kind = granted.getOrDefault(element, above);
     boolean all = kind.mayRead();

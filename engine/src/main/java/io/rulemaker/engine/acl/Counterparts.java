@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * Finds the counterparts of elements in another version of their document: those with the same tag
- * and id or, without an id, at the same position among those. Valid while neither document changes.
+ * and ID or, for elements without an ID, the same position among such siblings. Valid only while
+ * neither document changes.
  */
 final class Counterparts {
   private final Map<Element, Map<String, Element>> children = new IdentityHashMap<>();

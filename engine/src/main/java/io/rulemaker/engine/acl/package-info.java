@@ -1,2 +1,2 @@
-/** Access control lists (L-37): what users may see of a document, and change in it. */
+/** Access control lists (L-37): which parts of the CIB a user may read and change. */
 package io.rulemaker.engine.acl;

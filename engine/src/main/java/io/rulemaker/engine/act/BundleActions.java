@@ -3,11 +3,11 @@ package io.rulemaker.engine.act;
 import io.rulemaker.engine.model.Bundle;
 import io.rulemaker.engine.model.Cluster;
 
-/** The actions of a bundle, in the order that decides their numbers (BR-19). */
+/** Creates the actions of a bundle, in the order that determines their IDs (BR-19). */
 final class BundleActions {
   private BundleActions() {}
 
-  /** Creates the actions of all parts and the events of the bundle. */
+  /** Creates the actions of all parts and the pseudo-actions of the bundle. */
   static void create(Cluster cluster, Bundle bundle) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {

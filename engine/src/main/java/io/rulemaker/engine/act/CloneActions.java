@@ -10,7 +10,10 @@ import io.rulemaker.engine.request.Actions;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** The events that begin and end what a clone, or the containers of a bundle, do (CL-37). */
+/**
+ * Creates the pseudo-actions that mark the beginning and end of the operations of a clone or of a
+ * bundle's containers (CL-37).
+ */
 final class CloneActions {
   private final Cluster cluster;
   private final Resource collective;
@@ -20,7 +23,7 @@ final class CloneActions {
     this.collective = collective;
   }
 
-  /** Creates the actions of the instances, of the clone, and its notifications. */
+  /** Creates the actions of a clone and its instances, and its notifications. */
   static void create(Cluster cluster, Clone clone) {
     for (Resource instance : List.copyOf(clone.instances)) {
       ResourceActions.create(cluster, instance);
@@ -45,13 +48,19 @@ final class CloneActions {
     }
   }
 
-  /** Creates start, running, stop and stopped of a collective for what its instances do. */
+  /**
+   * Creates the start, running, stop and stopped pseudo-actions of a collective resource, based on
+   * the actions of its instances.
+   */
   static void startAndStop(
       Cluster cluster, Resource collective, List<? extends Resource> instances) {
     new CloneActions(cluster, collective).startAndStop(instances);
   }
 
-  /** Creates promote, promoted, demote and demoted of a bundle, all optional (BR-19). */
+  /**
+   * Creates the promote, promoted, demote and demoted pseudo-actions of a bundle, all optional
+   * (BR-19).
+   */
   static void promoteAndDemote(Cluster cluster, Resource collective) {
     CloneActions events = new CloneActions(cluster, collective);
     events.pair(Task.PROMOTE, Task.PROMOTED, true);
@@ -70,7 +79,7 @@ final class CloneActions {
     }
   }
 
-  /** Creates a task and its completion, and returns the completion. */
+  /** Creates the pseudo-actions for a task and its completion, and returns the completion. */
   private Action pair(Task task, Task completion, boolean optional) {
     event(task, optional);
     return event(completion, optional);

@@ -16,7 +16,10 @@ import io.rulemaker.engine.value.Task;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
-/** Orders actions behind connections against the connections (BR-39 to BR-41). */
+/**
+ * Orders actions on remote and guest nodes relative to those nodes' connection resources (BR-39 to
+ * BR-41).
+ */
 final class ConnectionOrderings {
   private final Cluster cluster;
   private final Map<Node, State> states = new IdentityHashMap<>();
@@ -38,7 +41,7 @@ final class ConnectionOrderings {
     }
   }
 
-  /** BR-40. */
+  /** Orders an action on a remote node according to the state of its connection (BR-40). */
   private void addOnRemoteNode(Action action, Primitive connection) {
     State state = states.computeIfAbsent(action.node(), Connections::state);
     if (action.intervalMs > 0) {
@@ -75,7 +78,10 @@ final class ConnectionOrderings {
     }
   }
 
-  /** BR-41: what runs inside a guest restarts with the guest, not with its connection. */
+  /**
+   * Orders an action on a guest node. Resources in a guest restart with the guest, not with its
+   * connection (BR-41).
+   */
   private void addOnGuest(Action action, Primitive connection) {
     boolean failed = connection.launcher().hasFailed();
     if (failed) {
@@ -113,7 +119,10 @@ final class ConnectionOrderings {
     Orderings.store(cluster, started, Task.START, action, kinds | Kind.GUEST_OK);
   }
 
-  /** If the connection fails, what should move behind it stays where it is (BR-39). */
+  /**
+   * Orders a moving resource's stop after the start of the target's connection, so that the
+   * resource stays where it is if the connection fails (BR-39).
+   */
   private void keepElsewhereUntilConnected(Action start) {
     for (Action stop : Actions.withTask(start.resource, Task.STOP, null)) {
       if (stop.node() != null && stop.node() != start.node()) {

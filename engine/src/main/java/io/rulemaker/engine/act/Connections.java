@@ -5,25 +5,27 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Role;
 
-/** The state of connections to remote-type nodes after their assignment (BR-38, F-31). */
+/**
+ * Determines the state of the connections to remote and guest nodes after assignment (BR-38, F-31).
+ */
 final class Connections {
   private Connections() {}
 
-  /** What a connection is good for. */
+  /** The state of a connection. */
   enum State {
-    /** It is lost: what runs behind it can only be fenced. */
+    /** The connection is unrecoverable; the resources behind it can be stopped only by fencing. */
     FAILED,
-    /** It is going down in order. */
+    /** The connection is stopping gracefully. */
     STOPPED,
-    /** Nothing is known of it. */
+    /** The state of the connection is unknown. */
     UNKNOWN,
-    /** It will be re-established elsewhere. */
+    /** The connection will be re-established on another node. */
     RESTING,
-    /** It works, and will. */
+    /** The connection is up and will stay up. */
     ALIVE
   }
 
-  /** The state of the connection to a node; UNKNOWN if the node has none. */
+  /** Returns the state of the connection to a node, or UNKNOWN if the node has none. */
   static State state(Node node) {
     Primitive connection = node.connection();
     if (connection == null) {

@@ -6,11 +6,14 @@ import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.request.ActionFactory;
 import io.rulemaker.engine.value.Task;
 
-/** The events that begin and end what a group does (AC-23). */
+/** Creates the pseudo-actions that mark the beginning and end of a group's operations (AC-23). */
 final class GroupActions {
   private GroupActions() {}
 
-  /** Creates the actions of the members, then those of the group: optional and runnable. */
+  /**
+   * Creates the actions of the members, then the group's pseudo-actions, which are optional and
+   * runnable.
+   */
   static void create(Cluster cluster, Group group) {
     for (Primitive member : group.members) {
       PrimitiveActions.create(cluster, member);

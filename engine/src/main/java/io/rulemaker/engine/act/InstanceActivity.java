@@ -8,15 +8,15 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 
 /**
- * What the instances of a collective are going to do, taken together (CL-37).
+ * The combined planned activity of the instances of a collective resource (CL-37).
  *
- * @param starting some instance has a required, runnable start
- * @param stopping some instance has a required stop that is runnable or implied by fencing
- * @param restarting one and the same primitive does both
- * @param active some instance is active
+ * @param starting whether any instance has a required, runnable start
+ * @param stopping whether any instance has a required stop that is runnable or implied by fencing
+ * @param restarting whether a single primitive is both stopping and starting
+ * @param active whether any instance is active
  */
 record InstanceActivity(boolean starting, boolean stopping, boolean restarting, boolean active) {
-  /** The activity of some instances, of groups with all their members. */
+  /** Returns the combined activity of the instances, including all members of groups. */
   static InstanceActivity of(List<? extends Resource> instances) {
     InstanceActivity sum = new InstanceActivity(false, false, false, false);
     for (Resource instance : instances) {

@@ -14,7 +14,10 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 import java.util.Map;
 
-/** The notifications of single instances around one task of their clone (AC-51 steps 3 to 6). */
+/**
+ * Creates the notifications of individual instances for one task of their clone (AC-51 steps 3 to
+ * 6).
+ */
 final class InstanceNotifications {
   private final Cluster cluster;
   private final Task task;
@@ -22,10 +25,11 @@ final class InstanceNotifications {
   private final Map<String, String> variables;
 
   /**
-   * Notifications around one task.
+   * Creates a builder for the notifications of one task.
    *
-   * @param events the events around it; those before are null if only the end is told
-   * @param variables what the instances are told
+   * @param events the notification pseudo-actions of the task; the pre-notification ones are null
+   *     if only post-notifications are sent
+   * @param variables the notification variables passed to the instances
    */
   InstanceNotifications(
       Cluster cluster, Task task, NotificationEvents.Set events, Map<String, String> variables) {
@@ -35,7 +39,9 @@ final class InstanceNotifications {
     this.variables = variables;
   }
 
-  /** Gives the variables to what an instance does itself (step 3). */
+  /**
+   * Adds the notification variables to an instance's own required role-changing actions (step 3).
+   */
   void describeTo(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
       if (action.required() && action.node() != null && changesRole(action.task())) {
@@ -51,7 +57,7 @@ final class InstanceNotifications {
     };
   }
 
-  /** Creates the notifications that an instance gets (steps 4 to 6). */
+  /** Creates the notify actions of an instance (steps 4 to 6). */
   void create(Primitive primitive) {
     if (task == Task.STOP || task == Task.DEMOTE) {
       if (primitive.role() != Role.STOPPED) {
@@ -73,8 +79,8 @@ final class InstanceNotifications {
   }
 
   /**
-   * Notifies an instance before the event, unless it comes up with it, and after it, unless it goes
-   * down.
+   * Creates an instance's pre-notification, unless it is being started, and its post-notification,
+   * unless it is being stopped.
    */
   private void create(Primitive primitive, Node node, boolean before, boolean after) {
     if (before && events.before() != null) {
@@ -86,7 +92,7 @@ final class InstanceNotifications {
     }
   }
 
-  /** Whether a node lies behind a connection that does not come up. */
+  /** Returns whether a node is reached through a connection whose start is not runnable. */
   private static boolean isUnreachable(Node node) {
     if (node == null || !node.remote || node.connection() == null) {
       return false;
@@ -114,7 +120,7 @@ final class InstanceNotifications {
     Orderings.link(notification, done, Kind.ORDER);
   }
 
-  /** Recurring operations wait until the instances know what they are part of (step 6). */
+  /** Orders recurring operations after the post-notifications have completed (step 6). */
   private void holdRecurring(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
       if (action.intervalMs > 0 && !action.is(Task.CANCEL)) {

@@ -13,15 +13,16 @@ import io.rulemaker.rules.act.MayMigrate;
 import io.rulemaker.rules.act.MigrationCandidate;
 
 /**
- * Live migration (AC-41 to AC-43): the start becomes an event, and two steps take its place.
- * Whether the migration really happens is found out later, when flags spread along the gates.
+ * Creates the actions for live migration (AC-41 to AC-43): the start becomes a pseudo-action, and
+ * {@code migrate_to} and {@code migrate_from} replace it. Whether the migration actually happens is
+ * determined later, when flags are propagated along the gated orderings.
  */
 final class MigrationActions {
   private static final int GATED = Kind.ORDER | Kind.MIG_GATE;
 
   private MigrationActions() {}
 
-  /** Whether a resource that moves may do so by live migration. */
+  /** Returns whether a moving resource may use live migration. */
   static boolean mayMigrate(Cluster cluster, Primitive resource, Node current) {
     MigrationCandidate candidate =
         new MigrationCandidate(
@@ -34,7 +35,10 @@ final class MigrationActions {
     return !cluster.policies.ask(Phase.ACT, candidate, MayMigrate.class).isEmpty();
   }
 
-  /** Creates the steps of a migration from the current to the assigned node, or resumes it. */
+  /**
+   * Creates the actions of a migration from the current to the assigned node, or resumes a partial
+   * one.
+   */
   static void create(Cluster cluster, Primitive resource, Node current) {
     Node target = resource.placement.assigned();
     Action start = ActionFactory.request(cluster, resource, Task.START, target, true);

@@ -10,7 +10,7 @@ import io.rulemaker.engine.request.Actions;
 import io.rulemaker.engine.request.Orderings;
 import io.rulemaker.engine.value.Task;
 
-/** The events around which a clone notifies its instances (AC-50). */
+/** Creates the pseudo-actions that enclose a clone's notifications (AC-50). */
 final class NotificationEvents {
   private final Cluster cluster;
   private final Clone clone;
@@ -18,9 +18,9 @@ final class NotificationEvents {
   private Set stop;
   private Set promote;
 
-  /** The four events around one task. */
+  /** The four notification pseudo-actions of one task. */
   record Set(Action before, Action beforeDone, Action after, Action afterDone) {
-    /** The events happen, as the clone does something to some instance. */
+    /** Marks all four as required, because the task applies to at least one instance. */
     void require() {
       before.require();
       beforeDone.require();
@@ -34,7 +34,9 @@ final class NotificationEvents {
     this.clone = clone;
   }
 
-  /** The events around a task that were created for a clone; null if there are none. */
+  /**
+   * Returns the notification pseudo-actions created for a clone's task, or null if there are none.
+   */
   static Set of(Clone clone, Task task) {
     Task completion = completion(task);
     Action before = find(clone, "pre_notify_" + task);

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the instances of a clone are told about each other: which role each one has, and what is
- * done to it (AC-51 step 1, AC-52).
+ * The notification variables passed to a clone's instances: the role of each instance and the
+ * actions planned for it (AC-51 step 1, AC-52).
  */
 final class NotificationVariables {
-  /** The lists, each of resources and, but for the inactive ones, of their nodes. */
+  /**
+   * The notification lists. Each has resource names and, except for the inactive list, node names.
+   */
   private enum Topic {
     START,
     STOP,
@@ -31,7 +33,7 @@ final class NotificationVariables {
     INACTIVE
   }
 
-  /** A resource on a node; the node is null for inactive ones. */
+  /** A resource on a node. The node is null for an inactive resource. */
   private record Entry(Primitive resource, Node node) {
     static final Comparator<Entry> BY_ID =
         Comparator.comparing((Entry entry) -> entry.resource.id)
@@ -41,7 +43,7 @@ final class NotificationVariables {
   private final Map<Topic, List<Entry>> lists = new EnumMap<>(Topic.class);
   private final Map<String, String> texts = new TreeMap<>();
 
-  /** Collects over all primitives of all instances. */
+  /** Collects the variables from all primitives of all instances. */
   NotificationVariables(Cluster cluster, Clone clone) {
     for (Topic topic : Topic.values()) {
       lists.put(topic, new ArrayList<>());
@@ -64,12 +66,12 @@ final class NotificationVariables {
     writeNodes(cluster, clone);
   }
 
-  /** The variables by name, without the prefix {@code CRM_meta_}. */
+  /** Returns the variables by name, without the {@code CRM_meta_} prefix. */
   Map<String, String> texts() {
     return texts;
   }
 
-  /** Whether the clone does this to some instance. */
+  /** Returns whether the task is planned for any instance. */
   boolean concerns(Task task) {
     return switch (task) {
       case START -> !lists.get(Topic.START).isEmpty();

@@ -12,12 +12,13 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 import java.util.Map;
 
-/** Notifications of clones (AC-50 to AC-53). */
+/** Creates clone notifications (AC-50 to AC-53). */
 public final class Notifications {
   private Notifications() {}
 
   /**
-   * Creates the notifications of a clone's instances, once it is known what is carried out (AC-51).
+   * Creates the notifications of a clone's instances, once it is known which actions will be
+   * executed (AC-51).
    */
   public static void createForInstances(Cluster cluster, Clone clone) {
     if (!clone.notifies()) {

@@ -15,7 +15,10 @@ import io.rulemaker.rules.act.StopInstances;
 import java.util.List;
 import java.util.Locale;
 
-/** All actions of one primitive: from its current role and nodes to the planned ones (AC-14). */
+/**
+ * Creates all actions that take one primitive from its current role and nodes to the planned ones
+ * (AC-14).
+ */
 final class PrimitiveActions {
   private final Cluster cluster;
   private final Primitive resource;
@@ -34,7 +37,7 @@ final class PrimitiveActions {
     this.steps = new RoleActions(cluster, resource);
   }
 
-  /** Creates the actions of a primitive, an instance or a member. */
+  /** Creates the actions of a primitive, which may be a clone instance or a group member. */
   static void create(Cluster cluster, Primitive resource) {
     new PrimitiveActions(cluster, resource).create();
   }
@@ -86,7 +89,10 @@ final class PrimitiveActions {
     }
   }
 
-  /** AC-14 steps 4 and 5: an interrupted migration goes on, or is forgotten; duplicates stop. */
+  /**
+   * Resumes or abandons an interrupted migration, and handles a resource that is multiple active
+   * (AC-14 steps 4 and 5).
+   */
   private void resumeOrForgetMigration() {
     Node source = resource.migrationSource();
     Node target = resource.migrationTarget();
@@ -117,7 +123,10 @@ final class PrimitiveActions {
     }
   }
 
-  /** What does not require fencing does not count its places on unclean nodes (F-21). */
+  /**
+   * Returns whether the resource is multiple active. Unclean and offline nodes are not counted if
+   * it does not require fencing (F-21).
+   */
   private boolean isActiveTwice() {
     List<Node> active = resource.seen.activeOn;
     if (active.size() < 2 || resource.config.needsFencing()) {
@@ -132,7 +141,7 @@ final class PrimitiveActions {
     return clean > 1;
   }
 
-  /** AC-14 step 7: what stays where it is may have to restart all the same. */
+  /** Determines whether a resource that does not move must still restart (AC-14 step 7). */
   private void considerCondition() {
     if (resource.hasFailed()) {
       if (resource.stopsToRecover()) {
@@ -151,7 +160,10 @@ final class PrimitiveActions {
     }
   }
 
-  /** Down and up again (AC-15): every active resource owns at least an optional stop and start. */
+  /**
+   * Creates the actions of a restart (AC-15). Every active resource gets at least an optional stop
+   * and start.
+   */
   private void restart() {
     Role now = resource.role();
     steps.restarting = true;
@@ -172,7 +184,7 @@ final class PrimitiveActions {
     steps.restarting = false;
   }
 
-  /** From the current role to the next one (AC-16). */
+  /** Creates the actions that lead from the current role to the next role (AC-16). */
   private void changeRole() {
     Role role = resource.role();
     while (role != resource.nextRole()) {

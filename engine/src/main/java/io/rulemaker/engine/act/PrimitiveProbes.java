@@ -16,8 +16,8 @@ import io.rulemaker.engine.request.Unfencing;
 import io.rulemaker.engine.value.Task;
 
 /**
- * Probes of single primitives (AC-36, AC-38, AC-39). Called for every primitive on every node: the
- * common case, a state that is known, has to be cheap.
+ * Creates the probes of individual primitives (AC-36, AC-38, AC-39). Called for every primitive on
+ * every node, so the common case, in which the state is already known, must be cheap.
  */
 final class PrimitiveProbes {
   private final Cluster cluster;
@@ -26,7 +26,10 @@ final class PrimitiveProbes {
     this.cluster = cluster;
   }
 
-  /** Probes a primitive on an online, clean node unless something forbids it; whether it did. */
+  /**
+   * Creates a probe of a primitive on an online, clean node if one is needed and allowed. Returns
+   * whether it did.
+   */
   boolean probe(Primitive resource, Node node) {
     if (resource.seen.knownOn(node) || isExempt(resource, node)) {
       return false;
@@ -48,7 +51,10 @@ final class PrimitiveProbes {
     return true;
   }
 
-  /** What cannot run there, or must not be looked for: AC-36, items 1 to 6. */
+  /**
+   * Returns whether a resource is exempt from probing on a node, because it cannot run there or
+   * discovery is disabled (AC-36, items 1 to 6).
+   */
   private static boolean isExempt(Primitive resource, Node node) {
     boolean connection = resource.config.remoteConnection();
     if ((node.remote && (connection || resource.config.fenceDevice()))
@@ -103,14 +109,16 @@ final class PrimitiveProbes {
   }
 
   /**
-   * Any other exit code than that which the cluster believes in is news (AC-38). The same
-   * meta-attributes serve the probes of a resource on all nodes.
+   * Sets the exit code that the cluster expects; any other is an unexpected result (AC-38). The
+   * probes of a resource share their meta-attributes across nodes.
    */
   private static void expect(Primitive resource, Action probe, String code) {
     resource.plan.keyed(probe.key).putMeta(probe, "op_target_rc", code);
   }
 
-  /** The resource, or its clone, starts after something is done to the launcher of the node. */
+  /**
+   * Orders the start of the resource's top-level parent after a task of the guest node's launcher.
+   */
   private void startAfter(Primitive resource, Resource launcher, Task task) {
     Orderings.store(cluster, launcher, task, resource.top(), Task.START, Kind.ORDER);
   }

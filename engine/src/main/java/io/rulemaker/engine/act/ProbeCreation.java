@@ -17,7 +17,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
-/** Looks for every resource on every node where its state is unknown (AC-35 to AC-39, CL-42). */
+/** Probes every resource on every node where its state is unknown (AC-35 to AC-39, CL-42). */
 final class ProbeCreation {
   private final Cluster cluster;
   private final PrimitiveProbes primitives;
@@ -28,7 +28,7 @@ final class ProbeCreation {
     this.primitives = new PrimitiveProbes(cluster);
   }
 
-  /** Creates all probes, node by node, on each in resource order. */
+  /** Creates all probes, node by node, and in resource order on each node. */
   static void create(Cluster cluster) {
     ProbeCreation probes = new ProbeCreation(cluster);
     for (Node node : cluster.nodes) {
@@ -42,7 +42,10 @@ final class ProbeCreation {
     }
   }
 
-  /** Only the recorded state of a remote-type node can keep probes away from it. */
+  /**
+   * Returns whether probes are disabled on a node. This is possible only for a remote or guest node
+   * with recorded history.
+   */
   private boolean forbidden(Node node) {
     String discovery = node.attribute("resource-discovery-enabled");
     return node.remote
@@ -58,7 +61,7 @@ final class ProbeCreation {
     }
   }
 
-  /** Probes a resource on a node; whether a probe was created. */
+  /** Probes a resource on a node and returns whether a probe was created. */
   private boolean probe(Resource resource, Node node) {
     if (resource instanceof Primitive primitive) {
       return primitives.probe(primitive, node);
@@ -98,7 +101,10 @@ final class ProbeCreation {
     return any;
   }
 
-  /** BR-21: parts by the ordinary tests, and what the probes mean for other parts. */
+  /**
+   * Probes the parts of a bundle under the usual conditions, and orders those probes relative to
+   * the other parts (BR-21).
+   */
   private void probeReplicas(Bundle bundle, Node node) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {

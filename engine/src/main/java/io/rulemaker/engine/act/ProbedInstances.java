@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which instance of an anonymous clone stands for the clone when a node is probed (CL-42). Built
- * once a clone, because a clone may have as many instances as there are nodes.
+ * Selects the instance of an anonymous clone that represents the clone when a node is probed
+ * (CL-42). Built once per clone, because a clone may have as many instances as there are nodes.
  */
 final class ProbedInstances {
   private static final Comparator<Resource> BY_NUMBER =
@@ -21,7 +21,10 @@ final class ProbedInstances {
   private final Map<Node, Resource> known = new HashMap<>();
   private final Map<Node, Resource> assigned = new HashMap<>();
 
-  /** Sorts the instances by number, which decides the order in which their actions are created. */
+  /**
+   * Indexes the instances and sorts them by number, which determines the order in which their
+   * actions are created.
+   */
   ProbedInstances(Clone clone) {
     this.clone = clone;
     clone.instances.sort(BY_NUMBER);
@@ -39,7 +42,10 @@ final class ProbedInstances {
     }
   }
 
-  /** The node of all members that are placed; null if there is none, or several. */
+  /**
+   * Returns the one node to which all assigned members are assigned, or null if there is none or
+   * more than one.
+   */
   private static Node onlyNodeOf(List<Primitive> members) {
     Node only = null;
     for (Primitive member : members) {
@@ -52,7 +58,10 @@ final class ProbedInstances {
     return only;
   }
 
-  /** The instance whose state is known there, else one assigned there, else the first one. */
+  /**
+   * Returns the instance whose state is known on a node, else one assigned to it, else the first
+   * instance.
+   */
   Resource on(Node node) {
     Resource instance = known.get(node);
     if (instance == null) {

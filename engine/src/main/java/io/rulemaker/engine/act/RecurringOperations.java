@@ -18,11 +18,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** The recurring operations of a primitive: issued, kept, or cancelled (AC-28 to AC-34). */
+/** Schedules, keeps or cancels the recurring operations of a primitive (AC-28 to AC-34). */
 final class RecurringOperations {
   /**
-   * What has no interval, and the cluster's own actions: an operation that is called so would be
-   * carried out as one, and shut a node down.
+   * Tasks that cannot recur: one-time operations and the cluster's internal actions. A configured
+   * operation named like an internal action would be executed as that action, and could shut a node
+   * down.
    */
   private static final Set<Task> NEVER_RECUR =
       EnumSet.of(
@@ -44,7 +45,9 @@ final class RecurringOperations {
   private final Cluster cluster;
   private final Primitive resource;
 
-  /** The start on the assigned node, which governs operations for running resources. */
+  /**
+   * The start on the assigned node, on which the recurring operations of an active resource depend.
+   */
   private final Action start;
 
   private RecurringOperations(Cluster cluster, Primitive resource) {
@@ -58,7 +61,7 @@ final class RecurringOperations {
             : null;
   }
 
-  /** Requests what the configured operations and the planned role demand. */
+  /** Creates the recurring actions that the configured operations and the planned role require. */
   static void create(Cluster cluster, Primitive resource) {
     if (resource.isBlocked() || resource.seen.maintenance()) {
       return;
@@ -71,7 +74,10 @@ final class RecurringOperations {
     }
   }
 
-  /** AC-29: of operations that share name and interval, none counts. */
+  /**
+   * Returns whether an operation can recur. Operations with the same name and interval are all
+   * ignored (AC-29).
+   */
   private static boolean isValid(List<OperationDefinition> all, OperationDefinition operation) {
     if (operation.intervalMs() <= 0
         || !operation.enabled()
@@ -104,7 +110,10 @@ final class RecurringOperations {
     }
   }
 
-  /** AC-31: a monitor for another role would report a failure as soon as the role changes. */
+  /**
+   * Schedules an operation for an active role, or cancels it if it is for a different role, since
+   * it would report a failure after the role change (AC-31).
+   */
   private void serveActive(OperationDefinition operation, Role role, String key) {
     Node node = resource.placement.assigned();
     Action running = runningOn(key, node);
@@ -134,7 +143,10 @@ final class RecurringOperations {
     }
   }
 
-  /** What the resource does next, if that has to wait for the end of a monitor; or null. */
+  /**
+   * Returns the role-changing task that must wait for a monitor's cancellation, or null if there is
+   * none.
+   */
   private Task changeOfRole() {
     return switch (resource.role()) {
       case PROMOTED -> Task.DEMOTE;
@@ -148,7 +160,10 @@ final class RecurringOperations {
     };
   }
 
-  /** AC-32: it is watched that the resource does not run where it is not to run. */
+  /**
+   * Schedules an operation for the Stopped role, which verifies that the resource is inactive on
+   * nodes it is not assigned to (AC-32).
+   */
   private void serveInactive(OperationDefinition operation, String key, Node node) {
     boolean running = runningOn(key, node) != null;
     if (node == resource.placement.assigned()) {
@@ -174,7 +189,7 @@ final class RecurringOperations {
     }
   }
 
-  /** A resource can be watched not to run where it runs now only after its stop there. */
+  /** Orders a Stopped-role monitor after the resource's stop on the same node. */
   private void watchAfter(Action stop, Action action) {
     if (stop.required() && action.required() && !resource.isManaged()) {
       action.makeOptional();
@@ -187,7 +202,10 @@ final class RecurringOperations {
     }
   }
 
-  /** The stand-in that the history left for an operation that runs on exactly this node (AC-30). */
+  /**
+   * Returns the placeholder action, created from the history, for an operation that is running on
+   * exactly this node (AC-30).
+   */
   private Action runningOn(String key, Node node) {
     KeyedActions known = resource.plan.keyed(key);
     return known == null ? null : known.oldestExactlyOn(node);

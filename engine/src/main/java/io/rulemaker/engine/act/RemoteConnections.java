@@ -10,11 +10,11 @@ import io.rulemaker.engine.request.Orderings;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** Phase 14: actions behind connections to remote, guest and bundle nodes (BR-38 to BR-42). */
+/** Phase 14: orders and routes actions on remote, guest and bundle nodes (BR-38 to BR-42). */
 public final class RemoteConnections {
   private RemoteConnections() {}
 
-  /** Orders every action on a remote-type node against its connection (P8). */
+  /** Orders every action on a remote-type node relative to that node's connection (P8). */
   public static void order(Cluster cluster) {
     if (!cluster.hasRemoteNodes()) {
       return;
@@ -37,12 +37,15 @@ public final class RemoteConnections {
     }
   }
 
-  /** A connection starts with a clean slate (AC-45). */
+  /** Orders the clearing of a connection's fail count before its start (AC-45). */
   private static void clearBeforeStart(Cluster cluster, Action clear) {
     Orderings.store(cluster, clear, clear.resource, Task.START, Kind.ORDER);
   }
 
-  /** The cluster node through which an action on a remote-type node goes (BR-42); null if none. */
+  /**
+   * Returns the cluster node through which an action on a remote-type node is routed, or null if
+   * there is none (BR-42).
+   */
   public static Node router(Action action) {
     if (action.node() == null || !action.node().remote || action.node().connection() == null) {
       return null;
@@ -57,7 +60,7 @@ public final class RemoteConnections {
     return goesBeforeMove(action) && !migrating ? current : assigned;
   }
 
-  /** Whether an action is carried out while the connection is still where it was. */
+  /** Returns whether an action is executed before its connection moves. */
   private static boolean goesBeforeMove(Action action) {
     Task task =
         action.is(Task.NOTIFY) ? Task.of(action.meta.get("notify_operation")) : action.task();

@@ -14,11 +14,14 @@ import io.rulemaker.engine.request.Orderings;
 import io.rulemaker.engine.status.FailCounts;
 import io.rulemaker.engine.value.Task;
 
-/** Phase 13: probes, fail-count clears of removed resources, actions of every resource (P7). */
+/**
+ * Phase 13: creates the probes, the fail count cleanup of removed resources, and the actions of
+ * every resource (P7).
+ */
 public final class ResourceActions {
   private ResourceActions() {}
 
-  /** Creates all actions that the assignment demands. */
+  /** Creates all actions that the assignment requires. */
   public static void create(Cluster cluster) {
     if (cluster.options().startupProbes) {
       ProbeCreation.create(cluster);
@@ -31,7 +34,7 @@ public final class ResourceActions {
     }
   }
 
-  /** Creates the actions of a resource and of all below it. */
+  /** Creates the actions of a resource and its descendants. */
   static void create(Cluster cluster, Resource resource) {
     if (resource instanceof Primitive primitive) {
       PrimitiveActions.create(cluster, primitive);
@@ -45,7 +48,8 @@ public final class ResourceActions {
   }
 
   /**
-   * Clears the failures of resources that are not configured any more: no later event does (M-5).
+   * Clears the fail counts of resources that are no longer configured, since no later event would
+   * clear them (M-5).
    */
   private static void clearFailuresOfRemoved(Cluster cluster) {
     for (Resource resource : cluster.resources) {

@@ -11,12 +11,12 @@ import io.rulemaker.engine.request.Unfencing;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** The actions that carry out one step of a role change of a primitive (AC-18 to AC-22). */
+/** Creates the actions for one step of a primitive's role change (AC-18 to AC-22). */
 final class RoleActions {
   private final Cluster cluster;
   private final Primitive resource;
 
-  /** A restart is under way (AC-15). */
+  /** Whether the steps being created are part of a restart (AC-15). */
   boolean restarting;
 
   RoleActions(Cluster cluster, Primitive resource) {
@@ -88,7 +88,10 @@ final class RoleActions {
     }
   }
 
-  /** Where an instance may go on running while the unexpected ones are stopped (AC-22). */
+  /**
+   * Returns whether a node is where a multiple-active resource keeps running while its unexpected
+   * instances are stopped (AC-22).
+   */
   private boolean isExpected(Node node) {
     return resource.plan.hasUnexpectedStop()
         && restarting

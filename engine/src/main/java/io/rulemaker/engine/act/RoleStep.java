@@ -8,13 +8,13 @@ import static io.rulemaker.engine.model.Role.UNPROMOTED;
 import io.rulemaker.engine.model.Role;
 
 /**
- * A step on the way from one role to another: the role matrix (AC-17).
+ * One step of a role change, as given by the role matrix (AC-17).
  *
- * @param kind what is done
- * @param reached the role that it leads to
+ * @param kind the operation to perform
+ * @param reached the resulting role
  */
 record RoleStep(Kind kind, Role reached) {
-  /** What can be done to a primitive to change its role. */
+  /** The operations that change the role of a primitive. */
   enum Kind {
     START,
     STOP,
@@ -28,7 +28,9 @@ record RoleStep(Kind kind, Role reached) {
   private static final RoleStep PROMOTE = new RoleStep(Kind.PROMOTE, PROMOTED);
   private static final RoleStep DEMOTE = new RoleStep(Kind.DEMOTE, UNPROMOTED);
 
-  /** Rows: the role now; columns: the role to reach, Stopped, Started, Unpromoted, Promoted. */
+  /**
+   * Rows are the current role. Columns are the target role: Stopped, Started, Unpromoted, Promoted.
+   */
   private static final RoleStep[][] MATRIX = {
     /* unknown    */ {STOP, STOP, STOP, STOP},
     /* Stopped    */ {null, START, START_UNPROMOTED, START_UNPROMOTED},
@@ -37,7 +39,7 @@ record RoleStep(Kind kind, Role reached) {
     /* Promoted   */ {DEMOTE, DEMOTE, DEMOTE, null},
   };
 
-  /** The next step from a role toward another; null if there is nothing to do. */
+  /** Returns the next step from one role toward another, or null if no step is needed. */
   static RoleStep toward(Role from, Role target) {
     return MATRIX[from.ordinal()][target.ordinal() - STOPPED.ordinal()];
   }

@@ -10,10 +10,11 @@ import java.util.Set;
 /**
  * The use of an agent by a primitive or a template.
  *
- * @param resource id of the primitive or template
+ * @param resource the ID of the primitive or template
  * @param template whether it is a template, which need not be complete
- * @param own names of the parameters that it sets itself, whatever their rules
- * @param given these, and those from its template and the collectives around it
+ * @param own the names of the parameters that it sets itself, regardless of rules
+ * @param given those names, plus the ones inherited from its template and enclosing collective
+ *     resources
  */
 public record AgentUse(
     String resource, AgentId agent, boolean template, Set<String> own, Set<String> given) {

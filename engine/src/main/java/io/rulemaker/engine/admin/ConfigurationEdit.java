@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Changes a configuration with the ids that administrators' tools use (L-39), so that one tool
- * finds what another one wrote. It changes a copy, which {@link #result} returns.
+ * Edits a configuration using the same ID conventions as other administration tools (L-39), so that
+ * each tool finds what another wrote. It works on a copy, which {@link #result} returns.
  */
 public final class ConfigurationEdit {
   private static final Set<String> OPTION_SECTIONS =
@@ -19,7 +19,7 @@ public final class ConfigurationEdit {
   private final ConfigurationTree tree;
   private final PlacementEdit placement;
 
-  /** Begins with a copy of the configuration of a document. */
+  /** Starts an edit on a copy of a CIB's configuration. */
   public ConfigurationEdit(Element cib) {
     Element old = cib.child("configuration");
     this.configuration = old == null ? new Element("configuration") : old.copy();
@@ -27,12 +27,12 @@ public final class ConfigurationEdit {
     this.placement = new PlacementEdit(configuration);
   }
 
-  /** The changed configuration, an element {@code <configuration>}. */
+  /** Returns the edited {@code <configuration>} element. */
   public Element result() {
     return configuration;
   }
 
-  /** What is configured, changes included. */
+  /** Returns a view of the configuration, including the edits so far. */
   public ConfigurationTree tree() {
     return tree;
   }
@@ -83,9 +83,9 @@ public final class ConfigurationEdit {
    * Removes moves and bans.
    *
    * @param node null for all nodes
-   * @param expiredAt remove only those that ended before, {@code YYYY-MM-DD hh:mm:ssZ}; null for
-   *     all
-   * @return the ids of the removed constraints
+   * @param expiredAt removes only those that expired before this time, {@code YYYY-MM-DD
+   *     hh:mm:ssZ}; null for all
+   * @return the IDs of the removed constraints
    */
   public List<String> clear(String resource, String node, String expiredAt) throws EditException {
     tree.resource(resource);
@@ -117,14 +117,14 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Sets a meta-attribute that requests a state of a resource, such as {@code target-role}. If the
-   * resource is in a clone, the clone gets it, unless the resource has a value of its own.
+   * Sets a meta-attribute that requests a resource state, such as {@code target-role}. If the
+   * resource is in a clone, it is set on the clone, unless the resource has its own value.
    *
-   * <p>Removes the values of resources below: they would take precedence, so that a group could not
-   * be started any more after one of its members was stopped.
+   * <p>Removes the attribute from all descendants, where it would take precedence. Otherwise a
+   * group could not be started after one of its members had been stopped.
    *
-   * @param value null removes it
-   * @return the id of the resource that got the value
+   * @param value the new value; null removes the attribute
+   * @return the ID of the resource on which the value was set
    */
   public String request(String resource, String name, String value) throws EditException {
     Element told = tree.resource(resource);
@@ -163,8 +163,9 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the values that a set of cluster options or defaults had when it was printed: what was
-   * edited is merged into the set, and would not remove any.
+   * Removes the values that a set of cluster options or defaults had when it was printed for
+   * editing. The edited text is merged into the set, and merging alone would not remove deleted
+   * values.
    */
   public void forgetOptions(Element printed) {
     Element set = tree.find(printed.id());
@@ -193,7 +194,7 @@ public final class ConfigurationEdit {
     return this;
   }
 
-  /** Sets a cluster option in a set of options of its own; a null value removes it. */
+  /** Sets a cluster option in the named property set; a null value removes it. */
   public ConfigurationEdit property(String set, String name, String value) {
     Element options = configuration.childOrNew("crm_config");
     Element own =
@@ -212,33 +213,33 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the element with an id and, for a resource, all constraints, tags and fencing levels
-   * that name no other one.
+   * Removes the element with the given ID. For a resource, also removes all constraints, tags and
+   * fencing levels that refer to no other resource.
    */
   public ConfigurationEdit delete(String id) throws EditException {
     delete(configuration, id);
     return this;
   }
 
-  /** Removes a node, with the constraints and fencing levels that are for it alone. */
+  /** Removes a node, and the constraints and fencing levels that apply only to it. */
   public ConfigurationEdit deleteNode(String name) throws EditException {
     new Deletion(configuration, tree).deleteNode(name);
     return this;
   }
 
-  /** Changes a value that is set already, by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
+  /** Changes an existing value, identified by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
   public ConfigurationEdit value(String path, String value) throws EditException {
     new ValuePath(tree).set(path, value);
     return this;
   }
 
-  /** Gives something another id, wherever it is named. */
+  /** Changes the ID of an element and updates all references to it. */
   public ConfigurationEdit rename(String id, String fresh) throws EditException {
     new Renaming(configuration, tree).rename(id, fresh);
     return this;
   }
 
-  /** Like {@link #delete(String)}, in a configuration itself. */
+  /** Like {@link #delete(String)}, but modifies the given configuration in place. */
   public static void delete(Element configuration, String id) throws EditException {
     new Deletion(configuration, new ConfigurationTree(configuration)).delete(id);
   }

@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds elements of a configuration by ids and names, always in the present document. */
+/** Finds elements of a configuration by ID and name. Lookups always reflect its current state. */
 public final class ConfigurationTree {
   private static final Set<String> RESOURCES =
       Set.of("primitive", "group", "clone", "master", "bundle");
@@ -18,17 +18,17 @@ public final class ConfigurationTree {
   private final Element configuration;
   private final Set<String> named = new LinkedHashSet<>();
 
-  /** Takes the element {@code <configuration>}. */
+  /** Creates a view of a {@code <configuration>} element. */
   public ConfigurationTree(Element configuration) {
     this.configuration = configuration;
   }
 
-  /** Whether an element is a resource. */
+  /** Returns whether an element is a resource. */
   public static boolean isResource(Element element) {
     return RESOURCES.contains(element.name());
   }
 
-  /** All resources, collectives before what they hold, in document order. */
+  /** Returns all resources in document order, with collective resources before their children. */
   public List<Element> resources() {
     List<Element> found = new ArrayList<>();
     Element section = configuration.child("resources");
@@ -47,17 +47,20 @@ public final class ConfigurationTree {
     }
   }
 
-  /** The resource with an id; null if there is none. */
+  /** Returns the resource with the given ID, or null if there is none. */
   public Element findResource(String id) {
     return resources().stream().filter(r -> id.equals(r.id())).findFirst().orElse(null);
   }
 
-  /** Returns the resources that {@link #resource} returned: those that a change is about. */
+  /**
+   * Returns the IDs of the resources looked up with {@link #resource}, which are those that a
+   * change affects.
+   */
   public Set<String> named() {
     return named;
   }
 
-  /** The resource with an id. */
+  /** Returns the resource with the given ID, or throws if there is none. */
   public Element resource(String id) throws EditException {
     Element found = findResource(id);
     if (found != null) {
@@ -69,7 +72,9 @@ public final class ConfigurationTree {
         "resource [" + id + "] is not configured; there are " + listed(ids(resources())));
   }
 
-  /** The clone that a resource is directly or indirectly in; null if it is in none. */
+  /**
+   * Returns the clone that directly or indirectly contains a resource, or null if there is none.
+   */
   public static Element enclosingClone(Element resource) {
     for (Element e = resource.parent(); e != null; e = e.parent()) {
       if (e.is("clone") || e.is("master")) {
@@ -79,7 +84,7 @@ public final class ConfigurationTree {
     return null;
   }
 
-  /** The node with a name. */
+  /** Returns the node with the given name, or throws if there is none. */
   public Element node(String name) throws EditException {
     List<String> known = new ArrayList<>();
     Element nodes = configuration.child("nodes");
@@ -95,8 +100,8 @@ public final class ConfigurationTree {
   }
 
   /**
-   * Checks that a resource can run on a node of that name: a configured one, a remote one, or a
-   * guest that a resource launches.
+   * Checks that a name denotes a node that can run resources: a configured node, a remote node or a
+   * guest node.
    */
   public void requirePlace(String name) throws EditException {
     boolean remote =
@@ -111,15 +116,16 @@ public final class ConfigurationTree {
   }
 
   /**
-   * Returns whether the id of an element identifies it. References have the id of their target, and
-   * a remote node that of the resource that connects it.
+   * Returns whether an element's ID identifies the element itself. A reference has the ID of its
+   * target, and a remote node has that of its connection resource.
    */
   public static boolean hasOwnId(Element element) {
     return !WITH_IDS_OF_OTHERS.contains(element.name());
   }
 
   /**
-   * The element that has an id as its own, anywhere in the configuration; null if there is none.
+   * Returns the element that owns the given ID, anywhere in the configuration, or null if there is
+   * none.
    */
   public Element find(String id) {
     return find(configuration, id);
@@ -138,7 +144,7 @@ public final class ConfigurationTree {
     return null;
   }
 
-  /** Returns an unused id: the wanted one, or that with a number. */
+  /** Returns an unused ID: the requested one, with a numeric suffix if it is taken. */
   public String freeId(String wanted) {
     Set<String> taken = new HashSet<>();
     configuration.walk(element -> taken.add(hasOwnId(element) ? element.id() : null));

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Removes an element with all references to it. A collective is removed with its last member; the
- * members of a removed collective stay.
+ * Deletes an element and all references to it. Deleting the last member of a collective resource
+ * also deletes the collective; deleting a group or clone keeps its members.
  */
 final class Deletion {
   private static final Set<String> SECTIONS =
@@ -90,7 +90,7 @@ final class Deletion {
     }
   }
 
-  /** The members of a deleted group or clone stay as resources of their own. */
+  /** Keeps the members of a deleted group or clone as standalone resources. */
   private static void keepContents(Element target, Element parent, Set<String> gone) {
     for (Element child : List.copyOf(target.children())) {
       if (!ConfigurationTree.isResource(child)) {

@@ -1,16 +1,19 @@
 package io.rulemaker.engine.admin;
 
-/** A change that cannot be made. The message is one line for operators: what, why, what to do. */
+/**
+ * Thrown if a configuration change cannot be made. The one-line message tells the operator what
+ * failed, why, and what to do.
+ */
 public final class EditException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** The kind of the reason, for programs. */
+  /** The machine-readable category of the failure. */
   public enum Kind {
     /** A value is invalid. */
     INVALID,
     /** A named element does not exist. */
     NO_SUCH_THING,
-    /** A new element exists already. */
+    /** The element to create already exists. */
     EXISTS
   }
 

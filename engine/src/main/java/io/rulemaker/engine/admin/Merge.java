@@ -10,10 +10,10 @@ public final class Merge {
   private Merge() {}
 
   /**
-   * Adds the elements of one configuration to another, where they replace those with the same id,
-   * with all contents. Sets of options are merged: options that are not named stay.
+   * Adds the elements of one configuration to another, entirely replacing those with the same ID.
+   * Option sets are merged instead: options that are not mentioned are kept.
    *
-   * @param target is changed
+   * @param target the configuration to modify
    */
   public static void into(Element target, Element loaded) throws EditException {
     for (Element section : loaded.children()) {
@@ -24,11 +24,11 @@ public final class Merge {
   }
 
   /**
-   * Adds to what a configuration has with the same ids: attributes that are not named stay, and so
-   * does what an element holds.
+   * Overlays elements onto the existing elements with the same IDs. Attributes and children that
+   * are not mentioned are kept.
    *
-   * @param target is changed
-   * @param given an element with an id, or one that holds some
+   * @param target the configuration to modify
+   * @param given an element with an ID, or a wrapper that contains such elements
    */
   public static void onto(Element target, Element given) throws EditException {
     boolean wrapper = given.id() == null;
@@ -110,7 +110,10 @@ public final class Merge {
     }
   }
 
-  /** Refuses a resource that already exists at another place, because it would be there twice. */
+  /**
+   * Rejects a child resource that already exists elsewhere in the configuration, because it would
+   * be duplicated.
+   */
   private static void refuseTaken(Element target, Element fresh) throws EditException {
     ConfigurationTree tree = new ConfigurationTree(target);
     for (Element child : fresh.children()) {
@@ -125,7 +128,10 @@ public final class Merge {
     }
   }
 
-  /** Adds the missing nodes of another configuration: they are in the cluster anyway. */
+  /**
+   * Adds the nodes of {@code before} that are missing from the target, since they are still part of
+   * the cluster.
+   */
   public static void keepNodes(Element target, Element before) {
     Element known = before.child("nodes");
     if (known == null) {

@@ -8,9 +8,9 @@ import java.util.Locale;
 /**
  * The target of a move or a ban.
  *
- * @param node its name
- * @param role {@code Started}, or {@code Promoted} if only promoted instances are meant
- * @param until when it ends by itself, {@code YYYY-MM-DD hh:mm:ssZ} in UTC; null for never
+ * @param node the node name
+ * @param role {@code Started}, or {@code Promoted} to affect only promoted instances
+ * @param until the expiry time in UTC, {@code YYYY-MM-DD hh:mm:ssZ}; null for no expiry
  */
 public record MoveTarget(String node, String role, String until) {
   private static final DateTimeFormatter TIME =

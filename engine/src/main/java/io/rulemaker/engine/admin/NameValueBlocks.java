@@ -10,13 +10,13 @@ import java.util.Map;
 public final class NameValueBlocks {
   private NameValueBlocks() {}
 
-  /** The value as written in the first block that has the name; null if none has. */
+  /** Returns the raw value from the first block that has the name, or null if none has it. */
   public static String get(Element owner, String block, String name) {
     Element pair = owner.pair(block, name);
     return pair == null ? null : pair.get("value");
   }
 
-  /** Returns all values in the blocks with that tag; of equal names the first counts. */
+  /** Returns all values in the blocks with the given tag. For duplicate names, the first wins. */
   public static Map<String, String> all(Element owner, String block) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Element set : owner.children(block)) {
@@ -30,10 +30,11 @@ public final class NameValueBlocks {
   }
 
   /**
-   * Sets a value: in the block that has the name already, else in the first one, else in a new one.
+   * Sets a value in the block that already has the name, else in the first unconditional block,
+   * else in a new block.
    *
-   * @param blockId id of a block that must be made
-   * @param value null removes the name
+   * @param blockId the ID to use if a block must be created
+   * @param value the new value; null removes the name
    */
   public static void set(
       ConfigurationTree tree,
@@ -53,7 +54,7 @@ public final class NameValueBlocks {
     }
   }
 
-  /** Sets a value in one block, whatever others have; null removes the name. */
+  /** Sets a value in one specific block, ignoring other blocks; a null value removes the name. */
   public static void set(ConfigurationTree tree, Element block, String name, String value) {
     Element pair =
         block.children("nvpair").stream()
@@ -73,7 +74,7 @@ public final class NameValueBlocks {
     }
   }
 
-  /** Returns the first block with values that always apply: no reference, and no rule. */
+  /** Returns the first unconditional block: one that is not a reference and has no rule. */
   private static Element ownBlock(Element owner, String block) {
     return owner.children(block).stream()
         .filter(set -> !set.has("id-ref") && set.child("rule") == null)
@@ -81,7 +82,10 @@ public final class NameValueBlocks {
         .orElse(null);
   }
 
-  /** Before the operations and the resources within, as schemas before 3.0 demand. */
+  /**
+   * Returns the index for a new block: except for utilization, before operations and child
+   * resources, as schemas before 3.0 require.
+   */
   private static int position(Element owner, String block) {
     int position = 0;
     for (Element child : owner.children()) {

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Writes moves and bans as location constraints, with the ids that all tools use (L-39). */
+/**
+ * Writes moves and bans as location constraints, using the conventional IDs that all tools share
+ * (L-39).
+ */
 final class PlacementEdit {
   private final Element configuration;
 
@@ -40,12 +43,12 @@ final class PlacementEdit {
   }
 
   /**
-   * Takes back moves and bans.
+   * Removes moves and bans.
    *
    * @param node null for all nodes
-   * @param expiredAt take back only what ended before this time, written like {@link
-   *     MoveTarget#until()}; null to take back everything
-   * @return the ids of what was taken back
+   * @param expiredAt removes only those that expired before this time, in the format of {@link
+   *     MoveTarget#until()}; null for all
+   * @return the IDs of the removed constraints
    */
   List<String> clear(String resource, String node, String expiredAt) {
     List<String> cleared = new ArrayList<>();
@@ -53,7 +56,7 @@ final class PlacementEdit {
     deleteWhere(
         constraint -> {
           String id = constraint.id() == null ? "" : constraint.id();
-          // The ids of bans of [web] and [web-on-tuesdays] begin alike: the resource decides.
+          // The ban IDs of [web] and [web-on-tuesdays] share a prefix, so check the resource too.
           boolean ours =
               id.equals("cli-prefer-" + resource)
                   || id.startsWith(bans) && resource.equals(constraint.get("rsc"));
@@ -109,7 +112,7 @@ final class PlacementEdit {
             .set("end", where.until()));
   }
 
-  /** The node of a constraint, which one with a lifetime names in its rule. */
+  /** Returns the node of a constraint. A constraint with a lifetime specifies it in its rule. */
   private static String nodeOf(Element constraint) {
     Element rule = constraint.child("rule");
     Element expression = rule == null ? null : rule.child("expression");
@@ -119,7 +122,7 @@ final class PlacementEdit {
   private static boolean expired(Element constraint, String now) {
     Element rule = constraint.child("rule");
     Element date = rule == null ? null : rule.child("date_expression");
-    // Both are written alike, so that they compare as text.
+    // Both timestamps have the same format, so they can be compared as strings.
     return date != null && date.has("end") && date.get("end").compareTo(now) < 0;
   }
 

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Gives an element another id, also in all references to it. */
+/** Changes the ID of an element and updates all references to it. */
 final class Renaming {
   private static final List<String> REFERENCES =
       List.of("rsc", "with-rsc", "first", "then", "template", "id-ref", "reference");

@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * Reverts one change of a configuration, and keeps later changes by others: an attribute or element
- * is restored if it still is what the reverted change made of it.
+ * Reverts one configuration change while keeping later changes. An attribute or element is restored
+ * only if it is still as the reverted change left it.
  */
 public final class Reversal {
   private Reversal() {}
@@ -15,9 +15,9 @@ public final class Reversal {
   /**
    * Reverts a change.
    *
-   * @param current the configuration in force, which is changed in place
+   * @param current the current configuration, which is modified in place
    * @param before the configuration before the change
-   * @param after the configuration after it
+   * @param after the configuration after the change
    */
   public static void apply(Element current, Element before, Element after) {
     TreeSet<String> names = new TreeSet<>();
@@ -57,7 +57,7 @@ public final class Reversal {
     return null;
   }
 
-  /** Returns the position behind the nearest former predecessor that still exists. */
+  /** Returns the index just after the nearest former predecessor that still exists. */
   private static int position(Element current, Element before, Element old) {
     List<Element> siblings = before.children();
     for (int i = siblings.indexOf(old) - 1; i >= 0; i--) {

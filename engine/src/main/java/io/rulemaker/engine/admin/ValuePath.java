@@ -3,9 +3,7 @@ package io.rulemaker.engine.admin;
 import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
-/**
- * Changes a value that is configured already, by its path {@code ID.[OPERATION.][INTERVAL.]NAME}.
- */
+/** Changes an existing value, identified by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
 final class ValuePath {
   private static final List<String> BLOCKS =
       List.of("instance_attributes", "meta_attributes", "utilization", "cluster_property_set");
@@ -17,7 +15,7 @@ final class ValuePath {
   }
 
   void set(String path, String value) throws EditException {
-    // Ids may have dots in them: the longest that exists is meant.
+    // IDs may contain dots, so try the longest prefix first.
     for (int end = path.lastIndexOf('.'); end > 0; end = path.lastIndexOf('.', end - 1)) {
       Element owner = tree.find(path.substring(0, end));
       if (owner != null && set(owner, path.substring(end + 1).split("\\."), value)) {

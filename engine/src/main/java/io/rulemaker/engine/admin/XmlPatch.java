@@ -6,9 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Applies a difference between two documents in the form that {@code crm_diff} writes ({@code <diff
- * format="2">}): elements are created, deleted, moved, or get other attributes, each addressed by a
- * path. Changes outside of the configuration are ignored.
+ * Applies a patch in the format that {@code crm_diff} writes ({@code <diff format="2">}). A patch
+ * creates, deletes, moves or modifies elements, each addressed by a path. Changes outside the
+ * configuration section are ignored.
  */
 public final class XmlPatch {
   private static final Pattern STEP =
@@ -17,7 +17,7 @@ public final class XmlPatch {
 
   private final Element patch;
 
-  /** Takes the element {@code <diff>}. */
+  /** Creates a patch from a {@code <diff>} element. */
   public XmlPatch(Element patch) throws EditException {
     if (!patch.is("diff") || !"2".equals(patch.get("format"))) {
       throw new EditException("this is no patch: write one with crm_diff, <diff format=\"2\">");
@@ -26,8 +26,8 @@ public final class XmlPatch {
   }
 
   /**
-   * The version that the patch was made from, {@code A.E} ({@code admin_epoch} and {@code epoch});
-   * null if unknown.
+   * Returns the CIB version that the patch was created from, as {@code A.E} ({@code admin_epoch}
+   * and {@code epoch}), or null if unknown.
    */
   public String source() {
     Element version = patch.child("version");
@@ -35,7 +35,7 @@ public final class XmlPatch {
     return source == null ? null : source.get("admin_epoch", "0") + "." + source.get("epoch", "0");
   }
 
-  /** Applies all changes to an element {@code <configuration>}, which is changed in place. */
+  /** Applies all changes to a {@code <configuration>} element, in place. */
   public void apply(Element configuration) throws EditException {
     for (Element change : patch.children("change")) {
       String path = change.get("path", "");

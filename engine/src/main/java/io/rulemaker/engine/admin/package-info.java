@@ -1,2 +1,2 @@
-/** Changes of a configuration by administrators' tools (chapter 10 §10). */
+/** Configuration edits made by administration tools (chapter 10 §10). */
 package io.rulemaker.engine.admin;

@@ -5,16 +5,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An alert agent for one recipient (L-36): a program of the operator's that runs for some events.
+ * An alert agent for one recipient (L-36): a user-supplied program that is run for selected events.
  *
- * @param id of the element {@code alert}, and of the recipient behind a slash if there is one
- * @param path of the program
+ * @param id the ID of the {@code alert} element, followed by a slash and the recipient ID if there
+ *     is a recipient
+ * @param path the path of the program
  * @param recipient the value of {@code CRM_alert_recipient}; null for none
- * @param timeoutMs after which the program is killed, in ms
- * @param timestampFormat of {@code CRM_alert_timestamp}, for {@link Timestamps}
- * @param kinds the events for which it runs
- * @param attributes of {@link Kind#ATTRIBUTE}, which attributes; empty for all
- * @param environment further variables, as configured
+ * @param timeoutMs the time after which the program is killed, in ms
+ * @param timestampFormat the format of {@code CRM_alert_timestamp}; see {@link Timestamps}
+ * @param kinds the kinds of events for which it runs
+ * @param attributes the attribute names that select {@link Kind#ATTRIBUTE} events; empty for all
+ * @param environment additional environment variables, as configured
  */
 public record Alert(
     String id,

@@ -9,8 +9,8 @@ import java.util.Map;
  * An event for alert agents (L-36).
  *
  * @param kind the kind of event
- * @param atMs when it became known here, ms since 1970
- * @param variables the environment of the agent, by names without the prefix {@code CRM_alert_}
+ * @param atMs when this node learned of it, in ms since the Unix epoch
+ * @param variables the agent's environment variables, without the {@code CRM_alert_} prefix
  */
 public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
 
@@ -23,7 +23,7 @@ public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
     /** An incident is over; its report is complete. */
     INCIDENT;
 
-    /** Returns the name that agents know. */
+    /** Returns the name that is passed to agents. */
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -33,7 +33,7 @@ public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
     variables = Map.copyOf(variables);
   }
 
-  /** Makes the event for an incident: its short report, its id, and a remedy. */
+  /** Creates the event for an incident, with its summary, ID and suggested remedy. */
   public static AlertEvent of(Incident incident) {
     Map<String, String> variables = new HashMap<>();
     variables.put("incident", incident.id());
@@ -45,7 +45,7 @@ public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
     return new AlertEvent(Kind.INCIDENT, incident.toMs(), variables);
   }
 
-  /** Returns the attribute of the event; null for other kinds. */
+  /** Returns the attribute name of an attribute event, or null for other kinds. */
   String attribute() {
     return variables.get("attribute_name");
   }

@@ -31,9 +31,9 @@ public final class AlertReader {
   }
 
   /**
-   * Returns the enabled alerts of a document, one for each recipient, in its order.
+   * Returns the enabled alerts of a CIB in document order, one per recipient.
    *
-   * @param snapshot of the newest schema; rules in its sets are evaluated for its time
+   * @param snapshot the CIB in the newest schema, and the time at which rules are evaluated
    */
   public static List<Alert> read(ClusterSnapshot snapshot) {
     AlertReader reader =
@@ -42,7 +42,7 @@ public final class AlertReader {
     return List.copyOf(reader.alerts);
   }
 
-  /** Returns whether a document of any schema has alerts, without reading them. */
+  /** Returns whether a CIB of any schema version has alerts, without parsing them. */
   public static boolean hasAlerts(Element cib) {
     return !elements(cib).isEmpty();
   }
@@ -79,7 +79,9 @@ public final class AlertReader {
             merged(recipient, alert, "instance_attributes")));
   }
 
-  /** Merges the settings of a recipient with those of its alert; the recipient's win. */
+  /**
+   * Merges the settings of a recipient with those of its alert. The recipient's take precedence.
+   */
   private Map<String, String> merged(Element recipient, Element alert, String tag) {
     Map<String, String> values = new LinkedHashMap<>();
     NvSets.merge(cluster, recipient, tag, RuleInput.none(), values, null);
@@ -95,7 +97,7 @@ public final class AlertReader {
         case "select_fencing" -> kinds.add(Kind.FENCING);
         case "select_resources" -> kinds.add(Kind.RESOURCE);
         case "select_attributes" -> kinds.add(Kind.ATTRIBUTE);
-        default -> {} // the schema knows no other
+        default -> {} // the schema allows no other elements
       }
     }
     return kinds;

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Times in the formats of {@code date(1)}, as {@code timestamp-format} of alerts has them (L-36):
- * {@code %H:%M:%S}, and {@code %06N} for six digits of the second's fraction.
+ * Formats times with the {@code date(1)} directives used by the {@code timestamp-format} of alerts
+ * (L-36), such as {@code %H:%M:%S}, or {@code %06N} for six fractional digits of the second.
  */
 public final class Timestamps {
   /** The default format. */
@@ -18,7 +18,7 @@ public final class Timestamps {
   private static final Pattern DIRECTIVE = Pattern.compile("%(?:0?(\\d))?([A-Za-z%])");
   private static final int NANO_DIGITS = 9;
 
-  /** The directives, as patterns of the class library. */
+  /** Maps directives to {@code DateTimeFormatter} patterns. */
   private static final Map<String, String> PATTERNS =
       Map.ofEntries(
           Map.entry("Y", "yyyy"),
@@ -47,7 +47,7 @@ public final class Timestamps {
 
   private Timestamps() {}
 
-  /** Formats a time; text that is no directive is copied. */
+  /** Formats a time. Text that is not a known directive is copied unchanged. */
   public static String format(String format, ZonedDateTime time) {
     Matcher matcher = DIRECTIVE.matcher(format);
     StringBuilder text = new StringBuilder();

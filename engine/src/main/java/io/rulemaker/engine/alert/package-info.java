@@ -1,2 +1,2 @@
-/** Alerts (L-36): the events for the operator's programs, and which of them run. */
+/** Alerts (L-36): the events passed to alert agents, and the selection of agents for each event. */
 package io.rulemaker.engine.alert;

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Access control lists of series 1: users become targets, permissions get one tag (CF-15). */
+/**
+ * Upgrades ACLs from schema series 1: users become targets, and all permissions become {@code
+ * acl_permission} elements (CF-15).
+ */
 final class AclUpgrade {
   private static final Set<String> KINDS = Set.of("read", "write", "deny");
 
@@ -30,7 +33,10 @@ final class AclUpgrade {
     targets.forEach(acls::add);
   }
 
-  /** Permissions of a user's own move to a role, because a target only names roles. */
+  /**
+   * Converts a user to a target. The user's own permissions move to a generated role, because a
+   * target can only reference roles.
+   */
   private static Element target(Element user, List<Element> roles) {
     Element target = new Element("acl_target").set("id", user.id());
     for (Element reference : user.children("role_ref")) {

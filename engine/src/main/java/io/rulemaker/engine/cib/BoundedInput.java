@@ -5,11 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Ends the reading of a document that is too large: in total (a compression bomb), or in a single
- * tag or text, which the parser would hold in memory as a whole.
+ * An input stream that fails if a document is too large, either in total (a compression bomb) or in
+ * a single tag or text node, which the parser would hold in memory in full.
  */
 final class BoundedInput extends FilterInputStream {
-  /** A bound was exceeded; the message names it. */
+  /** Thrown if a limit is exceeded; the message names the limit. */
   static final class TooLarge extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -24,10 +24,10 @@ final class BoundedInput extends FilterInputStream {
   private long run;
 
   /**
-   * Bounds a stream.
+   * Wraps a stream.
    *
-   * @param maxBytes bytes in total
-   * @param maxRun bytes without any {@code <}
+   * @param maxBytes the maximum total number of bytes
+   * @param maxRun the maximum number of consecutive bytes without a {@code <}
    */
   BoundedInput(InputStream in, long maxBytes, long maxRun) {
     super(in);

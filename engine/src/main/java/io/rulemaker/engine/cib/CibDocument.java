@@ -6,19 +6,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds parts of a CIB: sections, which may be anywhere, and the elements to which {@code id-ref}
- * refers. Indexes are made on first use, because few documents have references and a status section
- * may be huge. Confined to one thread, and valid while the document does not change.
+ * Looks up parts of a CIB: sections, which may be anywhere, and the targets of {@code id-ref}.
+ * Indexes are built lazily, because few documents have references and the status section may be
+ * huge. Not thread-safe, and valid only while the CIB is unchanged.
  */
 public final class CibDocument {
-  /** References may point to references; beyond this many they run in a circle. */
+  /** The maximum length of a reference chain; a longer chain is assumed to be a cycle. */
   private static final int MAX_HOPS = 16;
 
-  /** Sections that are found anywhere in a document, if they stand there once. */
+  /** The sections that are recognized anywhere in a CIB, provided that they occur only once. */
   public static final Set<String> SECTIONS =
       Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 
-  /** Most of a large document; no section stands in there. */
+  /**
+   * The tag of the operation history, which makes up most of a large CIB and contains no sections.
+   */
   private static final String HISTORY = "lrm";
 
   private final Element cib;
@@ -31,8 +33,8 @@ public final class CibDocument {
   }
 
   /**
-   * One of the sections {@code op_defaults rsc_defaults crm_config nodes tags status}, anywhere in
-   * the document; null unless the document has exactly one (chapter 01 §1).
+   * Returns one of the sections {@code op_defaults rsc_defaults crm_config nodes tags status} from
+   * anywhere in the CIB, or null unless there is exactly one (chapter 01 §1).
    */
   public Element section(String tag) {
     if (sections == null) {
@@ -60,13 +62,13 @@ public final class CibDocument {
     }
   }
 
-  /** The section {@code /cib/configuration/<tag>}; null if there is none. */
+  /** Returns the section {@code /cib/configuration/<tag>}, or null if there is none. */
   public Element configuration(String tag) {
     Element configuration = cib.child("configuration");
     return configuration == null ? null : configuration.child(tag);
   }
 
-  /** The resource template with that id, the first if there are several; null if there is none. */
+  /** Returns the first resource template with the given ID, or null if there is none. */
   public Element template(String id) {
     if (templates == null) {
       templates = new HashMap<>();
@@ -79,8 +81,8 @@ public final class CibDocument {
   }
 
   /**
-   * The element itself or, if it has an {@code id-ref}, the one that this stands for: the only
-   * element of the same tag with that id (CF-16). Null if there is none, or more than one.
+   * Returns the element itself or, if it has an {@code id-ref}, the unique element with the same
+   * tag and that ID (CF-16). Returns null if there is no such element, or more than one.
    */
   public Element resolve(Element element) {
     Element current = element;

@@ -1,14 +1,17 @@
 package io.rulemaker.engine.cib;
 
-/** Input that is no usable CIB. The message is one line for the user: what, where, what to do. */
+/**
+ * Thrown if input is not a usable CIB. The one-line message tells the user what is wrong, where,
+ * and how to fix it.
+ */
 public class CibException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What kind of input it is, so that a command can choose its exit status. */
+  /** The category of the error, from which a command chooses its exit status. */
   public enum Kind {
-    /** The input cannot be read, or is no CIB document. */
+    /** The input cannot be read or is not a CIB. */
     UNREADABLE,
-    /** The document names a schema that is not known. */
+    /** The CIB specifies an unknown schema. */
     SCHEMA
   }
 
@@ -27,7 +30,7 @@ public class CibException extends Exception {
     this.kind = kind;
   }
 
-  /** What kind of input it is. */
+  /** Returns the category of the error. */
   public Kind kind() {
     return kind;
   }

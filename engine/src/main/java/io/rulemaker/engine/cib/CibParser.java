@@ -9,7 +9,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
-/** Turns XML text into elements, and whatever is wrong with it into one line. */
+/** Parses XML text into elements and converts every failure to a one-line error. */
 final class CibParser {
   private static final String NO_CIB = "give a CIB in XML, plain or compressed with gzip or bzip2";
 
@@ -53,7 +53,7 @@ final class CibParser {
               + "): check that this is a CIB, or raise -Xmx",
           e);
     } catch (RuntimeException e) {
-      // The parser of the JDK answers some broken input with exceptions of this kind.
+      // The JDK parser throws runtime exceptions on some malformed input.
       throw new CibException(
           "XML cannot be parsed [" + e.getClass().getSimpleName() + "] (" + name + "): " + NO_CIB,
           e);
@@ -89,7 +89,7 @@ final class CibParser {
                     + at(reader.getLocation())
                     + "): remove the <!DOCTYPE …>");
         default -> {
-          // Text, comments and processing instructions mean nothing in a CIB.
+          // Text, comments and processing instructions are ignored in a CIB.
         }
       }
     }
@@ -135,9 +135,9 @@ final class CibParser {
   }
 
   /**
-   * Returns the error for an exception of the parser.
+   * Converts a parser exception to an error for the user.
    *
-   * @param reader null if it failed at the very start
+   * @param reader null if parsing failed before the reader was created
    */
   private CibException malformed(XMLStreamException e, XMLStreamReader reader) {
     Location location = e.getLocation();

@@ -14,20 +14,20 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
- * Reads CIB documents: plain, gzip or bzip2; no DTD, no external entities; depth, size and number
- * of elements bounded.
+ * Reads CIB documents, either plain or compressed with gzip or bzip2. DTDs and external entities
+ * are rejected, and depth, size and element count are limited.
  */
 public final class CibReader {
-  /** The largest document, in bytes after decompression. */
+  /** The maximum document size, in bytes after decompression. */
   public static final long MAX_BYTES = 512L << 20;
 
-  /** The longest single tag or text, in bytes. */
+  /** The maximum size of a single tag or text node, in bytes. */
   public static final long MAX_TAG_BYTES = 16L << 20;
 
-  /** The most elements in a document. */
+  /** The maximum number of elements in a document. */
   public static final int MAX_ELEMENTS = 5_000_000;
 
-  /** The deepest nesting of elements. */
+  /** The maximum nesting depth of elements. */
   public static final int MAX_DEPTH = 200;
 
   private CibReader() {}
@@ -35,7 +35,7 @@ public final class CibReader {
   /** Reads a document from an open stream. */
   @FunctionalInterface
   public interface StreamReader {
-    /** Reads to the end; does not close. */
+    /** Reads the stream to its end without closing it. */
     Element read(InputStream in) throws CibException;
   }
 
@@ -44,12 +44,12 @@ public final class CibReader {
     return read(file, in -> read(in, file.toString()));
   }
 
-  /** Opens a file and passes it to a reader; reports why if that is not possible. */
+  /** Opens a file and passes it to a reader, converting I/O failures to one-line errors. */
   public static Element read(Path file, StreamReader reader) throws CibException {
     if (Files.isDirectory(file)) {
       throw new CibException("Cannot read [" + file + "]: it is a directory: name a CIB file");
     }
-    // The stream of Files seeks to find out how much is available, which fails on a pipe.
+    // The stream from Files.newInputStream seeks to compute available(), which fails on a pipe.
     boolean pipe = Files.isReadable(file) && !Files.isRegularFile(file);
     try (InputStream in = pipe ? new FileInputStream(file.toFile()) : Files.newInputStream(file)) {
       return reader.read(in);
@@ -64,19 +64,19 @@ public final class CibReader {
   }
 
   /**
-   * Reads a stream to its end; the caller closes it.
+   * Reads a CIB from a stream. The caller closes the stream.
    *
-   * @param name its name in messages
+   * @param name the name of the source, for error messages
    */
   public static Element read(InputStream in, String name) throws CibException {
     return read(in, name, "cib");
   }
 
   /**
-   * Reads a stream to its end; the caller closes it.
+   * Reads a document from a stream. The caller closes the stream.
    *
-   * @param name its name in messages
-   * @param rootTag the root that the document must have, such as {@code transition_graph}
+   * @param name the name of the source, for error messages
+   * @param rootTag the required root element, such as {@code transition_graph}
    */
   public static Element read(InputStream in, String name, String rootTag) throws CibException {
     try {
@@ -88,25 +88,25 @@ public final class CibReader {
   }
 
   /**
-   * Reads a document from a text.
+   * Parses a CIB from a string.
    *
-   * @param name its name in messages
+   * @param name the name of the source, for error messages
    */
   public static Element parse(String text, String name) throws CibException {
     return parse(text, name, "cib");
   }
 
   /**
-   * Reads a document from a text.
+   * Parses a document from a string.
    *
-   * @param name its name in messages
-   * @param rootTag the root that the document must have
+   * @param name the name of the source, for error messages
+   * @param rootTag the required root element
    */
   public static Element parse(String text, String name, String rootTag) throws CibException {
     return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, rootTag);
   }
 
-  /** Returns the error for a failed access to a file or stream. */
+  /** Returns the exception for a file or stream that cannot be read. */
   public static CibException unreadable(String name, IOException e) {
     String why = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     String remedy =
@@ -117,7 +117,7 @@ public final class CibReader {
         "Cannot read [" + why.lines().findFirst().orElse("") + "] (" + name + "): " + remedy, e);
   }
 
-  /** Decompresses a stream: plain, gzip or bzip2. */
+  /** Returns a stream that decompresses gzip or bzip2 input and passes other input through. */
   public static InputStream decompressed(InputStream stream) throws IOException {
     BufferedInputStream in = new BufferedInputStream(stream, 1 << 16);
     in.mark(4);

@@ -3,15 +3,15 @@ package io.rulemaker.engine.cib;
 import java.util.Comparator;
 
 /**
- * The version triple of a CIB (L-8). The higher one wins.
+ * The version triple of a CIB (L-8). The CIB with the higher version takes precedence.
  *
- * @param adminEpoch changed by administrators only
- * @param epoch counts changes of the configuration
- * @param numUpdates counts changes of the status since the configuration changed last
+ * @param adminEpoch changed only by administrators
+ * @param epoch counts configuration changes
+ * @param numUpdates counts status changes since the last configuration change
  */
 public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     implements Comparable<CibVersion> {
-  /** The attribute of a CIB's root that says when its configuration was written. */
+  /** The root attribute that records when the configuration was last written. */
   public static final String WRITTEN = "cib-last-written";
 
   private static final Comparator<CibVersion> ORDER =
@@ -19,23 +19,23 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
           .thenComparingLong(CibVersion::epoch)
           .thenComparingLong(CibVersion::numUpdates);
 
-  /** The version of a document; missing or unreadable numbers count as 0. */
+  /** Returns the version of a CIB. Missing or invalid numbers count as 0. */
   public static CibVersion of(Element cib) {
     return new CibVersion(
         number(cib, "admin_epoch"), number(cib, "epoch"), number(cib, "num_updates"));
   }
 
-  /** The version after a change of the configuration: status updates are counted afresh. */
+  /** Returns the version after a configuration change, which resets the count of status updates. */
   public CibVersion afterConfigurationChange() {
     return new CibVersion(adminEpoch, epoch + 1, 0);
   }
 
-  /** The version after a change of the status. */
+  /** Returns the version after a status change. */
   public CibVersion afterStatusChange() {
     return new CibVersion(adminEpoch, epoch, numUpdates + 1);
   }
 
-  /** Writes this version into a document. */
+  /** Writes this version into a CIB. */
   public void writeTo(Element cib) {
     cib.set("admin_epoch", Long.toString(adminEpoch));
     cib.set("epoch", Long.toString(epoch));
@@ -61,7 +61,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     try {
       return Long.parseLong(cib.get(attribute, "0").trim());
     } catch (NumberFormatException e) {
-      return 0; // a hand-written document may contain any text: it counts as the oldest
+      return 0; // a hand-edited CIB may contain any text; treat it as the oldest version
     }
   }
 }

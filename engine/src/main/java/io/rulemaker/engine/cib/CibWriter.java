@@ -3,11 +3,14 @@ package io.rulemaker.engine.cib;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Writes elements as XML: two blanks a level, attributes in their order, {@code <x/>} if empty. */
+/**
+ * Serializes elements as XML, with two-space indentation, attributes in their original order, and
+ * {@code <x/>} for empty elements.
+ */
 public final class CibWriter {
   private CibWriter() {}
 
-  /** The element as text, ending with a newline, without XML declaration. */
+  /** Returns the element as XML text, with a trailing newline and no XML declaration. */
   public static String write(Element element) {
     StringBuilder out = new StringBuilder();
     try {

@@ -8,19 +8,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * An element of a CIB document. Attributes keep their order and are held in one small array,
- * because a large status section has hundreds of thousands of elements with a dozen attributes
- * each. Text between elements is not kept: the CIB has none.
+ * An element of a CIB. Attributes keep their order and are stored in one small array, because a
+ * large status section has hundreds of thousands of elements with a dozen attributes each. Text
+ * content is not stored, since the CIB has none.
  *
- * <p>An element belongs to one document at most: a change raises its {@link #revision()} and those
- * of all its ancestors.
+ * <p>An element belongs to at most one document. A change increments its {@link #revision()} and
+ * that of every ancestor.
  */
 public final class Element {
   private static final String[] NONE = {};
 
   private final String name;
 
-  /** Names and values in turn; nulls behind the last. */
+  /** Alternating names and values, padded with nulls. */
   private String[] attributes = NONE;
 
   private List<Element> children = List.of();
@@ -32,33 +32,33 @@ public final class Element {
   }
 
   /**
-   * An element as it was parsed.
+   * Creates an element from parser output.
    *
-   * @param attributes names and values in turn; taken over, not copied
+   * @param attributes alternating names and values; the array is not copied
    */
   Element(String name, String[] attributes) {
     this.name = name;
     this.attributes = attributes;
   }
 
-  /** The tag. */
+  /** Returns the tag name. */
   public String name() {
     return name;
   }
 
-  /** Whether this is the tag. */
+  /** Returns whether this element has the given tag. */
   public boolean is(String tag) {
     return name.equals(tag);
   }
 
-  /** The enclosing element; null for the root. */
+  /** Returns the parent element, or null for the root. */
   public Element parent() {
     return parent;
   }
 
   /**
-   * Returns a number that changes whenever this element or anything below it does. A cache that
-   * stores it with an element detects later whether its data are still valid.
+   * Returns a number that changes whenever this element or a descendant changes. A cache can store
+   * it to detect later that its data is stale.
    */
   public int revision() {
     return revision;
@@ -70,13 +70,13 @@ public final class Element {
     }
   }
 
-  /** The value of an attribute; null if it is absent. */
+  /** Returns the value of an attribute, or null if it is absent. */
   public String get(String attribute) {
     int at = indexOf(attribute);
     return at < 0 ? null : attributes[at + 1];
   }
 
-  /** Where the name of an attribute stands in the array; -1 if it is absent. */
+  /** Returns the array index of an attribute's name, or -1 if it is absent. */
   private int indexOf(String attribute) {
     for (int i = 0; i < attributes.length && attributes[i] != null; i += 2) {
       if (attributes[i].equals(attribute)) {
@@ -86,23 +86,25 @@ public final class Element {
     return -1;
   }
 
-  /** The value of an attribute, or a default if it is absent. */
+  /** Returns the value of an attribute, or the given default if it is absent. */
   public String get(String attribute, String absent) {
     String value = get(attribute);
     return value == null ? absent : value;
   }
 
-  /** The attribute {@code id}; null if it is absent. */
+  /** Returns the {@code id} attribute, or null if it is absent. */
   public String id() {
     return get("id");
   }
 
-  /** Whether the attribute is present. */
+  /** Returns whether an attribute is present. */
   public boolean has(String attribute) {
     return get(attribute) != null;
   }
 
-  /** Sets an attribute, in place or behind the others; a null value removes it. */
+  /**
+   * Sets an attribute, keeping its position or appending it if it is new. A null value removes it.
+   */
   public Element set(String attribute, String value) {
     if (value == null) {
       remove(attribute);
@@ -137,7 +139,7 @@ public final class Element {
     }
   }
 
-  /** The number of attributes. */
+  /** Returns the number of attributes. */
   public int attributeCount() {
     int end = attributes.length;
     while (end > 0 && attributes[end - 1] == null) {
@@ -146,12 +148,12 @@ public final class Element {
     return end / 2;
   }
 
-  /** The name of an attribute by its position in the document, from 0. */
+  /** Returns the name of the attribute at a zero-based index, in document order. */
   public String attributeName(int index) {
     return attributes[2 * index];
   }
 
-  /** The value of an attribute by its position in the document, from 0. */
+  /** Returns the value of the attribute at a zero-based index, in document order. */
   public String attributeValue(int index) {
     return attributes[2 * index + 1];
   }
@@ -163,12 +165,12 @@ public final class Element {
     }
   }
 
-  /** All children in document order; not to be changed by the caller. */
+  /** Returns all children in document order. The caller must not modify the list. */
   public List<Element> children() {
     return children;
   }
 
-  /** The children with a tag, in document order. */
+  /** Returns the children with the given tag, in document order. */
   public List<Element> children(String tag) {
     List<Element> found = new ArrayList<>();
     for (Element child : children) {
@@ -179,7 +181,7 @@ public final class Element {
     return found;
   }
 
-  /** The first child with a tag; null if there is none. */
+  /** Returns the first child with the given tag, or null if there is none. */
   public Element child(String tag) {
     for (Element child : children) {
       if (child.name.equals(tag)) {
@@ -189,7 +191,10 @@ public final class Element {
     return null;
   }
 
-  /** The first {@code <nvpair>} with a name in blocks with a tag; null if there is none. */
+  /**
+   * Returns the first {@code <nvpair>} with the given name in the child blocks with the given tag,
+   * or null if there is none.
+   */
   public Element pair(String block, String name) {
     for (Element set : children(block)) {
       for (Element pair : set.children("nvpair")) {
@@ -201,7 +206,7 @@ public final class Element {
     return null;
   }
 
-  /** The first child with a tag, appended if there is none. */
+  /** Returns the first child with the given tag, appending a new one if there is none. */
   public Element childOrNew(String tag) {
     Element child = child(tag);
     return child != null ? child : add(new Element(tag));
@@ -212,7 +217,7 @@ public final class Element {
     return insert(children.size(), child);
   }
 
-  /** Frees the memory for further children: most elements never get any. */
+  /** Trims the child list to its size, since most elements get no more children after parsing. */
   void childrenComplete() {
     if (children instanceof ArrayList<Element> list) {
       list.trimToSize();
@@ -230,14 +235,14 @@ public final class Element {
     return child;
   }
 
-  /** Takes out the children that meet a condition. */
+  /** Removes the children that match a predicate. */
   public void removeChildren(Predicate<Element> condition) {
     if (!children.isEmpty() && children.removeIf(condition)) {
       changed();
     }
   }
 
-  /** Takes this element out of its parent. */
+  /** Removes this element from its parent. */
   public void detach() {
     if (parent != null) {
       parent.children.remove(this);
@@ -246,7 +251,7 @@ public final class Element {
     }
   }
 
-  /** Visits this element and all below it, parents first. */
+  /** Visits this element and all its descendants, in pre-order. */
   public void walk(Consumer<Element> visitor) {
     visitor.accept(this);
     for (Element child : List.copyOf(children)) {
@@ -254,7 +259,7 @@ public final class Element {
     }
   }
 
-  /** A deep copy without parent. */
+  /** Returns a deep copy that has no parent. */
   public Element copy() {
     Element copy = copyWithoutChildren();
     for (Element child : children) {
@@ -263,7 +268,7 @@ public final class Element {
     return copy;
   }
 
-  /** A copy without children and parent. */
+  /** Returns a copy that has no children and no parent. */
   public Element copyWithoutChildren() {
     Element copy = new Element(name);
     copy.attributes = Arrays.copyOf(attributes, 2 * attributeCount());
@@ -291,7 +296,7 @@ public final class Element {
     return true;
   }
 
-  /** A short name for messages: the tag and, if there is one, the id. */
+  /** Returns a short description for messages: the tag and the ID, if there is one. */
   @Override
   public String toString() {
     return id() == null ? "<" + name + ">" : "<" + name + " id=\"" + id() + "\">";

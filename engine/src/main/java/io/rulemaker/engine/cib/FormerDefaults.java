@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Cluster options of old that are defaults of resources and operations today (CF-15). Published
- * configurations still have them, whatever schema they name; without effect, services would move
- * back after each failover.
+ * Converts legacy cluster options to resource and operation defaults (CF-15). Published
+ * configurations still contain them, whatever schema they specify. If they were ignored, resources
+ * would move back after each failover.
  */
 final class FormerDefaults {
   private static final Map<String, String> RESOURCE_DEFAULTS =

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Location constraints of series 3: several rules become several constraints, and a lifetime
- * becomes a condition of the rule (CF-15).
+ * Upgrades location constraints from schema series 3: a constraint with several rules is split into
+ * several constraints, and a lifetime becomes a condition of the rule (CF-15).
  */
 final class LocationUpgrade {
   private final Element constraints;
@@ -72,7 +72,7 @@ final class LocationUpgrade {
     return single;
   }
 
-  /** Makes a rule with the same effect as a constraint with a node. */
+  /** Creates a rule equivalent to a constraint that specifies a node. */
   private Element nodeRule(Element constraint) {
     Element rule =
         new Element("rule")
@@ -87,7 +87,10 @@ final class LocationUpgrade {
     return rule;
   }
 
-  /** The rule with a lifetime and-ed in; of several rules of a lifetime one must pass. */
+  /**
+   * Returns the conjunction of a rule and a lifetime. If the lifetime has several rules, at least
+   * one of them must match.
+   */
   private Element limited(Element rule, Element lifetime) {
     Element both = new Element("rule").set("id", ids.of(rule.get("id", "rule") + "-limited"));
     for (String attribute : List.of("score", "score-attribute", "role")) {

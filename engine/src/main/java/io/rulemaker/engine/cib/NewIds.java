@@ -3,7 +3,7 @@ package io.rulemaker.engine.cib;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Ids for elements that an upgrade makes. */
+/** Generates unique IDs for the elements that an upgrade creates. */
 final class NewIds {
   private final Element configuration;
   private Set<String> taken;
@@ -12,7 +12,7 @@ final class NewIds {
     this.configuration = configuration;
   }
 
-  /** The wanted id, or that with a number if it is taken. */
+  /** Returns the requested ID, with a numeric suffix if it is taken. */
   String of(String wanted) {
     if (taken == null) {
       taken = new HashSet<>();

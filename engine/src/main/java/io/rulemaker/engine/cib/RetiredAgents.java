@@ -43,7 +43,10 @@ final class RetiredAgents {
     removeReferences("constraints", "rsc_ticket", "resource_ref");
   }
 
-  /** Returns whether a resource is removed, because it, or all below it, is of a retired class. */
+  /**
+   * Returns whether a resource must be removed because it, or all of its children, use a retired
+   * class.
+   */
   private boolean leaves(Element element) {
     boolean leaves =
         switch (element.name()) {
@@ -103,7 +106,7 @@ final class RetiredAgents {
         });
   }
 
-  /** Removes a tag whose resources were all removed, and references to it. */
+  /** Records a removed tag as retired, so that references to it are removed too. */
   private void retire(Element element) {
     if (element.is("tag")) {
       retired.add(element.id());

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Brings a CIB of an older schema up to the newest (CF-13 to CF-15), series by series. Each step
- * only touches what the next series does not know, so a document without such things just moves up.
- * Not reproduced is that a transformation also reorders nvset blocks: their order has no effect
- * there.
+ * Upgrades a CIB from an older schema to the newest (CF-13 to CF-15), one series at a time. Each
+ * step changes only constructs that the next series does not support, so a CIB without any just
+ * gets the new schema name. Unlike the reference transformation, it does not reorder nvset blocks
+ * whose order has no effect.
  */
 public final class SchemaUpgrade {
   /** The newest schema. */
@@ -23,9 +23,9 @@ public final class SchemaUpgrade {
   private SchemaUpgrade() {}
 
   /**
-   * Upgrades a document in place.
+   * Upgrades a CIB in place.
    *
-   * @param notices takes lines for standard error, such as that validation is disabled
+   * @param notices receives lines for standard error, such as a notice that validation is disabled
    * @throws CibException if the schema is unknown
    */
   public static void upgrade(Element cib, Consumer<String> notices) throws CibException {
@@ -53,7 +53,7 @@ public final class SchemaUpgrade {
     cib.set("validate-with", NEWEST);
   }
 
-  /** The major number of a schema's name; 1 if the document names none. */
+  /** Returns the major version of a schema name, or 1 if the CIB specifies no schema. */
   private static int series(String schema) throws CibException {
     if (schema == null) {
       return 1;

@@ -1,8 +1,8 @@
 package io.rulemaker.engine.cib;
 
 /**
- * Replaces equal texts that come close together by one object: a status section repeats the same
- * user, version, node and digest a hundred thousand times. Its size is fixed, whatever the input.
+ * A fixed-size cache that deduplicates equal strings occurring close together. A status section may
+ * repeat the same user, version, node and digest a hundred thousand times.
  */
 final class SharedText {
   private static final int SLOTS = 1 << 14;
@@ -10,7 +10,7 @@ final class SharedText {
 
   private final String[] slots = new String[SLOTS];
 
-  /** Returns the text, or an equal one seen before. */
+  /** Returns an equal string seen earlier, or else the given string. */
   String of(String text) {
     if (text.length() > LONGEST) {
       return text;

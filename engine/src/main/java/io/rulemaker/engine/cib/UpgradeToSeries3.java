@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** From schema 2.10 to 3.0 (CF-15). */
+/** Upgrades a configuration from schema 2.10 to 3.0 (CF-15). */
 final class UpgradeToSeries3 {
   /** Properties that were also accepted with underscores. */
   private static final Set<String> PROPERTIES =
@@ -123,7 +123,7 @@ final class UpgradeToSeries3 {
       }
       case "op" -> operation(element);
       default -> {
-        // Nothing else changed.
+        // Other elements need no upgrade.
       }
     }
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** From schema 3.10 to 4.0 (CF-14, CF-15). */
+/** Upgrades a configuration from schema 3.10 to 4.0 (CF-14, CF-15). */
 final class UpgradeToSeries4 {
   private static final Set<String> BLOCKS =
       Set.of("cluster_property_set", "meta_attributes", "instance_attributes", "utilization");
@@ -65,7 +65,7 @@ final class UpgradeToSeries4 {
       }
       case "date_spec" -> element.set("moon", null);
       default -> {
-        // Nothing else changed.
+        // Other elements need no upgrade.
       }
     }
   }
@@ -84,7 +84,7 @@ final class UpgradeToSeries4 {
       if (!pair.has("value") || dropped(block, pair)) {
         leaving.add(pair);
       } else if (!unsets && first.putIfAbsent(pair.get("name", ""), pair) != null) {
-        // Only the first of equal names has an effect (CF-18).
+        // Of several pairs with the same name, only the first has an effect (CF-18).
         leaving.add(pair);
       }
     }
@@ -114,7 +114,10 @@ final class UpgradeToSeries4 {
         : name.equals("restart-type");
   }
 
-  /** A reference under another name becomes a pair of its own with the value referred to. */
+  /**
+   * Replaces a reference that overrides the name with a standalone pair that has the referenced
+   * value.
+   */
   private void ownPair(Element pair, Set<Element> leaving) {
     String reference = pair.get("id-ref");
     Element target = pairs().get(reference);
@@ -128,7 +131,7 @@ final class UpgradeToSeries4 {
     pair.set("name", name).set("value", target.get("value"));
   }
 
-  /** The nvpairs by id; null for ids that occur more than once. */
+  /** Returns the nvpairs by ID. An ID that occurs more than once maps to null. */
   private Map<String, Element> pairs() {
     if (pairsById == null) {
       pairsById = new HashMap<>();
@@ -143,7 +146,9 @@ final class UpgradeToSeries4 {
     return pairsById;
   }
 
-  /** Replaces the type of ping nodes, which run nothing, by a constraint with the same effect. */
+  /**
+   * Converts ping nodes, which run no resources, to member nodes with an equivalent ban constraint.
+   */
   private void nodes() {
     Element nodes = configuration.child("nodes");
     if (nodes == null) {

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decodes XML by its byte order mark or declaration, UTF-8 without either. Left to itself the
- * parser of the JDK writes to standard error when bytes do not fit the encoding.
+ * Decodes XML according to its byte order mark or declaration, defaulting to UTF-8. This is not
+ * left to the JDK parser, which writes to standard error on invalid byte sequences.
  */
 final class XmlText {
   private static final int DECLARATION_BYTES = 256;
@@ -23,7 +23,7 @@ final class XmlText {
   private XmlText() {}
 
   /**
-   * The characters of a document.
+   * Returns a reader for the decoded characters of a document.
    *
    * @throws IOException if the encoding is unknown
    */

@@ -1,2 +1,5 @@
-/** The cluster information base as a document: reading, writing, upgrading and patching its XML. */
+/**
+ * The XML representation of the cluster information base (CIB): reading, writing and schema
+ * upgrades.
+ */
 package io.rulemaker.engine.cib;

@@ -7,11 +7,13 @@ import io.rulemaker.engine.model.NodeTable;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Score;
 
-/** The first content of allowed-node tables (CF-46, PL-5, BR-9). */
+/** Initializes the allowed-node tables of resources (CF-46, PL-5, BR-9). */
 final class AllowedNodes {
   private static final int BUNDLE_INSTANCE_SCORE = 500;
 
-  /** The initial table of resources; null if nodes or base scores may have changed since. */
+  /**
+   * The cached initial table, or null if nodes or base scores may have changed since it was built.
+   */
   private NodeTable initial;
 
   private AllowedNodes() {}
@@ -20,14 +22,14 @@ final class AllowedNodes {
     return cluster.part(AllowedNodes.class, c -> new AllowedNodes());
   }
 
-  /** Notes that nodes, or their base scores, may have changed since resources were read. */
+  /** Invalidates the cached table because nodes or their base scores may have changed. */
   static void nodesChanged(Cluster cluster) {
     of(cluster).initial = null;
   }
 
   /**
-   * Enters the known nodes into the table of a resource whose children were read. Bundle nodes stay
-   * out: only the instance made for one may run there.
+   * Fills a resource's table with the known nodes, after its children have been read. Bundle nodes
+   * are excluded: only the instance created for a bundle node may run there.
    */
   static void fill(Cluster cluster, Resource resource) {
     if (cluster.options().symmetric) {
@@ -35,7 +37,8 @@ final class AllowedNodes {
       if (begun.initial == null) {
         begun.initial = initial(cluster, false);
       }
-      // A copy: filling a thousand entries for each of many instances would take longest of all.
+      // Copy the cached table: filling a thousand entries for each of many instances would dominate
+      // the run time.
       resource.placement.allow(begun.initial.copy());
       return;
     }
@@ -55,7 +58,10 @@ final class AllowedNodes {
     return table;
   }
 
-  /** Bans a resource read before a bundle node became one from that node, with all below. */
+  /**
+   * Bans a resource and its descendants from a bundle node. Used for resources that were read
+   * before the node became a bundle node.
+   */
   static void banFromBundleNode(Resource resource, Node node) {
     NodeTable table = resource.placement.allowed();
     if (table.contains(node)) {
@@ -78,7 +84,7 @@ final class AllowedNodes {
     }
   }
 
-  /** Keeps a bundle's connection off remote-type nodes. */
+  /** Bans a bundle's connection resource from remote-type nodes. */
   static void banFromRemoteNodes(Cluster cluster, Resource connection) {
     NodeTable table = connection.placement.allowed();
     for (Node node : cluster.nodes) {

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The condition {@code <expression>} on a node attribute (CF-21). */
+/** Evaluates an {@code <expression>} condition on a node attribute (CF-21). */
 final class AttributeCondition {
   private static final Pattern NUMBER =
       Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d+)?)");
@@ -110,7 +110,7 @@ final class AttributeCondition {
     };
   }
 
-  /** Negative, zero or positive; absent sorts below present. */
+  /** Compares two values as the given type. An absent value sorts before any present value. */
   private static int compare(String type, String actual, String reference) {
     if (actual == null || reference == null) {
       return Boolean.compare(actual != null, reference != null);
@@ -144,7 +144,7 @@ final class AttributeCondition {
         : OptionalDouble.empty();
   }
 
-  /** A segment that is missing or no number counts as 0. */
+  /** Returns one segment of a version; a missing or non-numeric segment counts as 0. */
   private static long segment(String[] version, int index) {
     return index < version.length ? Integers.parse(version[index]).orElse(0) : 0;
   }

@@ -7,8 +7,9 @@ import io.rulemaker.engine.model.Primitive;
 import java.util.Map;
 
 /**
- * The address of a bundle's connection that is reached through the host of its container: {@code
- * #uname} stands for a node that is known for certain only after assignment (BR-10.6, BR-22).
+ * Resolves the address of a bundle connection that is reached through its container's host. The
+ * placeholder {@code #uname} stands for that host, which is not final until assignment (BR-10.6,
+ * BR-22).
  */
 public final class BundleAddress {
   private static final String PARAMETER = "addr";
@@ -16,7 +17,9 @@ public final class BundleAddress {
 
   private BundleAddress() {}
 
-  /** Whether comparisons of this resource's parameters must wait for assignment. */
+  /**
+   * Returns whether comparing this resource's parameters must be deferred until after assignment.
+   */
   public static boolean isDeferred(Cluster cluster, Primitive resource) {
     return resource.config.remoteConnection()
         && resource.enclosingBundle() != null

@@ -3,16 +3,17 @@ package io.rulemaker.engine.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The addresses of a bundle's replicas (BR-7). */
+/** Generates the IP addresses of a bundle's replicas (BR-7). */
 final class BundleAddresses {
   private static final int LAST = 253;
 
   private BundleAddresses() {}
 
   /**
-   * The first address and its successors.
+   * Returns consecutive addresses, starting with the given one.
    *
-   * @return one entry a replica; null entries where no address is left, or none was given
+   * @return one entry per replica; an entry is null if the range is exhausted or no first address
+   *     was given
    */
   static List<String> from(String first, int count) {
     List<String> addresses = new ArrayList<>(count);
@@ -24,7 +25,7 @@ final class BundleAddresses {
     return addresses;
   }
 
-  /** The next address; null if there is none left, or if this is no IPv4 address. */
+  /** Returns the next address, or null if the range is exhausted or the address is not IPv4. */
   static String next(String address) {
     String[] parts = address.split("\\.", -1);
     if (parts.length != 4) {

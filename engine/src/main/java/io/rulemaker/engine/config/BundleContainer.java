@@ -4,8 +4,8 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
 /**
- * Definitions of the containers of a bundle (BR-8). Recorded digests depend on every byte of the
- * parameters: on their paths as on each blank.
+ * Builds the container resource definitions of a bundle (BR-8). Recorded digests depend on every
+ * byte of the parameters, including paths and whitespace.
  */
 final class BundleContainer {
   private static final String REMOTE_DAEMON = "/usr/sbin/pacemaker-remoted";
@@ -16,9 +16,9 @@ final class BundleContainer {
   private final String hosts;
 
   /**
-   * For one bundle.
+   * Creates a builder for one bundle.
    *
-   * @param addresses one entry a replica
+   * @param addresses one entry per replica
    */
   BundleContainer(String bundle, BundleSpec spec, List<String> addresses) {
     this.bundle = bundle;
@@ -31,7 +31,7 @@ final class BundleContainer {
     return bundle + "-" + replica;
   }
 
-  /** The host entries of all replicas. */
+  /** Returns the container options that add a hosts entry for each replica. */
   private String hosts() {
     StringBuilder entries = new StringBuilder();
     for (int i = 0; i < addresses.size(); i++) {
@@ -46,7 +46,7 @@ final class BundleContainer {
     return entries.toString();
   }
 
-  /** The container of a replica. */
+  /** Returns the container definition of a replica. */
   Element toXml(int replica) {
     String id = ImpliedDefinitions.xmlId(bundle + "-" + spec.technology + "-" + replica);
     Element xml = ImpliedDefinitions.primitive(id, "heartbeat", spec.technology);
@@ -68,7 +68,7 @@ final class BundleContainer {
     return xml;
   }
 
-  /** The sub-directories that the replica mounts. */
+  /** Returns the per-replica directories that a replica mounts, comma-separated. */
   private String mountPoints(int replica) {
     StringBuilder points = new StringBuilder();
     for (BundleSpec.Mount mount : spec.mounts) {

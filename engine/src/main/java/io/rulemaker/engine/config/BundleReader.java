@@ -24,7 +24,7 @@ final class BundleReader {
     this.spec = BundleSpec.read(cluster, bundle.config.definition());
   }
 
-  /** Reads the parts; false if the bundle is invalid. */
+  /** Reads the parts of the bundle. Returns false if the bundle is invalid. */
   boolean read() {
     if (spec == null) {
       return false;
@@ -107,7 +107,10 @@ final class BundleReader {
     return (Primitive) ResourceReader.read(cluster, xml, bundle, "");
   }
 
-  /** Records a replica, also an incomplete one: dropping the bundle drops what it holds. */
+  /**
+   * Records a replica, even an incomplete one, so that discarding the bundle also discards its
+   * parts.
+   */
   private boolean keep(
       int number,
       Primitive container,
@@ -138,13 +141,19 @@ final class BundleReader {
     return xml;
   }
 
-  /** The id of the connection and of the bundle node; it must not hide an earlier resource. */
+  /**
+   * Returns the ID for the connection and the bundle node, chosen so that it does not shadow an
+   * existing resource.
+   */
   private String connectionId(int number, Primitive instance) {
     String id = bundle.id + "-" + number;
     return cluster.resource(id) == null ? id : "pcmk-internal-" + instance.id + "-remote-" + number;
   }
 
-  /** Makes the bundle node, or uses a listed one, and bans the resources read before from it. */
+  /**
+   * Creates the bundle node, or reuses a configured one, and bans all previously read resources
+   * from it.
+   */
   private Node bundleNode(String name) {
     Node node = cluster.nodes.named(name);
     if (node == null) {

@@ -15,8 +15,8 @@ final class BundleSpec {
           "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
   /**
-   * The most replicas. Each container's definition names all of them, so many more would exhaust
-   * the memory; a larger number can only be a mistake.
+   * The maximum number of replicas. Each container's definition lists all replicas, so many more
+   * would exhaust memory. A larger number is assumed to be a mistake.
    */
   static final int MAX_REPLICAS = 1000;
 
@@ -26,9 +26,9 @@ final class BundleSpec {
   private static final String LOG_ROOT = "/var/log/pacemaker/bundles";
 
   /**
-   * A mount.
+   * A storage mount.
    *
-   * @param perReplica the source is a directory with one sub-directory a replica
+   * @param perReplica whether the source is a directory with one subdirectory per replica
    */
   record Mount(String source, String target, String options, boolean perReplica) {}
 
@@ -63,13 +63,13 @@ final class BundleSpec {
     this.definition = definition;
   }
 
-  /** Reads a definition; null if the bundle is invalid. */
+  /** Reads a bundle definition. Returns null if it is invalid. */
   static BundleSpec read(Cluster cluster, Element definition) {
     BundleSpec spec = new BundleSpec(cluster, definition);
     return spec.readContainer() && spec.readNetwork() ? spec.readRest() : null;
   }
 
-  /** The port on which the connection reaches the node inside. */
+  /** Returns the port on which the connection reaches the bundle node. */
   String port() {
     return controlPort == null ? DEFAULT_PORT : controlPort;
   }

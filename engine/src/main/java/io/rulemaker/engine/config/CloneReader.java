@@ -11,15 +11,15 @@ import io.rulemaker.engine.value.Integers;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Limits and instances of a clone (CF-48 to CF-51, CL-1 to CL-5). */
+/** Reads the limits of a clone and creates its instances (CF-48 to CF-51, CL-1 to CL-5). */
 final class CloneReader {
   /**
-   * The most instances of one clone. A larger {@code clone-max} can only be a mistake, and would
-   * exhaust the memory before it could do any harm on a node.
+   * The maximum number of instances of one clone. A larger {@code clone-max} is assumed to be a
+   * mistake, and would exhaust the scheduler's memory.
    */
   static final int MAX_INSTANCES = 10_000;
 
-  /** The most instances of all clones together that the configuration may ask for. */
+  /** The maximum total number of instances across all clones. */
   static final int MAX_ALL_INSTANCES = 200_000;
 
   private final Cluster cluster;
@@ -29,7 +29,7 @@ final class CloneReader {
   private int nodeMax;
   private boolean forcedAnonymous;
 
-  /** The instances of all clones so far. */
+  /** Counts the instances created so far across all clones. */
   private static final class Made {
     private int instances;
   }
@@ -43,7 +43,7 @@ final class CloneReader {
     this.config = config;
   }
 
-  /** Reads the limits and modes of a clone; null if it is invalid. */
+  /** Reads the limits and modes of a clone. Returns null if the clone is invalid. */
   static Clone.Settings read(Cluster cluster, ResourceConfig config) {
     return new CloneReader(cluster, config).read();
   }
@@ -75,7 +75,7 @@ final class CloneReader {
     return config.unique() && !forcedAnonymous;
   }
 
-  /** Makes the instances of a clone; false if they are invalid. */
+  /** Creates the instances of a clone. Returns false if they are invalid. */
   static boolean createInstances(Cluster cluster, Clone clone) {
     int max = clone.settings.max();
     for (int i = 0; i < Math.max(1, max); i++) {
@@ -96,7 +96,7 @@ final class CloneReader {
     return problem("clone without primitive or group; it is ignored", "give it one");
   }
 
-  /** The child with all templates merged in, once for all instances. */
+  /** Returns the child with all templates expanded. This is done once for all instances. */
   private Element expanded(Element child) {
     if (child.is("primitive")) {
       return TemplateExpansion.expand(cluster, child);
@@ -139,8 +139,8 @@ final class CloneReader {
   }
 
   /**
-   * CF-44: what the agents' classes allow. A member that cannot be promoted is left out of its
-   * group; false if nothing can be promoted.
+   * Applies the restrictions of the agent classes (CF-44). A member that cannot be promoted is
+   * dropped from its group. Returns false if the clone's primitive cannot be promoted.
    */
   private boolean admitAgents() {
     List<Element> leaving = new ArrayList<>();
@@ -186,7 +186,7 @@ final class CloneReader {
     max = Math.min(max, cluster.nodes.size());
   }
 
-  /** Keeps absurd numbers of instances from exhausting the memory. */
+  /** Caps the number of instances so that an excessive value cannot exhaust memory. */
   private void bound() {
     int useful = (int) Math.min(MAX_INSTANCES, (long) cluster.nodes.size() * nodeMax);
     int room = MAX_ALL_INSTANCES - made(cluster).instances;
@@ -204,7 +204,7 @@ final class CloneReader {
     return false;
   }
 
-  /** See {@link ResourceReader#createInstance}; null if the child is invalid. */
+  /** Implements {@link ResourceReader#createInstance}. Returns null if the child is invalid. */
   static Resource createInstance(Cluster cluster, Clone clone, boolean removed) {
     String number = Integer.toString(clone.instances.size());
     Resource instance = ResourceReader.read(cluster, clone.settings.child(), clone, number);
@@ -229,9 +229,10 @@ final class CloneReader {
   }
 
   /**
-   * In a clone forced to be anonymous, an agent that allows no unique instances makes itself and
-   * all earlier instances anonymous; other members of the latest instance stay unique until the
-   * next one is made. History and displays of such clones depend on it.
+   * Propagates anonymity in a clone that was forced to be anonymous. A primitive whose agent does
+   * not allow unique instances makes itself and all earlier instances anonymous; other members of
+   * the newest instance stay unique until the next instance is created. The history and display of
+   * such clones depend on this behavior.
    */
   private static void spreadAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The effective cluster options of a document at a time (CF-17 to CF-19, CF-25), for code that
+ * The effective cluster options of a CIB at a given time (CF-17 to CF-19, CF-25), for code that
  * needs them outside of a decision.
  */
 public final class ClusterProperties {
@@ -20,9 +20,9 @@ public final class ClusterProperties {
   private ClusterProperties() {}
 
   /**
-   * Reads the options in a document.
+   * Reads the cluster options of a CIB.
    *
-   * @param now the time, epoch seconds
+   * @param now the time at which rules are evaluated, in epoch seconds
    */
   public static ClusterProperties of(Element cib, long now) {
     ClusterProperties properties = new ClusterProperties();
@@ -31,34 +31,34 @@ public final class ClusterProperties {
     return properties;
   }
 
-  /** Merges the sets of options of a cluster into a table. */
+  /** Merges the cluster's property sets into a map. */
   static void merge(Cluster cluster, Map<String, String> into) {
     Element section = cluster.document.section("crm_config");
     NvSets.merge(
         cluster, section, "cluster_property_set", RuleInput.none(), into, "cib-bootstrap-options");
   }
 
-  /** The value as it is written; empty if it is not set. */
+  /** Returns the raw value of an option, or empty if it is not set. */
   public Optional<String> text(String name) {
     return Optional.ofNullable(texts.get(name));
   }
 
-  /** Returns the value as it is written, or null if it is not set. */
+  /** Returns the raw value of an option, or null if it is not set. */
   public String value(String name) {
     return texts.get(name);
   }
 
-  /** Returns whether lost nodes are fenced. */
+  /** Returns whether fencing is enabled. */
   public boolean fencingEnabled() {
     return new Options(texts, (problem, remedy) -> {}).fencingEnabled;
   }
 
-  /** A boolean; a default if it is absent or invalid. */
+  /** Returns a boolean option, or the given default if it is absent or invalid. */
   public boolean flag(String name, boolean otherwise) {
     return Booleans.parse(texts.get(name)).orElse(otherwise);
   }
 
-  /** A duration in ms; a default if it is absent or invalid. */
+  /** Returns a duration option in ms, or the given default if it is absent or invalid. */
   public long durationMs(String name, long otherwise) {
     return Durations.interval(texts.get(name)).orElse(otherwise);
   }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Phases P2 to P8 of chapter 01: fills a cluster from {@code /cib/configuration}. */
+/** Populates a cluster from {@code /cib/configuration} (phases P2 to P8 of chapter 01). */
 public final class ConfigurationReader {
   private ConfigurationReader() {}
 

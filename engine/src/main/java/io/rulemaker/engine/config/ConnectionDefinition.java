@@ -2,7 +2,7 @@ package io.rulemaker.engine.config;
 
 import io.rulemaker.engine.cib.Element;
 
-/** The definition of an implied connection to a guest or bundle node (CF-32, BR-8). */
+/** Builds the definition of an implicit connection to a guest or bundle node (CF-32, BR-8). */
 final class ConnectionDefinition {
   private final String id;
   private final ImpliedDefinitions.Block meta;
@@ -12,8 +12,8 @@ final class ConnectionDefinition {
   /**
    * Starts a definition.
    *
-   * @param id the id of the connection and of its node
-   * @param launcher the id of the resource that brings the node up
+   * @param id the ID of the connection and of its node
+   * @param launcher the ID of the resource that launches the node
    */
   ConnectionDefinition(String id, String launcher) {
     this.id = id;

@@ -18,9 +18,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** The condition {@code <date_expression>} (CF-23). */
+/** Evaluates a {@code <date_expression>} condition (CF-23). */
 final class DateCondition {
-  /** In the order in which they are added: months before days, or the day would be clipped. */
+  /**
+   * The duration units in the order in which they are added. Months come before days, because
+   * otherwise the day of the month could be clipped.
+   */
   private static final List<ChronoUnit> DURATION_UNITS =
       List.of(
           ChronoUnit.YEARS,

@@ -14,7 +14,10 @@ public final class DigestedParameters {
 
   private DigestedParameters() {}
 
-  /** The parameters of a resource on a node, as a table that the caller may change. */
+  /**
+   * Returns a mutable map of a resource's parameters on a node, without those that are never
+   * digested.
+   */
   public static SortedMap<String, String> of(Cluster cluster, Primitive resource, Node node) {
     SortedMap<String, String> content = new TreeMap<>(Parameters.of(cluster, resource, node));
     BundleAddress.resolve(resource, content);
@@ -27,7 +30,9 @@ public final class DigestedParameters {
     return NEVER.contains(name) || name.startsWith("CRM_meta_");
   }
 
-  /** Removes the parameters for the fencer, which the agent does not get. */
+  /**
+   * Removes the {@code pcmk_} parameters, which are for the fencer and are not passed to the agent.
+   */
   public static void removeLibraryParameters(SortedMap<String, String> content) {
     content.keySet().removeIf(name -> name.startsWith("pcmk_"));
   }

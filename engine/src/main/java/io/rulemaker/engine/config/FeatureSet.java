@@ -2,12 +2,13 @@ package io.rulemaker.engine.config;
 
 import io.rulemaker.engine.value.Integers;
 
-/** Comparison of {@code crm_feature_set} versions such as {@code 3.16.0}. */
+/** Compares {@code crm_feature_set} versions such as {@code 3.16.0}. */
 public final class FeatureSet {
   private FeatureSet() {}
 
   /**
-   * Whether a version is lower than another; absent segments count as 0, an absent text as lowest.
+   * Returns whether a version is lower than another. Missing segments count as 0, and a null
+   * version as the lowest.
    */
   public static boolean below(String version, String other) {
     String[] a = (version == null ? "" : version).split("\\.");

@@ -63,7 +63,10 @@ final class FencingTopology {
     }
   }
 
-  /** Old configurations clone their devices, and levels name the cloned device. */
+  /**
+   * Returns whether an ID names a fence device. Matches on the definition ID, because old
+   * configurations clone their devices and levels refer to the cloned primitive.
+   */
   private static boolean isDevice(Cluster cluster, String id) {
     return cluster.resources.stream()
         .flatMap(resource -> resource.primitives().stream())

@@ -5,7 +5,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Group;
 import io.rulemaker.engine.model.Primitive;
 
-/** Members and modes of a group (CF-47). */
+/** Reads the members of a group (CF-47). */
 final class GroupReader {
   private GroupReader() {}
 

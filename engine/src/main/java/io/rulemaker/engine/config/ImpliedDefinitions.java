@@ -2,11 +2,11 @@ package io.rulemaker.engine.config;
 
 import io.rulemaker.engine.cib.Element;
 
-/** Builds the XML of implied resources, which are then read like configured ones. */
+/** Builds the XML of implicit resources, which are then read like configured ones. */
 final class ImpliedDefinitions {
   private ImpliedDefinitions() {}
 
-  /** An nvset block under construction. */
+  /** A builder for an nvset block. */
   static final class Block {
     private final Element xml;
 
@@ -34,7 +34,7 @@ final class ImpliedDefinitions {
     }
   }
 
-  /** An {@code ocf} primitive. */
+  /** Creates an {@code ocf} primitive. */
   static Element primitive(String id, String provider, String type) {
     return new Element("primitive")
         .set("id", id)
@@ -43,7 +43,7 @@ final class ImpliedDefinitions {
         .set("type", type);
   }
 
-  /** An operation; a null timeout leaves it out. */
+  /** Creates an operation. A null timeout is omitted. */
   static Element operation(String resource, String name, String interval, String timeout) {
     return new Element("op")
         .set("id", resource + "-" + name + "-" + interval)
@@ -52,7 +52,7 @@ final class ImpliedDefinitions {
         .set("timeout", timeout);
   }
 
-  /** The text with everything that an XML id cannot hold replaced by a dot (BR-8). */
+  /** Replaces each character that is invalid in an XML ID with a dot (BR-8). */
   static String xmlId(String text) {
     StringBuilder id = new StringBuilder(text.length());
     text.codePoints()

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Nodes that resources imply: remote nodes by their connections, guest nodes by the resources that
- * bring them up (CF-31, CF-32, BR-27, BR-33). They exist before any resource is read.
+ * Creates the nodes that resources define implicitly: remote nodes through their connections, and
+ * guest nodes through the resources that launch them (CF-31, CF-32, BR-27, BR-33). This happens
+ * before any resource is read.
  */
 final class ImpliedNodes {
   private final Cluster cluster;
@@ -24,9 +25,10 @@ final class ImpliedNodes {
   }
 
   /**
-   * Makes the nodes.
+   * Creates the nodes.
    *
-   * @return definitions of the implied connections to guest nodes, to be read behind all resources
+   * @return the definitions of the implicit connections to guest nodes, to be read after all other
+   *     resources
    */
   static List<Element> create(Cluster cluster, Element resources) {
     ImpliedNodes implied = new ImpliedNodes(cluster);
@@ -87,7 +89,10 @@ final class ImpliedNodes {
     connections.add(connection.toXml());
   }
 
-  /** Plain nvpairs of the resource's own blocks; of equal names the last counts (CF-32). */
+  /**
+   * Returns the literal nvpairs of the resource's own meta-attribute blocks. For duplicate names,
+   * the last wins (CF-32).
+   */
   private static Map<String, String> literalMeta(Element primitive) {
     Map<String, String> meta = new HashMap<>();
     for (Element block : primitive.children()) {

@@ -9,7 +9,7 @@ import io.rulemaker.engine.model.Resource;
 public final class Launchers {
   private Launchers() {}
 
-  /** Links a resource and all below it. */
+  /** Links a resource and its descendants. */
   static void link(Cluster cluster, Resource resource) {
     for (Primitive primitive : resource.primitives()) {
       linkLauncher(cluster, primitive);
@@ -35,7 +35,10 @@ public final class Launchers {
     launcher.launch(primitive);
   }
 
-  /** Links a connection with the node of its id, if there is such a remote-type node. */
+  /**
+   * Links a connection to the remote-type node with the same ID, or reports an error if there is
+   * none.
+   */
   public static void linkNode(Cluster cluster, Primitive connection) {
     Node node = cluster.nodes.withId(connection.id);
     if (node == null) {

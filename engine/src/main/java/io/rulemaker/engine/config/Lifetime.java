@@ -2,11 +2,11 @@ package io.rulemaker.engine.config;
 
 import io.rulemaker.engine.cib.Element;
 
-/** Reads the end of a constraint from its rule. */
+/** Reads the expiry time of a constraint from its rule. */
 public final class Lifetime {
   private Lifetime() {}
 
-  /** Returns the end that all conditions of a constraint's only rule have, as written, or null. */
+  /** Returns the raw end date that bounds a constraint's single rule, or null if there is none. */
   public static String end(Element constraint) {
     Element rule = constraint.child("rule");
     return rule == null || constraint.children("rule").size() > 1 ? null : endOfRule(rule);

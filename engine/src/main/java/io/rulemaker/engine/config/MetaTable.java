@@ -7,17 +7,17 @@ import io.rulemaker.engine.model.Resource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The effective meta-attributes of a resource (CF-36). */
+/** Computes the effective meta-attributes of a resource (CF-36). */
 final class MetaTable {
   private static final String TAG = "meta_attributes";
 
   private MetaTable() {}
 
   /**
-   * Makes the table; earlier sources win: the XML attributes, the resource's own blocks, those of
-   * its ancestors from the nearest on, the defaults, and all that the parent ended up with. A
-   * {@code #default} of an ancestor takes out what nearer ancestors set, but nothing of the
-   * resource's own.
+   * Builds the table from these sources, in order of precedence: the XML attributes, the resource's
+   * own blocks, its ancestors' blocks (nearest first), the resource defaults, and the parent's
+   * effective values. A {@code #default} on an ancestor removes values set by nearer ancestors, but
+   * not the resource's own.
    *
    * @param number the instance number; null outside clones
    */

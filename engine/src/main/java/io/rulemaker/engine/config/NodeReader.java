@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** The section {@code nodes} (CF-29, CF-30). */
+/** Reads the {@code nodes} section (CF-29, CF-30). */
 public final class NodeReader {
   private NodeReader() {}
 
@@ -70,8 +70,9 @@ public final class NodeReader {
   }
 
   /**
-   * Sets the built-in attributes of a node that is listed, or whose state is being read (CF-30).
-   * The kind of a guest is {@code container} only once its connection is linked to its launcher.
+   * Sets the built-in attributes of a configured node, or of a node whose status is being read
+   * (CF-30). A guest node gets the kind {@code container} only once its connection is linked to its
+   * launcher.
    */
   public static void addBuiltIns(Cluster cluster, Node node) {
     node.attributes.put("#uname", node.name);
@@ -84,7 +85,10 @@ public final class NodeReader {
     }
   }
 
-  /** Sets {@code #site-name}, if absent, once all other attributes are known (CF-30). */
+  /**
+   * Sets {@code #site-name} if it is absent. Must be called after all other attributes are known
+   * (CF-30).
+   */
   public static void addSiteName(Cluster cluster, Node node) {
     String site = node.attributes.getOrDefault("site-name", cluster.options().clusterName);
     if (site != null) {
@@ -99,7 +103,7 @@ public final class NodeReader {
     return node.isGuest() || "container".equals(node.attribute("#kind")) ? "container" : "remote";
   }
 
-  /** Merges utilization blocks; invalid amounts count 0 (PL-47). */
+  /** Merges the utilization blocks of an element. Invalid amounts count as 0 (PL-47). */
   static Map<String, Integer> utilization(Cluster cluster, Element owner) {
     Map<String, Integer> amounts = new LinkedHashMap<>();
     Map<String, String> texts = new LinkedHashMap<>();

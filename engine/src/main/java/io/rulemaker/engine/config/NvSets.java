@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** Merging of nvset blocks (CF-16 to CF-19). */
+/** Merges nvset blocks (CF-16 to CF-19). */
 public final class NvSets {
   private NvSets() {}
 
   private record Block(Element xml, int score) {}
 
   /**
-   * Merges all blocks with a tag below an owner into a table; names already set stay, except that
-   * the value {@code #default} takes a name out again.
+   * Merges all of an owner's blocks with a given tag into a map. Existing entries are kept, except
+   * that the value {@code #default} removes an entry.
    *
    * @param owner the element that holds the blocks; null for none
    * @param tag {@code meta_attributes}, {@code instance_attributes}, {@code utilization} or {@code
    *     cluster_property_set}
-   * @param first the id of the block that precedes all others; null for none
+   * @param first the ID of the block that takes precedence over all others; null for none
    */
   public static void merge(
       Cluster cluster,
@@ -42,7 +42,7 @@ public final class NvSets {
     }
   }
 
-  /** Whether some block with a tag below an owner depends on a rule. */
+  /** Returns whether any of an owner's blocks with the given tag has a rule. */
   static boolean conditional(Cluster cluster, Element owner, String tag) {
     for (Element child : owner.children()) {
       if (child.is(tag)) {
@@ -55,7 +55,10 @@ public final class NvSets {
     return false;
   }
 
-  /** Highest score first; of equal scores the one later in the document (CF-17). */
+  /**
+   * Returns the blocks in order of precedence: {@code first}, then by descending score, with ties
+   * going to the block later in the document (CF-17).
+   */
   private static List<Block> inOrder(Cluster cluster, Element owner, String tag, String first) {
     List<Block> blocks = new ArrayList<>(2);
     for (Element child : owner.children()) {

@@ -15,7 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Effective, normalised meta-attributes of one operation (CF-54, CF-55, CF-59, AC-8 to AC-12). */
+/**
+ * Computes the effective, normalized meta-attributes of one operation (CF-54, CF-55, CF-59, AC-8 to
+ * AC-12).
+ */
 final class OperationMeta {
   private static final long DEFAULT_TIMEOUT_MS = 20_000;
   private static final String TAG = "meta_attributes";
@@ -71,7 +74,8 @@ final class OperationMeta {
   }
 
   /**
-   * A probe without timeout takes that of the most frequent monitor, whatever its role (trap 7).
+   * Gives a probe without a timeout that of the monitor with the shortest interval, regardless of
+   * its role (trap 7).
    */
   private void probeTimeout() {
     OperationDefinition shortest = null;
@@ -86,7 +90,10 @@ final class OperationMeta {
     }
   }
 
-  /** The configured operations; collectives have none, only {@code op_defaults} concern them. */
+  /**
+   * Returns the configured operations. Collective resources have none; only {@code op_defaults}
+   * apply to them.
+   */
   private List<OperationDefinition> operations() {
     return resource instanceof Primitive primitive ? primitive.operations : List.of();
   }
@@ -109,8 +116,8 @@ final class OperationMeta {
   }
 
   /**
-   * Replaces reactions that make no sense: a resource that cannot be stopped is not helped by a
-   * stop, and only a promoted one can be demoted (CF-55, AC-10).
+   * Removes {@code on-fail} values that are invalid for the task: stopping cannot recover from a
+   * failed stop, and only a promoted resource can be demoted (CF-55, AC-10).
    */
   private void normaliseOnFail() {
     String configured = table.getOrDefault("on-fail", "");

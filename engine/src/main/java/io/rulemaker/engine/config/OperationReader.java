@@ -7,7 +7,7 @@ import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.value.Booleans;
 import io.rulemaker.engine.value.Durations;
 
-/** The configured operations of a primitive (CF-53). */
+/** Reads the configured operations of a primitive (CF-53). */
 final class OperationReader {
   private OperationReader() {}
 

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Configured operations: lookup, effective meta-attributes, reaction to failure (CF-53 to CF-59).
+ * Looks up configured operations, their effective meta-attributes and their failure responses
+ * (CF-53 to CF-59).
  */
 public final class OperationSettings {
   /**
@@ -32,9 +33,9 @@ public final class OperationSettings {
   private OperationSettings() {}
 
   /**
-   * The configured operation with this name and interval, disabled ones included unless {@code
-   * onlyEnabled}; {@code migrate_to} and {@code migrate_from} fall back to {@code migrate} (CF-53,
-   * AC-7). Null if none.
+   * Returns the configured operation with the given name and interval, or null if there is none.
+   * Disabled operations are included unless {@code onlyEnabled} is set. {@code migrate_to} and
+   * {@code migrate_from} fall back to {@code migrate} (CF-53, AC-7).
    */
   public static OperationDefinition find(
       Primitive resource, String name, long intervalMs, boolean onlyEnabled) {
@@ -52,7 +53,8 @@ public final class OperationSettings {
   }
 
   /**
-   * Effective, normalised meta-attributes of an operation, for the graph (CF-54, AC-8 to AC-12).
+   * Returns the effective, normalized meta-attributes of an operation, for the transition graph
+   * (CF-54, AC-8 to AC-12).
    */
   public static Map<String, String> meta(
       Cluster cluster,
@@ -63,7 +65,10 @@ public final class OperationSettings {
     return new OperationMeta(cluster, resource, definition, task, intervalMs).table();
   }
 
-  /** Operation-specific parameters, rules evaluated for the node (AC-13); the node may be null. */
+  /**
+   * Returns the operation-specific parameters, with rules evaluated for the node (AC-13). The node
+   * may be null.
+   */
   public static Map<String, String> parameters(
       Cluster cluster, Primitive resource, OperationDefinition definition, Node node) {
     if (definition == null) {
@@ -76,7 +81,7 @@ public final class OperationSettings {
     return parameters;
   }
 
-  /** The reaction to a failure of an operation (CF-55 to CF-57). */
+  /** Returns the response to a failure of an operation (CF-55 to CF-57). */
   public static FailureResponse failureResponse(
       Cluster cluster, Primitive resource, String task, long intervalMs) {
     OperationDefinition definition = find(resource, task, intervalMs, false);
@@ -119,7 +124,10 @@ public final class OperationSettings {
     };
   }
 
-  /** The role that failed may be forbidden, so that the failure does not repeat at once (CF-57). */
+  /**
+   * Returns the highest role allowed after a failure. The failed role may be excluded, so that the
+   * failure does not recur immediately (CF-57).
+   */
   private static Role roleAfterFailure(Primitive resource, String task, OnFail onFail) {
     boolean staysDown =
         onFail == OnFail.STOP
@@ -129,7 +137,10 @@ public final class OperationSettings {
         : Task.of(task) == Task.PROMOTE ? Role.UNPROMOTED : Role.STARTED;
   }
 
-  /** Returns the reaction that an operator's policy demands, for the instance or its clone. */
+  /**
+   * Returns the {@code on-fail} value that a user policy sets for the instance, or else for all
+   * instances of its clone.
+   */
   public static Optional<String> demandedOnFail(Cluster cluster, Primitive resource, String task) {
     if (cluster.demandedOnFail.isEmpty()) {
       return Optional.empty();

@@ -76,7 +76,10 @@ final class OptionsReader {
     }
   }
 
-  /** CF-28: whether any resource, or the defaults, mention unfencing; rules are not looked at. */
+  /**
+   * Returns whether any resource or the resource defaults require or provide unfencing. Rules are
+   * ignored (CF-28).
+   */
   private boolean unfencingInUse() {
     Element resources = cluster.document.configuration("resources");
     Element defaults = cluster.document.section("rsc_defaults");

@@ -13,14 +13,14 @@ public final class Parameters {
 
   private final Map<Resource, Table> tables = new HashMap<>();
 
-  /** The parameters of one resource: without rules all nodes share a table. */
+  /** The cached parameters of one resource. If no rules are involved, all nodes share one map. */
   private record Table(boolean conditional, Map<Node, Map<String, String>> ofNode) {}
 
   private Parameters() {}
 
   /**
-   * The parameters of a resource for a node, or the generic ones if the node is null; kept for the
-   * run, not to be changed by the caller.
+   * Returns the parameters of a resource on a node, or the node-independent ones if the node is
+   * null. The result is cached for the decision and must not be modified.
    */
   public static Map<String, String> of(Cluster cluster, Resource resource, Node node) {
     Table table =
@@ -34,7 +34,7 @@ public final class Parameters {
         n -> evaluate(cluster, resource.config.definition(), resource.parent, n));
   }
 
-  /** Returns the parameters of a resource that is being read, without regard to a node. */
+  /** Returns the node-independent parameters of a resource that is still being read. */
   static Map<String, String> generic(Cluster cluster, Element definition, Resource parent) {
     return evaluate(cluster, definition, parent, null);
   }

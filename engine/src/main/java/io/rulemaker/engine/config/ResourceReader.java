@@ -15,10 +15,10 @@ public final class ResourceReader {
   private ResourceReader() {}
 
   /**
-   * Makes the next instance of a clone from its child definition, registers it and appends it
-   * (CF-50, CL-7 step 6).
+   * Creates the next instance of a clone from its child definition, registers it and appends it to
+   * the clone (CF-50, CL-7 step 6).
    *
-   * @param removed mark the instance, with its members, as removed
+   * @param removed whether to mark the instance and its members as removed
    */
   public static Resource createInstance(Cluster cluster, Clone clone, boolean removed) {
     AllowedNodes.nodesChanged(cluster);
@@ -26,11 +26,11 @@ public final class ResourceReader {
   }
 
   /**
-   * Makes a removed top-level primitive from a history entry, registers it (unless something
-   * configured has its id) and appends it to the resource list (ST-21, without the placement ban
-   * and without the node of a connection).
+   * Creates a removed top-level primitive from a history entry, registers it unless a configured
+   * resource has its ID, and appends it to the resource list. This is ST-21 without the placement
+   * ban and without creating a node for a connection.
    *
-   * @return null if the entry names no agent
+   * @return the primitive, or null if the entry specifies no agent
    */
   public static Primitive createRemoved(Cluster cluster, Element lrmResource) {
     Element definition = new Element("primitive");
@@ -51,11 +51,11 @@ public final class ResourceReader {
   }
 
   /**
-   * Reads a resource with all below it and registers them.
+   * Reads and registers a resource and its descendants.
    *
-   * @param parent the collective it belongs to; null at the top level
+   * @param parent the enclosing collective resource; null at the top level
    * @param number the instance number; empty outside clones
-   * @return null if it is invalid and dropped; nothing of it is registered then
+   * @return the resource, or null if it is invalid, in which case no part of it is registered
    */
   static Resource read(Cluster cluster, Element written, Resource parent, String number) {
     if (written.id() == null || written.id().isEmpty()) {
@@ -104,7 +104,10 @@ public final class ResourceReader {
     };
   }
 
-  /** The agent of a primitive, no agent for a collective; null if it must have one and does not. */
+  /**
+   * Returns the agent of a primitive, {@code AgentName.NONE} for a collective resource, or null if
+   * a primitive lacks its class or type.
+   */
   private static AgentName agent(Cluster cluster, Element definition) {
     if (!definition.is("primitive")) {
       return AgentName.NONE;
@@ -130,7 +133,7 @@ public final class ResourceReader {
     return agent;
   }
 
-  /** Operations or children; false if the resource is invalid without them. */
+  /** Reads the operations or children of a resource. Returns false if the resource is invalid. */
   private static boolean readBelow(Cluster cluster, Resource resource, String number) {
     if (resource instanceof Group group) {
       return GroupReader.read(cluster, group, number);
@@ -145,7 +148,7 @@ public final class ResourceReader {
     return true;
   }
 
-  /** Takes a dropped resource, and all below it, out of the register. */
+  /** Unregisters a discarded resource and its descendants. */
   static void forget(Cluster cluster, Resource resource) {
     cluster.resourcesById.remove(resource.id, resource);
     resource.children().forEach(child -> forget(cluster, child));

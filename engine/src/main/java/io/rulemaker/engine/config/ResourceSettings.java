@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 
-/** Numbers and flags of a resource, from its finished meta table (CF-37 to CF-43). */
+/**
+ * Derives the numeric settings and flags of a resource from its effective meta-attributes (CF-37 to
+ * CF-43).
+ */
 final class ResourceSettings {
   private final Cluster cluster;
   private final Element definition;
@@ -43,9 +46,9 @@ final class ResourceSettings {
   }
 
   /**
-   * Reads everything that does not depend on children.
+   * Reads all settings that do not depend on children.
    *
-   * @param definition templates merged in
+   * @param definition the resource definition, with templates expanded
    * @param number the instance number; null outside clones
    */
   static ResourceConfig read(
@@ -99,7 +102,10 @@ final class ResourceSettings {
     return threshold;
   }
 
-  /** CF-43: unique if configured so, or if unconfigured but with several instances on a node. */
+  /**
+   * Returns the value of {@code globally-unique}, which defaults to true if a node may run several
+   * instances (CF-43).
+   */
   private boolean evaluatedUnique() {
     String text = meta.get("globally-unique");
     return text != null
@@ -176,7 +182,10 @@ final class ResourceSettings {
         cluster.noQuorumPolicy() == QuorumPolicy.IGNORE);
   }
 
-  /** CF-42: only {@code Stopped} and, if promotable, {@code Unpromoted} have an effect. */
+  /**
+   * Returns the role requested by {@code target-role}, or null. Only {@code Stopped} and, for a
+   * promotable resource, {@code Unpromoted} have an effect (CF-42).
+   */
   private Role requestedRole(boolean promotable) {
     String text = meta.get("target-role");
     if (text == null || text.equalsIgnoreCase("default")) {
@@ -231,7 +240,7 @@ final class ResourceSettings {
     problem(Severity.ERROR, name, meta.get(name), remedy);
   }
 
-  /** Reports a value at the resource that sets it, not at those that inherit it. */
+  /** Reports an invalid value on the resource that sets it, not on those that inherit it. */
   private void problem(Severity severity, String name, String value, String remedy) {
     if (!inherited(name)) {
       String text = name + " [" + value + "] is invalid; the default applies";

@@ -8,21 +8,24 @@ import java.util.OptionalLong;
 
 /** Evaluates the rule language of the CIB (CF-20 to CF-23). */
 public final class Rules {
-  /** Rules nest no deeper than this, also through references. */
+  /** The maximum nesting depth of rules, including references. */
   private static final int MAX_DEPTH = 100;
 
   private Rules() {}
 
-  /** Whether a {@code <rule>} passes; offers recheck times to the cluster on the way. */
+  /**
+   * Returns whether a {@code <rule>} passes. As a side effect, reports to the cluster the times at
+   * which the result may change.
+   */
   public static boolean passes(Cluster cluster, Element rule, RuleInput input) {
     return rule(cluster, rule, input, 0);
   }
 
   /**
-   * A text with {@code %0} to {@code %9} replaced by sub-matches; one without match becomes empty
-   * (CF-21).
+   * Replaces {@code %0} to {@code %9} with submatches. A placeholder without a submatch becomes
+   * empty (CF-21).
    *
-   * @param matches sub-matches, the first the whole match; null leaves the text as it is
+   * @param matches the submatches, starting with the whole match; null leaves the text unchanged
    */
   public static String substitute(String text, List<String> matches) {
     if (text == null || matches == null || text.indexOf('%') < 0) {
@@ -43,7 +46,7 @@ public final class Rules {
     return result.toString();
   }
 
-  /** Reports malformed conditions of a rule, but not those in rules to which it refers. */
+  /** Reports the malformed conditions of a rule, without following references to other rules. */
   public static void check(Cluster cluster, Element rule) {
     if (rule.has("id-ref")) {
       return;
@@ -77,7 +80,7 @@ public final class Rules {
     return passes;
   }
 
-  /** Returns whether the conditions are alternatives; null if the operator is invalid. */
+  /** Returns true for {@code or}, false for {@code and}, and null for an invalid operator. */
   private static Boolean operator(Cluster cluster, Element rule) {
     String operator = rule.get("boolean-op", "and");
     boolean or = operator.equalsIgnoreCase("or");

@@ -5,7 +5,7 @@ import io.rulemaker.engine.model.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The section {@code tags} (CF-60). */
+/** Reads the {@code tags} section (CF-60). */
 final class TagReader {
   private TagReader() {}
 

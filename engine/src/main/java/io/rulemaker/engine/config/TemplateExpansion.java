@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** Definitions with their templates merged in (CF-35). */
+/** Expands resource templates into resource definitions (CF-35). */
 final class TemplateExpansion {
   private TemplateExpansion() {}
 
@@ -20,9 +20,11 @@ final class TemplateExpansion {
   }
 
   /**
-   * The working definition of a resource: the element itself if it names no template.
+   * Returns the effective definition of a resource, which is the element itself if it uses no
+   * template.
    *
-   * @return null if the template is unknown, which drops the resource
+   * @return the definition, or null if the template is unknown, in which case the resource is
+   *     discarded
    */
   static Element expand(Cluster cluster, Element resource) {
     String name = resource.get("template");
@@ -63,13 +65,16 @@ final class TemplateExpansion {
     return merged;
   }
 
-  /** The operations of a definition, references followed; null if it has none. */
+  /** Returns the operations of a definition, following references, or null if it has none. */
   static Element operations(Cluster cluster, Element definition) {
     Element operations = definition.child("operations");
     return operations == null ? null : cluster.document.resolve(operations);
   }
 
-  /** The resource's operations hide those of the template with the same name and role. */
+  /**
+   * Merges operations. The resource's own override those of the template with the same name and
+   * role.
+   */
   private static Element mergeOperations(Cluster cluster, Element own, Element inherited) {
     if (own == null) {
       return inherited.copy();
@@ -90,7 +95,10 @@ final class TemplateExpansion {
     return merged;
   }
 
-  /** Name and role; the interval does not count (trap 6), and the lower roles are one. */
+  /**
+   * Returns the override key of an operation: its name and role. The interval is ignored (trap 6),
+   * and Started, Unpromoted and no role are equivalent.
+   */
   private static String key(Cluster cluster, Element written) {
     Element op = cluster.document.resolve(written);
     if (op == null) {

@@ -9,10 +9,13 @@ import java.util.Set;
 
 /**
  * Finds invalid or unsafe settings of the failure timeout and of watchdog fencing. {@code verify}
- * reports them; the leader and {@code replay} refuse a configuration with errors.
+ * reports them; the leader and {@code replay} reject a configuration with errors.
  */
 public final class TimeoutCheck {
-  /** Members evaluate these at different times, so rules could make them disagree. */
+  /**
+   * Properties that must not depend on rules: members evaluate them at different times and could
+   * disagree.
+   */
   private static final Set<String> UNCONDITIONAL =
       Set.of(FailureTimeout.PROPERTY, "stonith-watchdog-timeout", "fencing-watchdog-timeout");
 

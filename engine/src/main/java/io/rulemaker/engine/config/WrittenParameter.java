@@ -6,12 +6,13 @@ import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 import java.util.List;
 
-/** What a configuration says of a parameter, whatever the rules around it. */
+/** Reads the configured values of a parameter, ignoring any rules that apply to them. */
 public final class WrittenParameter {
   private WrittenParameter() {}
 
   /**
-   * All that is written for a parameter of a resource, with blanks between; empty if nothing is.
+   * Returns all values configured for a resource's parameter, separated by spaces; empty if there
+   * are none.
    */
   public static String of(Cluster cluster, Primitive primitive, String name) {
     StringBuilder text = new StringBuilder();

@@ -1,2 +1,5 @@
-/** From a CIB's configuration to nodes, resources and options (chapter 01, 04 §2, 05 §2). */
+/**
+ * Reads the configuration section of a CIB into nodes, resources and options (chapter 01, chapter
+ * 04 §2, chapter 05 §2).
+ */
 package io.rulemaker.engine.config;

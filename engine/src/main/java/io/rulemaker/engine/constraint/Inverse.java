@@ -2,11 +2,11 @@ package io.rulemaker.engine.constraint;
 
 import io.rulemaker.engine.value.Task;
 
-/** Finds the task that reverts another one: the other half of a symmetric ordering (OG-7). */
+/** Maps a task to its inverse, for the reverse direction of a symmetric ordering (OG-7). */
 public final class Inverse {
   private Inverse() {}
 
-  /** The inverse task; null if the task has none. */
+  /** Returns the inverse task, or null if there is none. */
   public static Task of(Task task) {
     return switch (task) {
       case START -> Task.STOP;

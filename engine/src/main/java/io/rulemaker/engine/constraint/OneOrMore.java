@@ -9,8 +9,8 @@ import io.rulemaker.engine.request.Orderings;
 import io.rulemaker.engine.value.Task;
 
 /**
- * A pseudo-action that becomes runnable once enough of several actions are: it stands between those
- * and the actions that wait for them (OG-9, CL-41).
+ * A pseudo-action that becomes runnable once a minimum number of its inputs are runnable. It sits
+ * between those inputs and the actions that wait for them (OG-9, CL-41).
  */
 final class OneOrMore {
   private final Cluster cluster;
@@ -22,9 +22,9 @@ final class OneOrMore {
   }
 
   /**
-   * Makes the pseudo-action.
+   * Creates the pseudo-action.
    *
-   * @param minimum how many of the actions before it must be runnable
+   * @param minimum how many of its inputs must be runnable
    */
   static OneOrMore of(Cluster cluster, String key, int minimum) {
     Action counter = ActionFactory.pseudo(cluster, null, key, key);
@@ -32,12 +32,12 @@ final class OneOrMore {
     return new OneOrMore(cluster, counter);
   }
 
-  /** Counts an action of a resource. */
+  /** Adds a resource's action as an input. */
   void count(Resource first, Task task) {
     Orderings.store(cluster, first, task, counter, Kind.MIN | Kind.GRAPH_THEN);
   }
 
-  /** Lets an action wait for the pseudo-action. */
+  /** Orders a resource's action after the pseudo-action. */
   void allow(Resource then, Task task, int kinds) {
     Orderings.store(cluster, counter, then, task, kinds);
   }

@@ -13,7 +13,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.ArrayList;
 import java.util.List;
 
-/** User orderings (OG-4 to OG-11, CL-41). */
+/** Reads configured ordering constraints (OG-4 to OG-11, CL-41). */
 public final class OrderConstraints {
   private OrderConstraints() {}
 
@@ -69,7 +69,10 @@ public final class OrderConstraints {
     return text == null ? otherwise : Task.of(text);
   }
 
-  /** How many instances of a clone are enough; 0 if all count as one (CL-41). */
+  /**
+   * Returns how many instances of a clone must be runnable, or 0 if the ordering applies to the
+   * clone as a whole (CL-41).
+   */
   private static int minimum(Element constraint, Resource first) {
     if (!(first instanceof Clone clone)) {
       return 0;
@@ -90,7 +93,10 @@ public final class OrderConstraints {
     return value;
   }
 
-  /** The set that stands for one side of a simple constraint whose other side is a tag. */
+  /**
+   * Converts one side of a simple constraint to a resource set. Used when either side refers to a
+   * tag or template.
+   */
   private static Element asSet(Cluster cluster, String id, String action) {
     Element set = new Element("resource_set").set("id", id).set("action", action);
     if (OrderReferences.namesSeveral(cluster, id)) {
@@ -138,7 +144,7 @@ public final class OrderConstraints {
 
   /**
    * Orders two resources that must never share a node: one may start on a node only after the other
-   * one has left it (OG-11).
+   * has left it (OG-11).
    */
   public static void addForAntiColocation(Cluster cluster, Colocation colocation) {
     storeMakingRoom(

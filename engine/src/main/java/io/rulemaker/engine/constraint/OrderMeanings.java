@@ -14,19 +14,22 @@ import io.rulemaker.rules.order.Strictness;
 import io.rulemaker.rules.order.SymmetricOrder;
 
 /**
- * The meaning of a configured ordering, which the policies conclude from its attributes (OG-4 to
+ * The semantics of a configured ordering, which the policies derive from its attributes (OG-4 to
  * OG-6).
  *
  * @param strictness optional, mandatory or serializing
- * @param symmetric whether the inverse actions are ordered, too
+ * @param symmetric whether the inverse actions are ordered too
  */
 record OrderMeanings(Strictness strictness, boolean symmetric) {
-  /** The meaning of a constraint's own attributes. */
+  /** Returns the semantics given by a constraint's own attributes. */
   static OrderMeanings of(Cluster cluster, Element constraint) {
     return of(cluster.policies, constraint, constraint.get("symmetrical"));
   }
 
-  /** Returns the meaning of one set's attributes; missing ones come from its constraint. */
+  /**
+   * Returns the semantics of one resource set. Attributes that the set lacks come from its
+   * constraint.
+   */
   static OrderMeanings ofSet(Cluster cluster, Element constraint, Element set) {
     boolean own = set.has("kind") || set.has("score");
     String symmetrical = set.get("symmetrical", constraint.get("symmetrical"));
@@ -45,7 +48,8 @@ record OrderMeanings(Strictness strictness, boolean symmetric) {
   }
 
   /**
-   * The kinds of the forward direction, or of the inverse one, by the first action's task (OG-6).
+   * Returns the ordering kinds for the forward or inverse direction, given the task of the first
+   * action (OG-6).
    */
   int kinds(boolean inverse, Task firstTask) {
     return switch (strictness) {
@@ -64,7 +68,7 @@ record OrderMeanings(Strictness strictness, boolean symmetric) {
     };
   }
 
-  /** Whether this serializes. */
+  /** Returns whether the ordering only serializes its actions. */
   boolean serializes() {
     return strictness == Strictness.SERIALIZE;
   }

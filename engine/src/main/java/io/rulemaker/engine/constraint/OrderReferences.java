@@ -10,13 +10,16 @@ import java.util.List;
 final class OrderReferences {
   private OrderReferences() {}
 
-  /** Whether an id names several resources: a template or a tag. */
+  /** Returns whether an ID refers to a template or a tag, and therefore to several resources. */
   static boolean namesSeveral(Cluster cluster, String id) {
     return cluster.named(id) == null
         && (cluster.templates.containsKey(id) || cluster.tags.containsKey(id));
   }
 
-  /** The resources that an id names; null, with a problem noted, if it names none. */
+  /**
+   * Returns the resources that an ID refers to. If it cannot be resolved, reports an error and
+   * returns null.
+   */
   static List<Resource> resolve(Cluster cluster, Element constraint, String id) {
     Resource one = cluster.named(id);
     if (one != null) {

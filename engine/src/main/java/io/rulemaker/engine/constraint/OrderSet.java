@@ -8,15 +8,15 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 
 /**
- * A set of an ordering constraint, its references resolved (OG-8, OG-9).
+ * A resource set of an ordering constraint, with its references resolved (OG-8, OG-9).
  *
- * @param id names the counting pseudo-action of sets that need only one member
+ * @param id the set ID, which names the counting pseudo-action of a set that needs only one member
  * @param members the resources, in order
  * @param action the ordered action, such as {@code start}
- * @param sequential the attribute as written: null if absent, which means "true" inside the set but
- *     "not true" between sets
- * @param requireAll whether all members count, or any one is enough
- * @param meaning kind and symmetry inside the set
+ * @param sequential the attribute as written; null if absent, which counts as true within the set
+ *     but as false between sets
+ * @param requireAll whether all members are required, rather than any one
+ * @param meaning the kind and symmetry of the orderings within the set
  */
 record OrderSet(
     String id,
@@ -77,7 +77,8 @@ record OrderSet(
       Task thenAction,
       OrderMeanings constraint,
       boolean inverse) {
-    // Between sets the second action decides whether an unrunnable first one blocks it.
+    // Between sets, the task of the second action determines whether an unrunnable first action
+    // blocks it.
     int kinds = constraint.kinds(inverse, thenAction);
     boolean down = firstAction == Task.STOP || firstAction == Task.DEMOTE;
     if (!first.requireAll && !down) {
@@ -91,7 +92,10 @@ record OrderSet(
     }
   }
 
-  /** Returns the members that count between sets: of a sequence the one next to the other set. */
+  /**
+   * Returns the members that are ordered against the adjacent set: the first or last member of a
+   * sequential set, otherwise all.
+   */
   private List<Resource> counted(boolean fromItsBegin) {
     if (!Boolean.TRUE.equals(sequential) || members.isEmpty()) {
       return members;

@@ -12,7 +12,10 @@ import io.rulemaker.engine.transition.GraphAction;
 import io.rulemaker.engine.value.Task;
 import java.util.Objects;
 
-/** Begins the actions of a transition (L-13), by orders to executors and fencers, or in the CIB. */
+/**
+ * Starts the actions of a transition (L-13), either by dispatching them to executors and fencers or
+ * by updating the CIB.
+ */
 final class ActionStarter {
   private final Controller controller;
 
@@ -20,7 +23,7 @@ final class ActionStarter {
     this.controller = controller;
   }
 
-  /** Begins an action, and confirms it at once if it needs no answer. */
+  /** Starts an action, and confirms it immediately if it needs no response. */
   void start(GraphAction action, Step step) {
     if (action.isPseudo()) {
       if (action.is(Task.MAINTENANCE_NODES)) {
@@ -32,7 +35,7 @@ final class ActionStarter {
       if (isTooLate(action)) {
         controller.transition().confirm(action.id());
       } else if (action.is(Task.NOTIFY) && !cib().isMember(action.executor())) {
-        // An aborted transition still sends its notifications; a lost node would never answer.
+        // An aborted transition still sends its notifications, but a lost node would never respond.
         controller.transition().fail(action.id());
       } else {
         perform(action, step);
@@ -54,9 +57,10 @@ final class ActionStarter {
   }
 
   /**
-   * Whether an order to forget a history comes too late, because the resource has run under the
-   * present agent since. Instances of a clone share a name: after their agent changed, each of them
-   * has the histories on all nodes forgotten, where another one may have started since.
+   * Returns whether an action that deletes a resource's history is obsolete, because the resource
+   * has since run with its current agent. Clone instances share a name: after an agent change, each
+   * instance deletes the history on all nodes, including nodes where another instance may have
+   * started in the meantime.
    */
   private boolean isTooLate(GraphAction action) {
     GraphAction.Instance now = action.primitive();
@@ -105,8 +109,8 @@ final class ActionStarter {
   }
 
   /**
-   * Forgets the failures of a resource on a node. The present decision still counted them, so that
-   * a new one is needed if any were recorded.
+   * Clears the failures of a resource on a node. If there were any, a new decision is needed,
+   * because the current one still counted them.
    */
   private void clearFailures(GraphAction action) {
     String resource = action.primitive().id();

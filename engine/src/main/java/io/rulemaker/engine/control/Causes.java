@@ -7,11 +7,13 @@ import io.rulemaker.engine.report.ExitText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes for operators what made a decision necessary. */
+/** Describes, for operators, the events that trigger a decision. */
 final class Causes {
   private Causes() {}
 
-  /** The end of an operation, such as {@code web: monitor on s1 returned not running}. */
+  /**
+   * Describes the result of an operation, such as {@code web: monitor on s1 returned not running}.
+   */
   static String of(OperationRequest request, OperationResult result) {
     String outcome =
         result.status() == ExecutionStatus.TIMEOUT
@@ -28,7 +30,7 @@ final class Causes {
         + reason;
   }
 
-  /** A change of a ticket. */
+  /** Describes a ticket change. */
   static String of(Event.TicketChanged event) {
     List<String> changes = new ArrayList<>(2);
     if (event.granted() != null) {
@@ -40,7 +42,7 @@ final class Causes {
     return "ticket " + event.ticket() + " was " + String.join(" and ", changes);
   }
 
-  /** A clean-up or refresh of history. */
+  /** Describes a cleanup or refresh of resource history. */
   static String of(Event.HistoryCleared event) {
     return (event.failuresOnly() ? "failures" : "history")
         + " of "
@@ -49,7 +51,7 @@ final class Causes {
         + (event.failuresOnly() ? " were cleaned up" : " was cleared");
   }
 
-  /** A change of a node attribute. */
+  /** Describes a node attribute change. */
   static String of(Event.AttributeChanged event) {
     return event.name()
         + (event.value() == null ? " was removed" : " is now [" + event.value() + "]")

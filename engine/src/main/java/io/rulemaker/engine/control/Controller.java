@@ -24,12 +24,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The controller of a leader, as a pure state machine (L-12 to L-18): an event and the time in,
- * effects out. It holds the working CIB, decides when facts changed, and carries a decision out
- * step by step, giving it up when the facts change again. No clock, no threads, no I/O: replay,
- * simulation and the live service run the very same steps.
+ * The leader's controller, implemented as a pure state machine (L-12 to L-18): it takes an event
+ * and the time, and returns effects. It holds the working CIB, runs the scheduler when the cluster
+ * state changes, and executes the resulting transition step by step, aborting it if the state
+ * changes again. It uses no clock, threads or I/O, so replay, simulation and the live service run
+ * identical steps.
  *
- * <p>Not thread-safe: one step at a time.
+ * <p>Not thread-safe.
  */
 public final class Controller {
   private static final String LEFT_OVER = "actions were left that waited for each other";
@@ -52,15 +53,18 @@ public final class Controller {
   private long transitions;
   private boolean wanted;
 
-  /** Whether the present transition was decided only because the one before left actions. */
+  /**
+   * Whether the current transition was computed only because the previous one left actions
+   * unexecuted.
+   */
   private boolean isForLeftOvers;
 
   /**
    * The identity of a controller.
    *
-   * @param id in transition keys, a UUID in a live cluster
+   * @param id the ID used in transition keys; a UUID in a live cluster
    * @param node its node, the designated controller
-   * @param epoch of its leadership: higher than that of any earlier leader
+   * @param epoch the epoch of its leadership, higher than that of any earlier leader
    */
   public record Identity(String id, String node, long epoch) {
     public Identity {
@@ -69,27 +73,27 @@ public final class Controller {
     }
   }
 
-  /** Decides for a snapshot, which it does not change. */
+  /** Computes the decision for a snapshot without modifying the snapshot. */
   @FunctionalInterface
   public interface Decider {
     /**
-     * Decides, or begins to.
+     * Computes a decision, or starts computing it asynchronously.
      *
-     * @return null if the decision comes later, by {@link Controller#decided}; until then the
-     *     snapshot must not change, so that no step may be taken
+     * @return the decision, or null if it will be delivered later through {@link
+     *     Controller#decided}; until then the snapshot must not change, so no step may be taken
      */
     Decision decide(ClusterSnapshot snapshot);
   }
 
-  /** A decision that is being made: the time of its step, and its causes. */
+  /** A pending decision request: the time of the step that made it, and its causes. */
   private record Question(long atMs, List<String> causes) {}
 
   /**
-   * Creates the controller of a new leader. It decides nothing before the first event, which is
+   * Creates the controller of a new leader. It makes no decision before the first event, which is
    * normally {@link Event.MembershipChanged}.
    *
-   * @param decider decides for a snapshot, normally {@code SchedulerSession::decide}
-   * @param cib upgraded to the newest schema; changed in place from now on
+   * @param decider computes decisions, normally {@code SchedulerSession::decide}
+   * @param cib the CIB, upgraded to the newest schema; the controller modifies it in place
    */
   public Controller(Decider decider, PolicySet policies, Identity identity, Element cib) {
     this.decider = decider;
@@ -102,9 +106,10 @@ public final class Controller {
   }
 
   /**
-   * Creates a controller that goes on from a recorded one.
+   * Creates a controller that resumes from a recorded checkpoint.
    *
-   * @param before the previous decision, made for the same document; null if the next step decides
+   * @param before the previous decision, made for the same CIB; null if the next step makes a
+   *     decision
    */
   public static Controller resume(
       Decider decider, PolicySet policies, Recording.SegmentBegun from, Decision before) {
@@ -121,10 +126,10 @@ public final class Controller {
   }
 
   /**
-   * Returns the state of this controller, for {@link #resume}; only while no transition is under
-   * way, or from within {@link Decider#decide}.
+   * Returns the state of this controller, for {@link #resume}. May be called only while no
+   * transition is in progress, or from within {@link Decider#decide}.
    *
-   * @param nowMs the time, ms since the epoch
+   * @param nowMs the time, in ms since the Unix epoch
    */
   public Recording.SegmentBegun checkpoint(long nowMs) {
     return new Recording.SegmentBegun(
@@ -138,7 +143,7 @@ public final class Controller {
         0);
   }
 
-  /** The working CIB; the caller must not change it. */
+  /** Returns the working CIB. The caller must not modify it. */
   public Element cib() {
     return cib.element();
   }
@@ -149,9 +154,9 @@ public final class Controller {
   }
 
   /**
-   * After which time a node is sure to have been reset by its own watchdog.
+   * Returns the time after which a node is guaranteed to have been reset by its own watchdog.
    *
-   * @return in ms; 0 if that cannot be relied on
+   * @return the time in ms; 0 if the watchdog cannot be relied on
    */
   public long watchdogMs(String node) {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
@@ -164,42 +169,43 @@ public final class Controller {
     return decision != null && !settings.watchdog().isActive();
   }
 
-  /** The last decision; null before the first. */
+  /** Returns the last decision, or null before the first. */
   public Decision decision() {
     return decision;
   }
 
-  /** Whether no transition is under way, and no decision is due. */
+  /** Returns whether no transition is in progress and no decision is due or pending. */
   public boolean idle() {
     return transition == null && !wanted && question == null;
   }
 
-  /** Whether a decision is being made. */
+  /** Returns whether a decision is being computed. */
   public boolean decides() {
     return question != null;
   }
 
-  /** Whether a new decision is due, and waits only for actions that are under way. */
+  /** Returns whether a new decision is due and is waiting only for in-flight actions. */
   public boolean waits() {
     return transition != null && wanted;
   }
 
   /**
-   * Takes an event.
+   * Processes an event.
    *
-   * @param nowMs the time, ms since the epoch
-   * @return the effects, to be carried out in this order
+   * @param nowMs the time, in ms since the Unix epoch
+   * @return the effects, to be executed in order
    */
   public Effects step(Event event, long nowMs) {
     return step(List.of(event), nowMs);
   }
 
   /**
-   * Takes events that belong together: it begins and decides nothing before it has taken all. If a
-   * decision is being made, it is void; another one is made for its causes and these events.
+   * Processes a batch of events. No action is started and no decision is made until all of them are
+   * applied. A pending decision is discarded and replaced by one that covers both its causes and
+   * these events.
    *
-   * @param nowMs the time, ms since the epoch
-   * @return the effects, to be carried out in this order
+   * @param nowMs the time, in ms since the Unix epoch
+   * @return the effects, to be executed in order
    */
   public Effects step(List<Event> news, long nowMs) {
     if (question != null) {
@@ -213,9 +219,10 @@ public final class Controller {
   }
 
   /**
-   * Takes a decision, and goes on with the step that asked for it, at the time of that step.
+   * Accepts an asynchronously computed decision and resumes the step that requested it, using that
+   * step's time.
    *
-   * @return the effects, to be carried out in this order
+   * @return the effects, to be executed in order
    */
   public Effects decided(Decision made) {
     Step step = new Step(question.atMs());
@@ -225,10 +232,10 @@ public final class Controller {
   }
 
   /**
-   * Goes on without a decision, because none could be made. The results of the last transition
-   * stay. The next event that needs a decision leads to a new attempt, and so does a timer.
+   * Handles a failed attempt to compute a decision. The results of the last transition are kept.
+   * The decision is retried after a delay, or on the next event that needs one.
    *
-   * @return the effects, to be carried out in this order
+   * @return the effects, to be executed in order
    */
   public Effects undecided() {
     Step step = new Step(question.atMs());
@@ -237,7 +244,7 @@ public final class Controller {
     return step.effects();
   }
 
-  /** Whether a decision is needed that could not be made so far. */
+  /** Returns whether a decision is needed and the last attempt to compute it failed. */
   public boolean owesDecision() {
     return timer.owesDecision();
   }
@@ -276,8 +283,8 @@ public final class Controller {
   }
 
   /**
-   * Gives up the transition for a new decision, because something happened outside of it: actions
-   * that have not begun may be wrong by now, or even harmful (L-16).
+   * Aborts the transition and requests a new decision because of an external event. Actions that
+   * have not started may now be wrong or even harmful (L-16).
    */
   void happened(String cause) {
     if (transition != null) {
@@ -286,7 +293,7 @@ public final class Controller {
     decideBecause(cause);
   }
 
-  /** Decides anew as soon as no action is under way any more. */
+  /** Requests a new decision, to be made once no action is in flight. */
   void decideBecause(String cause) {
     wanted = true;
     if (!causes.contains(cause)) {
@@ -294,7 +301,10 @@ public final class Controller {
     }
   }
 
-  /** Goes on as far as possible: begins actions, ends the transition, makes the next decision. */
+  /**
+   * Makes as much progress as possible: starts actions, ends the transition, and makes the next
+   * decision.
+   */
   private void advance(Step step) {
     while (true) {
       if (transition != null) {
@@ -359,9 +369,9 @@ public final class Controller {
   }
 
   /**
-   * Deals with actions that wait for each other, or for one that the decision left out. The others
-   * changed the facts, so that another decision may find a way. If that leaves actions, too, a note
-   * names them. Pseudo-actions delay nothing else.
+   * Handles actions that wait for each other, or for an action that the decision omitted. The
+   * executed actions changed the state, so a second decision may succeed. If that one also leaves
+   * actions over, they are reported in a note. Pseudo-actions delay nothing else.
    */
   private void leaveOver(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {
@@ -375,12 +385,12 @@ public final class Controller {
     step.wants(new Note("actions that wait for each other are not carried out: " + names));
   }
 
-  /** The key of an action of the present transition. */
+  /** Returns the transition key for an action of the current transition. */
   TransitionKey key(int action, int targetRc) {
     return new TransitionKey(action, transitions, targetRc, identity.id());
   }
 
-  /** Whether a key belongs to the present transition. */
+  /** Returns whether a key belongs to the current transition. */
   boolean isCurrent(TransitionKey key) {
     return transition != null
         && key != null
@@ -388,20 +398,21 @@ public final class Controller {
         && key.controller().equals(identity.id());
   }
 
-  /** Whether the result of an order that was held back is still awaited. */
+  /** Returns whether the result of an action that was held back is still awaited. */
   public boolean awaits(PerformOperation order) {
     return isCurrent(order.key()) && transition.underWay(order.key().action()) != null;
   }
 
-  /** Lets a node leave as soon as no action is under way there. */
+  /** Allows a node to leave as soon as no action is in flight on it. */
   void mayLeave(String node) {
     leaving.add(node);
   }
 
   /**
-   * Lets nodes leave whose actions are done. A node where a probe is under way, or found something,
-   * has to stay: else its resources would be started elsewhere while they still run there. The
-   * leader's own node leaves last, because it has to carry out the rest.
+   * Releases the leaving nodes whose actions are complete. A node must stay while a probe is in
+   * flight on it or has found an active resource; otherwise its resources could be started
+   * elsewhere while still running there. The leader's own node leaves last, because it must execute
+   * the rest of the transition.
    */
   private void letLeave(boolean atEnd, Step step) {
     for (String node : List.copyOf(leaving)) {
@@ -426,17 +437,17 @@ public final class Controller {
     return settings;
   }
 
-  /** The number of transitions so far, the present one included. */
+  /** Returns the number of transitions so far, including the current one. */
   long transitions() {
     return transitions;
   }
 
-  /** The present transition; null if there is none. */
+  /** Returns the current transition, or null if there is none. */
   TransitionRun transition() {
     return transition;
   }
 
-  /** The records of the present transition; null before the first decision. */
+  /** Returns the records of the current transition, or null before the first decision. */
   Records records() {
     return records;
   }

@@ -6,9 +6,9 @@ import io.rulemaker.engine.port.Require;
  * A timer of the controller.
  *
  * @param kind its purpose
- * @param epoch of the leader that set it
- * @param number tells it from earlier ones: a timer with an old number is ignored
- * @param action the action whose answer is awaited; 0 for other kinds
+ * @param epoch the epoch of the leader that set it
+ * @param number distinguishes it from earlier timers; a timer with an outdated number is ignored
+ * @param action the action whose result is awaited; 0 for other kinds
  */
 public record ControllerTimer(Kind kind, long epoch, long number, int action) {
   public ControllerTimer {
@@ -17,11 +17,14 @@ public record ControllerTimer(Kind kind, long epoch, long number, int action) {
 
   /** The purpose of a timer. */
   public enum Kind {
-    /** The answer to an action is overdue (L-14). */
+    /** The result of an action is overdue (L-14). */
     ACTION,
-    /** Events were gathered for long enough to decide (L-2, transition-delay). */
+    /** The delay for batching events before a decision has elapsed (L-2, transition-delay). */
     DECIDE,
-    /** Time alone may have changed the situation (L-2, cluster-recheck-interval). */
+    /**
+     * Time-based rules or timeouts may have changed the desired state (L-2,
+     * cluster-recheck-interval).
+     */
     RECHECK
   }
 }

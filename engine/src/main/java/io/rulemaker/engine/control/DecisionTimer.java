@@ -5,11 +5,11 @@ import io.rulemaker.engine.control.ControllerTimer.Kind;
 import io.rulemaker.engine.control.Effect.SetTimer;
 
 /**
- * When a controller decides: after it gathered events for a while (L-2, transition-delay), again
- * when time alone may change something, and again after a failed attempt.
+ * Schedules the controller's decisions: after batching events (L-2, transition-delay), when the
+ * passage of time may change the result, and after a failed attempt.
  */
 final class DecisionTimer {
-  /** The pause before a failed decision is tried again, in ms; it doubles with each failure. */
+  /** The initial delay before a failed decision is retried, in ms. It doubles with each failure. */
   private static final long RETRY_MS = 5_000;
 
   private static final int MOST_DOUBLINGS = 5;
@@ -19,29 +19,29 @@ final class DecisionTimer {
   private boolean gathering;
   private boolean gathered;
 
-  /** How many attempts to decide failed in a row. */
+  /** The number of consecutive failed decisions. */
   private int undecided;
 
   /**
-   * Begins without any timer.
+   * Creates an instance with no timers set.
    *
-   * @param epoch of the controller's leadership
+   * @param epoch the epoch of the controller's leadership
    */
   DecisionTimer(long epoch) {
     this.epoch = epoch;
   }
 
-  /** Goes on from a recorded controller, which had set so many timers. */
+  /** Restores the timer count of a recorded controller. */
   void restore(long number) {
     timers = number;
   }
 
-  /** How many timers were set. */
+  /** Returns the number of timers set so far. */
   long timers() {
     return timers;
   }
 
-  /** Whether events were gathered for long enough; if not, sets a timer for that. */
+  /** Returns whether the batching delay has elapsed. If not, sets a timer for it. */
   boolean mayDecide(Settings settings, Step step) {
     boolean may = settings.transitionDelayMs() == 0 || gathered;
     gathered = false;
@@ -52,34 +52,34 @@ final class DecisionTimer {
     return may;
   }
 
-  /** Ends the time to gather events. */
+  /** Marks the batching delay as elapsed. */
   void gathered() {
     gathering = false;
     gathered = true;
   }
 
-  /** Whether no other timer was set after this one. */
+  /** Returns whether a timer is the most recently set one. */
   boolean isNewest(ControllerTimer timer) {
     return timer.number() == timers;
   }
 
-  /** Notes that a decision was made. */
+  /** Resets the failure count after a successful decision. */
   void decided() {
     undecided = 0;
   }
 
-  /** Whether a decision is needed that could not be made so far. */
+  /** Returns whether a decision is needed and the last attempt to compute it failed. */
   boolean owesDecision() {
     return undecided > 0;
   }
 
-  /** Sets a timer for the next attempt to decide; the pause doubles with each failure. */
+  /** Sets a timer to retry a failed decision, with exponential backoff. */
   void retryLater(Settings settings, Decision last, Step step) {
     recheckLater(settings, last, RETRY_MS << Math.min(undecided, MOST_DOUBLINGS), step);
     undecided++;
   }
 
-  /** Sets a timer for the next decision of an idle cluster, which time alone may change. */
+  /** Sets a timer to re-evaluate an idle cluster, whose decision may change with time alone. */
   void recheckLater(Settings settings, Decision last, Step step) {
     recheckLater(settings, last, Long.MAX_VALUE, step);
   }

@@ -10,14 +10,16 @@ import io.rulemaker.engine.port.TransitionKey;
 import io.rulemaker.engine.transition.TransitionRun;
 import java.util.List;
 
-/** The effects of a controller's step: orders, timers and news. */
+/** An effect of a controller step: an action to dispatch, a timer, or a notification. */
 public sealed interface Effect extends Message {
 
   /**
-   * Performs an operation.
+   * Requests an agent operation.
    *
-   * @param epoch of the leader that gives the order: an executor that obeys a higher one refuses it
-   * @param node whose executor performs it: for a remote node the one that holds its connection
+   * @param epoch the epoch of the dispatching leader; an executor that has seen a higher epoch
+   *     rejects the request
+   * @param node the node whose executor runs it; for a remote node, the node that holds its
+   *     connection
    */
   record PerformOperation(TransitionKey key, long epoch, String node, OperationRequest request)
       implements Effect {
@@ -29,9 +31,10 @@ public sealed interface Effect extends Message {
   }
 
   /**
-   * Fences or unfences a node.
+   * Requests that a node be fenced or unfenced.
    *
-   * @param epoch of the leader that gives the order: a fencer that obeys a higher one refuses it
+   * @param epoch the epoch of the dispatching leader; a fencer that has seen a higher epoch rejects
+   *     the request
    */
   record FenceNode(TransitionKey key, long epoch, FencingRequest request) implements Effect {
     public FenceNode {
@@ -39,26 +42,26 @@ public sealed interface Effect extends Message {
     }
   }
 
-  /** Lets a node leave whose resources have stopped. */
+  /** Allows a node whose resources have stopped to leave the cluster. */
   record LetLeave(TransitionKey key, long epoch, String node) implements Effect {
     public LetLeave {
       Require.name(node, "node");
     }
   }
 
-  /** Stores a document, and sends it to all members. */
+  /** Persists a CIB and replicates it to all members. */
   record WriteConfiguration(CibVersion version, Element cib) implements Effect {}
 
-  /** Sets a timer: an event {@link Event.TimerFired} follows after a delay, in ms. */
+  /** Sets a timer that delivers {@link Event.TimerFired} after a delay, in ms. */
   record SetTimer(ControllerTimer timer, long delayMs) implements Effect {}
 
   /**
-   * Says that a transition was decided.
+   * Reports that a transition was computed.
    *
    * @param transition its number
-   * @param causes what made it necessary, in the order in which it happened
-   * @param summary what it will do, as the transition summary shows it; empty if nothing
-   * @param actions number of actions that are carried out; pseudo-actions not counted
+   * @param causes the events that triggered it, in chronological order
+   * @param summary the lines of the transition summary; empty if there are no changes
+   * @param actions the number of actions to execute, excluding pseudo-actions
    */
   record Decided(long transition, List<String> causes, List<String> summary, int actions)
       implements Effect {
@@ -68,9 +71,9 @@ public sealed interface Effect extends Message {
     }
   }
 
-  /** A text that the operator should know, and that no other effect says. */
+  /** A message for the operator that no other effect conveys. */
   record Note(String text) implements Effect {}
 
-  /** Says that a transition has ended. */
+  /** Reports that a transition has ended. */
   record TransitionEnded(long transition, TransitionRun.Outcome outcome) implements Effect {}
 }

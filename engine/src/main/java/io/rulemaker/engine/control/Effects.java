@@ -9,8 +9,7 @@ import io.rulemaker.engine.control.Effect.WriteConfiguration;
 import java.util.List;
 
 /**
- * The effects of a step, in their order. A configuration is written before later effects are
- * carried out.
+ * The effects of a step, in order. A configuration is written before any later effect is executed.
  */
 public record Effects(List<Effect> all) {
 
@@ -18,32 +17,32 @@ public record Effects(List<Effect> all) {
     all = List.copyOf(all);
   }
 
-  /** Operations to be performed. */
+  /** Returns the operations to perform. */
   public List<PerformOperation> actions() {
     return of(PerformOperation.class);
   }
 
-  /** Nodes to be fenced. */
+  /** Returns the fencing requests. */
   public List<FenceNode> fencings() {
     return of(FenceNode.class);
   }
 
-  /** Nodes that may leave. */
+  /** Returns the permissions for nodes to leave. */
   public List<LetLeave> leaves() {
     return of(LetLeave.class);
   }
 
-  /** Documents to be kept. */
+  /** Returns the configurations to persist. */
   public List<WriteConfiguration> writes() {
     return of(WriteConfiguration.class);
   }
 
-  /** Transitions decided. */
+  /** Returns the reports of computed transitions. */
   public List<Decided> decisions() {
     return of(Decided.class);
   }
 
-  /** Transitions ended. */
+  /** Returns the reports of ended transitions. */
   public List<TransitionEnded> endings() {
     return of(TransitionEnded.class);
   }

@@ -10,20 +10,20 @@ import io.rulemaker.engine.port.Require;
 import io.rulemaker.engine.port.TransitionKey;
 import java.util.List;
 
-/** The events that a controller takes. */
+/** An input event of the controller. */
 public sealed interface Event extends Message {
 
   /**
-   * The members or the quorum changed. One event has all changes, because a decision that knows
+   * The membership or quorum changed. One event carries all changes, because a decision based on
    * only some of them would be wrong (L-6, L-33).
    *
-   * @param leader the node whose controller receives this
-   * @param joined nodes that are members now, and whose executors answer
-   * @param lost nodes that vanished: they may still run their resources
+   * @param leader the node whose controller receives this event
+   * @param joined nodes that are now members and whose executors respond
+   * @param lost nodes that disappeared and may still be running their resources
    * @param left nodes that stopped their resources and left
-   * @param quorate whether the members have quorum now
-   * @param histories states ({@code node_state}) of joined nodes that remember their past; they
-   *     replace what was recorded. The other joined nodes are probed.
+   * @param quorate whether the members now have quorum
+   * @param histories the {@code node_state} of each joined node that retained its history, which
+   *     replaces the recorded one; the other joined nodes are probed
    */
   record MembershipChanged(
       String leader,
@@ -41,13 +41,13 @@ public sealed interface Event extends Message {
       histories = Require.allOrNone(histories, "histories");
     }
 
-    /** Creates a change in which no joined node remembers its past. */
+    /** Creates a change in which no joined node has retained its history. */
     public MembershipChanged(
         String leader, List<String> joined, List<String> lost, List<String> left, boolean quorate) {
       this(leader, joined, lost, left, quorate, List.of());
     }
 
-    /** The state that a joined node remembers; null if it remembers none. */
+    /** Returns the state that a joined node retained, or null if it has none. */
     Element historyOf(String node) {
       return histories.stream()
           .filter(state -> node.equals(state.get("uname")))
@@ -56,7 +56,7 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** A node wants to leave, after its resources were moved. */
+  /** A node requests a graceful shutdown: it leaves once its resources have been moved. */
   record ShutdownRequested(String node) implements Event {
     public ShutdownRequested {
       Require.name(node, "node");
@@ -64,10 +64,10 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An executor reports the result of an order, or a changed result of a recurring operation.
+   * An executor reports the result of an action, or a changed result of a recurring operation.
    *
-   * @param key of the action that ordered it
-   * @param node where it ran
+   * @param key the key of the action that requested the operation
+   * @param node the node on which it ran
    */
   record OperationFinished(
       TransitionKey key, String node, OperationRequest request, OperationResult result)
@@ -81,9 +81,9 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * A fencing ended.
+   * A fencing operation finished.
    *
-   * @param key of the action that ordered it; null if none did
+   * @param key the key of the action that requested it; null if no action did
    */
   record FencingFinished(TransitionKey key, FencingRequest request, FencingResult result)
       implements Event {
@@ -92,7 +92,7 @@ public sealed interface Event extends Message {
       Require.present(result, "result");
     }
 
-    /** Whether its target is known to run nothing now. */
+    /** Returns whether the target is now known to be running no resources. */
     public boolean makesDown() {
       return result.succeeded() && !request.unfences();
     }
@@ -101,8 +101,8 @@ public sealed interface Event extends Message {
   /**
    * The configuration was changed.
    *
-   * @param configuration the new element {@code <configuration>}
-   * @param what describes the change for people, such as {@code resource web was moved to s2}
+   * @param configuration the new {@code <configuration>} element
+   * @param what a human-readable description, such as {@code resource web was moved to s2}
    * @param origin the program that changed it, such as {@code crm_resource on s1}
    */
   record ConfigurationChanged(Element configuration, String what, String origin) implements Event {
@@ -112,11 +112,11 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * A transient attribute of a node was set.
+   * A transient attribute of a node was set or removed.
    *
-   * @param value null if it was removed
-   * @param forAgents whether it is private to agents: all members know it, but no rule reads it,
-   *     and it leads to no decision
+   * @param value the new value; null if it was removed
+   * @param forAgents whether it is private to agents: it is replicated to all members, but is
+   *     invisible to rules and triggers no decision
    */
   record AttributeChanged(String node, String name, String value, boolean forAgents)
       implements Event {
@@ -126,7 +126,7 @@ public sealed interface Event extends Message {
       Require.textOrNull(value, "value");
     }
 
-    /** Creates a change of an attribute that rules read. */
+    /** Creates a change of an attribute that is visible to rules. */
     public AttributeChanged(String node, String name, String value) {
       this(node, name, value, false);
     }
@@ -135,8 +135,8 @@ public sealed interface Event extends Message {
   /**
    * A ticket was changed.
    *
-   * @param granted null to leave it as it is
-   * @param standby null to leave it as it is
+   * @param granted the new value; null if unchanged
+   * @param standby the new value; null if unchanged
    */
   record TicketChanged(String ticket, Boolean granted, Boolean standby) implements Event {
     public TicketChanged {
@@ -145,11 +145,12 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An operator cleared history, so that it is forgotten, or found out again by probes (L-39).
+   * An operator cleared resource history, so that it is discarded or rediscovered by probes (L-39).
    *
-   * @param resource null for all
-   * @param node null for all
-   * @param failuresOnly clean up: forget failures and nothing else; otherwise refresh: forget all
+   * @param resource null for all resources
+   * @param node null for all nodes
+   * @param failuresOnly true for a cleanup, which clears only failures; false for a refresh, which
+   *     clears all history
    */
   record HistoryCleared(String resource, String node, boolean failuresOnly) implements Event {
     public HistoryCleared {
@@ -157,16 +158,17 @@ public sealed interface Event extends Message {
       Require.nameOrNull(node, "node");
     }
 
-    /** Whether it is about all resources on all nodes. */
+    /** Returns whether the event applies to all resources on all nodes. */
     public boolean ofAll() {
       return resource == null && node == null;
     }
   }
 
   /**
-   * An executor was started, or is back: it is probed, and its connection's failures are forgotten.
+   * An executor started or reconnected. It is probed, and the failures of its connection are
+   * cleared.
    *
-   * @param node its name, which its connection resource has, too
+   * @param node its name, which is also the ID of its connection resource
    */
   record RemoteJoined(String node) implements Event {
     public RemoteJoined {
@@ -175,10 +177,11 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An executor is out of touch, so that its connection cannot be started anywhere, and its orders
-   * get no answers. The monitor of its connection reports that soon, and leads to a decision.
+   * An executor is unreachable: its connection cannot be started anywhere, and its actions get no
+   * response. The connection's monitor will soon report the failure, which triggers a decision.
    *
-   * @param unknown whether it was not probed since it joined, so that it may run unknown resources
+   * @param unknown whether it has not been probed since it joined, and so may be running unknown
+   *     resources
    */
   record RemoteLost(String node, boolean unknown) implements Event {
     public RemoteLost {
@@ -186,7 +189,7 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** An executor is not expected any more: its connection was stopped, or it is not there. */
+  /** An executor is no longer expected, because its connection was stopped or it is absent. */
   record RemoteLeft(String node) implements Event {
     public RemoteLeft {
       Require.name(node, "node");
@@ -194,9 +197,9 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * Other policies of the operator are in force from now on.
+   * A different set of user policies is now active.
    *
-   * @param policies the name of the set, made from its content; empty for none
+   * @param policies the content-derived name of the set; empty for none
    */
   record PoliciesChanged(String policies) implements Event {
     public PoliciesChanged {
@@ -204,10 +207,10 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** The wall clock of the leader was set. */
+  /** The leader's wall clock was stepped. */
   record ClockStepped() implements Event {}
 
-  /** A timer ran out that the controller had set. */
+  /** A timer set by the controller has expired. */
   record TimerFired(ControllerTimer timer) implements Event {
     public TimerFired {
       Require.present(timer, "timer");

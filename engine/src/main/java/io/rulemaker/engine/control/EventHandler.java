@@ -5,7 +5,7 @@ import io.rulemaker.engine.control.Effect.Note;
 import io.rulemaker.engine.control.Effect.WriteConfiguration;
 import java.time.Instant;
 
-/** Writes an event into the working CIB, and asks for a new decision if it matters. */
+/** Applies an event to the working CIB and requests a new decision if needed. */
 final class EventHandler {
   /** The feature set of this controller, which members compare (L-3). */
   private static final String FEATURE_SET = "3.19.0";
@@ -22,7 +22,7 @@ final class EventHandler {
     this.results = results;
   }
 
-  /** Takes any event but that of a timer. */
+  /** Handles any event except a timer event. */
   void take(Event event, Step step) {
     if (event instanceof Event.MembershipChanged e) {
       members(e, step);
@@ -84,7 +84,10 @@ final class EventHandler {
     }
   }
 
-  /** Notes that a node wants to leave. A lost node cannot, since it would not be fenced then. */
+  /**
+   * Records a node's shutdown request. It is rejected for a lost node, which would otherwise escape
+   * fencing.
+   */
   private void shutDown(String node, Step step) {
     if (!cib.isMember(node)) {
       step.wants(new Note(node + " is no member, so that it cannot leave"));
@@ -108,7 +111,7 @@ final class EventHandler {
 
   private void setAttribute(Event.AttributeChanged event) {
     cib.setAttribute(event);
-    // Attributes of a node that has left change nothing.
+    // Attributes of a node that has left do not affect the decision.
     if (!event.forAgents() && !cib.expectedDown(event.node())) {
       controller.happened(Causes.of(event));
     }

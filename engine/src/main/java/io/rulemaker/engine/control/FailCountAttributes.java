@@ -13,7 +13,10 @@ import io.rulemaker.rules.control.FailureCount;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fail counts: transient attributes of the node where an operation failed (L-15, L-27). */
+/**
+ * Manages fail counts, which are transient attributes of the node on which an operation failed
+ * (L-15, L-27).
+ */
 public final class FailCountAttributes {
   private static final String COUNT = "fail-count-";
   private static final String TIME = "last-failure-";
@@ -24,20 +27,20 @@ public final class FailCountAttributes {
     this.policies = policies;
   }
 
-  /** Records that a resource cannot be started on a node, so that no start is tried. */
+  /** Records that a resource cannot be started on a node, so that no start is attempted. */
   static void startIsImpossible(Element nodeState, String resource, long nowSeconds) {
     String operation = resource + "#start_0";
     StatusDocument.setTransientAttribute(nodeState, COUNT + operation, "INFINITY");
     StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
   }
 
-  /** Whether it is recorded that a resource cannot be started on a node. */
+  /** Returns whether a resource is recorded as unable to start on a node. */
   public static boolean isStartImpossible(Element nodeState, String resource) {
     String count = StatusDocument.transientAttribute(nodeState, COUNT + resource + "#start_0");
     return Score.text(Score.INFINITY).equals(count);
   }
 
-  /** Counts a failure if the policies say so. */
+  /** Records a failure in the fail count, as determined by the policies. */
   void count(
       Element nodeState, OperationRequest request, boolean startFailureIsFatal, long nowSeconds) {
     FailureCount count =
@@ -67,12 +70,15 @@ public final class FailCountAttributes {
     StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
   }
 
-  /** Whether failures of a resource are recorded on a node. */
+  /** Returns whether a resource has a fail count on a node. */
   static boolean any(Element nodeState, String resource) {
     return !names(nodeState, resource, COUNT).isEmpty();
   }
 
-  /** Forgets all failures of a resource on a node; returns whether there were any. */
+  /**
+   * Removes the fail count and last-failure attributes of a resource on a node, and returns whether
+   * there were any.
+   */
   static boolean clear(Element nodeState, String resource) {
     boolean any = false;
     for (String prefix : List.of(COUNT, TIME)) {
@@ -85,9 +91,9 @@ public final class FailCountAttributes {
   }
 
   /**
-   * Forgets that a resource failed on a node, and with it the last result of the operation that
-   * failed. Executors report changes only: an operation that goes on failing would not be reported
-   * again. Without a result, the next decision begins it anew.
+   * Clears the failures of a resource on a node, together with the last result of the failed
+   * operation. Executors report only changes, so an operation that keeps failing would not be
+   * reported again. Without a recorded result, the next decision reschedules it.
    *
    * @return whether a failure was recorded
    */

@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Clears the history of resources, so that their nodes are probed again, and takes care that no
- * resource goes on running unnoticed because of that.
+ * Clears resource history so that the nodes are probed again, while ensuring that no running
+ * resource goes undetected as a result.
  */
 final class HistoryCleaner {
   private final Element cib;
   private final StatusDocument status;
 
-  /** The ids in the configuration; null until needed. */
+  /** The IDs in the configuration; computed lazily. */
   private Set<String> configured;
 
   private List<String> bundles;
 
   /**
-   * Valid as long as the configuration is not changed.
+   * Creates a cleaner that is valid until the configuration changes.
    *
-   * @param cib the whole document
-   * @param status its status, which is changed in place
+   * @param cib the whole CIB
+   * @param status its status section, which is modified in place
    */
   HistoryCleaner(Element cib, StatusDocument status) {
     this.cib = cib;
@@ -35,12 +35,13 @@ final class HistoryCleaner {
   }
 
   /**
-   * Clears history (L-39). That of a resource which is not configured any more stays unless it is
-   * named: such a resource is never probed, and would run for ever. A failed stop is tried again.
+   * Clears history (L-39). The history of a resource that is no longer configured is kept unless
+   * the resource is named explicitly, because it is never probed and would otherwise run forever.
+   * Its failed stop is retried.
    *
-   * @param resource a primitive or a collective; null for all
-   * @param node null for all
-   * @param failuresOnly only where something failed
+   * @param resource a primitive or collective resource; null for all
+   * @param node null for all nodes
+   * @param failuresOnly whether to clear only histories that contain a failure
    */
   void clear(String resource, String node, boolean failuresOnly) {
     List<String> ids = resource == null ? null : primitives(resource);
@@ -68,7 +69,10 @@ final class HistoryCleaner {
     }
   }
 
-  /** Whether a recorded resource is configured: itself, by its bundle, or as a connection. */
+  /**
+   * Returns whether a resource in the history is configured: directly, as part of a bundle, or as a
+   * connection.
+   */
   boolean isConfigured(String instance) {
     if (configured == null) {
       configured = new HashSet<>();
@@ -89,10 +93,10 @@ final class HistoryCleaner {
   }
 
   /**
-   * Takes resources for running that are not configured and of which it is not known whether they
-   * run, so that they are stopped: they are not probed any more.
+   * Records unconfigured resources whose state is unknown as running, so that they are stopped.
+   * They would otherwise be missed, since they are no longer probed.
    *
-   * @param nowSeconds the time, epoch seconds
+   * @param nowSeconds the time, in epoch seconds
    */
   void stopUnprobed(long nowSeconds) {
     for (Element state : status.nodeStates()) {
@@ -150,7 +154,7 @@ final class HistoryCleaner {
     return (resource + "_last_failure_0").equals(operation.id());
   }
 
-  /** Records a resource whose stop failed as found running. */
+  /** Clears a resource's failures and rewrites a failed stop as a probe that found it running. */
   private void runsStill(Element state, String resource) {
     FailCountAttributes.clear(state, resource);
     for (Element history : status.histories(state, resource)) {
@@ -176,7 +180,7 @@ final class HistoryCleaner {
     }
     for (Element history : status.histories(state, resource)) {
       for (Element operation : history.children("lrm_rsc_op")) {
-        // The record of a failure may have expired before its consequence was repaired.
+        // The failure record may have expired before the resource was recovered.
         if (isFailedStop(operation) || isFailure(operation, resource)) {
           return true;
         }
@@ -185,7 +189,7 @@ final class HistoryCleaner {
     return false;
   }
 
-  /** The ids of the primitives that are, or are within, a configured resource. */
+  /** Returns the IDs of the primitives that make up a configured resource. */
   private List<String> primitives(String resource) {
     List<String> ids = new ArrayList<>();
     Element resources = cib.childOrNew("configuration").childOrNew("resources");
@@ -196,7 +200,7 @@ final class HistoryCleaner {
           }
         });
     if (ids.isEmpty()) {
-      ids.add(withoutNumber(resource)); // known from history only
+      ids.add(withoutNumber(resource)); // the resource exists only in the history
     }
     return ids;
   }

@@ -15,19 +15,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The members list. After its first change it is an attribute of the root of the configuration, so
- * that it is replicated, and the newest copy counts. Before, each node's own file names the
- * members.
+ * The member list. After its first change, it is stored as an attribute of the CIB root, so that it
+ * is replicated and the newest copy takes precedence. Until then, each node reads the members from
+ * its own configuration file.
  *
- * <p>A member may send messages and follow. Whose votes are expected is another matter ({@link
- * Voters}), and changes in steps of its own.
+ * <p>A member may send messages and follow a leader. The set of members whose votes are expected
+ * ({@link Voters}) is separate, and changes in its own steps.
  *
- * @param all by name
- * @param next the number of the next new member
- * @param twoNode whether one vote of two is enough whenever there are two
+ * @param all the members by name
+ * @param next the number to assign to the next new member
+ * @param twoNode whether one of two votes suffices while there are two members
  */
 public record Members(Map<String, One> all, int next, boolean twoNode) {
-  /** Epochs of one round differ by the rank of the claimant, which is below this number. */
+  /**
+   * The exclusive upper bound of ranks. Epochs of the same election round differ by the candidate's
+   * rank.
+   */
   public static final int RANKS = 64;
 
   private static final String ATTRIBUTE = "members";
@@ -37,11 +40,14 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
 
   /** The state of a member. */
   public enum State {
-    /** It was added, and has not got its vote yet. */
+    /** The member was added and does not have a vote yet. */
     NEW("+"),
-    /** It has had a vote. */
+    /** The member has been given a vote. */
     MEMBER(""),
-    /** It is being removed: it loses its vote, leaves in order, and is taken off the list then. */
+    /**
+     * The member is being removed: it loses its vote, shuts down gracefully, and is then deleted
+     * from the list.
+     */
     REMOVED("-");
 
     private final String sign;
@@ -56,10 +62,11 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
   }
 
   /**
-   * One member.
+   * An entry of the member list.
    *
-   * @param number tells its epochs from those of all other members, former ones included
-   * @param addresses where it listens, {@code host:port} for each link; none if the bus needs none
+   * @param number distinguishes its epochs from those of all other members, including former ones
+   * @param addresses its listen addresses, one {@code host:port} per link; empty if the bus needs
+   *     none
    */
   public record One(int number, List<String> addresses, State state) {
     public One {
@@ -76,9 +83,10 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
   }
 
   /**
-   * The members by a node's own file: all of them had a vote from the beginning.
+   * Creates the initial list from a node's configuration file. All of these members have a vote
+   * from the start.
    *
-   * @param addresses by name; may be missing
+   * @param addresses the addresses by member name; entries may be missing
    */
   public static Members first(
       Collection<String> names, Map<String, List<String>> addresses, boolean twoNode) {
@@ -93,12 +101,12 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     return new Members(all, all.size(), twoNode);
   }
 
-  /** Reads the list from the root of a configuration; empty if there is none. */
+  /** Reads the list from the CIB root. Returns empty if there is none. */
   public static Optional<Members> of(Element cib) {
     return cib == null ? Optional.empty() : parse(cib.get(ATTRIBUTE));
   }
 
-  /** Reads what {@link #text} wrote; empty for null, and for damaged text. */
+  /** Parses the output of {@link #text}. Returns empty for null or malformed text. */
   public static Optional<Members> parse(String text) {
     Map<String, One> all = new TreeMap<>();
     int next = 0;
@@ -121,7 +129,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     return all.isEmpty() ? Optional.empty() : Optional.of(new Members(all, next, twoNode));
   }
 
-  /** The list as one line, for {@link #parse}. */
+  /** Serializes the list as one line, for {@link #parse}. */
   public String text() {
     String start = NEXT + next + (twoNode ? " " + TWO_NODE : "");
     return all.entrySet().stream()
@@ -134,12 +142,12 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
         .collect(Collectors.joining(" ", start + " ", ""));
   }
 
-  /** Writes the list to the root of a configuration. */
+  /** Writes the list to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(ATTRIBUTE, text());
   }
 
-  /** Copies the list from the root of one document to that of another. */
+  /** Copies the list from the root of one CIB to that of another. */
   public static void copy(Element from, Element to) {
     to.set(ATTRIBUTE, from.get(ATTRIBUTE));
   }
@@ -148,7 +156,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     return all.keySet();
   }
 
-  /** The names of the members in a state. */
+  /** Returns the names of the members in the given state. */
   public Set<String> names(State state) {
     return all.entrySet().stream()
         .filter(entry -> entry.getValue().state() == state)
@@ -156,17 +164,18 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
         .collect(Collectors.toSet());
   }
 
-  /** The addresses of all members by name. */
+  /** Returns the addresses of all members, by name. */
   public Map<String, List<String>> addresses() {
     return all.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().addresses()));
   }
 
   /**
-   * Returns the list with members added, or with other addresses.
+   * Returns a copy with members added or their addresses changed.
    *
    * @param places the addresses of each new or changed member, by name
-   * @throws Require.NotMet if that cannot be
+   * @throws Require.NotMet if a member is being removed, an address is used twice, or the members'
+   *     numbers of addresses differ
    */
   public Members with(Map<String, List<String>> places) {
     Members others = this;
@@ -225,7 +234,10 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     return all.values().stream().anyMatch(one -> one.number() % RANKS == rank);
   }
 
-  /** The rank that tells a member's epochs from those of others, from 0 to {@link #RANKS}. */
+  /**
+   * Returns the rank that distinguishes a member's epochs from those of others: from 0 to {@link
+   * #RANKS}, exclusive.
+   */
   public int rank(String name) {
     return all.get(name).number() % RANKS;
   }
@@ -240,7 +252,10 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     return changed(name, one -> null, next);
   }
 
-  /** Returns the list for these voters: a member whose vote is settled is not new any more. */
+  /**
+   * Returns a copy in which new members are promoted to full members, if they are voters and no
+   * voter change is in progress.
+   */
   public Members counting(Voters voters) {
     Map<String, One> others = new TreeMap<>(all);
     others.replaceAll(
@@ -252,14 +267,14 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
   }
 
   /**
-   * Whether one vote of two is enough now. A third member ends that when its vote is settled; it
-   * holds again when that member is taken off the list.
+   * Returns whether one of two votes currently suffices. This stops once a third member has become
+   * a voter, and holds again once that member is deleted from the list.
    */
   public boolean isOneOfTwo() {
     return twoNode && all.size() - names(State.NEW).size() <= 2;
   }
 
-  /** Whether one vote of two is enough once the members being removed are taken off the list. */
+  /** Returns whether one of two votes will suffice once the pending removals are complete. */
   public boolean willBeOneOfTwo() {
     return twoNode && names(State.MEMBER).size() <= 2;
   }

@@ -8,19 +8,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What leaders found out about the operator's policies, each set named by its content. It is
- * written as attributes of the root of the configuration, so that it is replicated with it, and
- * every later leader knows it.
+ * Records which sets of user policies worked or failed on leaders. Each set is named by its
+ * content. The record is stored as attributes of the CIB root, so that it is replicated and
+ * available to every later leader.
  *
- * @param good the set that decided last; null for none
- * @param tried the set that a leader decides with, while it is unknown whether that works; null for
- *     none
- * @param triedBy the instance of that leader
+ * @param good the set last used for a successful decision; null for none
+ * @param tried the unproven set that a leader is currently trying; null for none
+ * @param triedBy the instance ID of that leader
  * @param setAside the sets that failed, newest last
- * @param undecided why a decision that is needed could not be made; null if none is missing
- * @param unusableBy the members that cannot use the policies of the configuration, as they run
- *     another version, each with the reason; while such a member leads, it decides with the last
- *     policies that it could use
+ * @param undecided why a required decision could not be made; null if none is outstanding
+ * @param unusableBy the members that cannot use the configured policies because they run a
+ *     different version, each with the reason; as leader, such a member uses the last policies that
+ *     it could use
  */
 public record PolicyRecord(
     String good,
@@ -36,12 +35,12 @@ public record PolicyRecord(
   private static final String UNDECIDED = "undecided";
   private static final String UNUSABLE_BY = "policies-unusable-by-";
 
-  /** How many failed sets are remembered. */
+  /** The maximum number of failed sets that are recorded. */
   private static final int MOST = 8;
 
   private static final int LONGEST_REASON = 1_000;
 
-  /** The record without any policies. */
+  /** The empty record. */
   public static final PolicyRecord NONE =
       new PolicyRecord(null, null, null, List.of(), null, new TreeMap<>());
 
@@ -53,12 +52,12 @@ public record PolicyRecord(
   }
 
   /**
-   * Policies that are not used for a while, because no decision could be made with them.
+   * A policy set that is temporarily disabled because a decision with it failed.
    *
-   * @param policies the set
-   * @param times how often it failed
-   * @param untilMs when it is tried again, ms since the epoch
-   * @param why for people
+   * @param policies the name of the set
+   * @param times how many times it has failed
+   * @param untilMs when it will be retried, in ms since the Unix epoch
+   * @param why a human-readable reason
    */
   public record SetAside(String policies, int times, long untilMs, String why) {
     public SetAside {
@@ -66,13 +65,16 @@ public record PolicyRecord(
     }
   }
 
-  /** Returns a text as one short line without control characters, which a document can hold. */
+  /**
+   * Converts a text to one short line without control characters, so that it can be stored in the
+   * CIB.
+   */
   private static String writable(String text) {
     String line = text.replaceAll("[^\\x20-\\uD7FF\\uE000-\\uFFFD]+", " ").strip();
     return line.length() <= LONGEST_REASON ? line : line.substring(0, LONGEST_REASON - 3) + "...";
   }
 
-  /** Reads the record from the root of a document; damaged parts count as missing. */
+  /** Reads the record from the CIB root. Malformed parts are treated as missing. */
   public static PolicyRecord of(Element cib) {
     List<SetAside> setAside = new ArrayList<>();
     for (int i = 0; i < MOST; i++) {
@@ -93,7 +95,7 @@ public record PolicyRecord(
         cib.get(GOOD), cib.get(TRIED), cib.get(TRIED_BY), setAside, cib.get(UNDECIDED), unusableBy);
   }
 
-  /** Writes the record to the root of a document. */
+  /** Writes the record to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(GOOD, good).set(TRIED, tried).set(TRIED_BY, triedBy).set(UNDECIDED, undecided);
     of(cib).unusableBy.keySet().forEach(node -> cib.set(UNUSABLE_BY + node, null));
@@ -108,7 +110,7 @@ public record PolicyRecord(
     }
   }
 
-  /** The failure of a set; null if it did not fail. */
+  /** Returns the recorded failure of a set, or null if there is none. */
   public SetAside setAside(String policies) {
     for (SetAside one : setAside) {
       if (one.policies().equals(policies)) {
@@ -118,40 +120,40 @@ public record PolicyRecord(
     return null;
   }
 
-  /** Notes that a leader decides with a set, which may end its service. */
+  /** Records that a leader is trying a set, which might crash its service. */
   public PolicyRecord trying(String policies, String instance) {
     return new PolicyRecord(good, policies, instance, setAside, undecided, unusableBy);
   }
 
-  /** Notes that a set decided; null for the built-in policies alone. */
+  /** Records a successful decision with a set; null means the built-in policies only. */
   public PolicyRecord decided(String policies) {
     return new PolicyRecord(
         policies == null ? good : policies, null, null, without(policies), null, unusableBy);
   }
 
   /**
-   * Forgets earlier failures, because the operator's newest set decided.
+   * Clears all earlier failures after a successful decision with the newest set.
    *
-   * @param newest null if the operator removed all policies
+   * @param newest the newest set; null if the operator removed all policies
    */
   public PolicyRecord corrected(String newest) {
     return new PolicyRecord(newest, null, null, List.of(), undecided, unusableBy);
   }
 
-  /** Notes that no decision could be made with a set. */
+  /** Records that a decision with a set failed. */
   public PolicyRecord failed(SetAside failure) {
     List<SetAside> all = without(failure.policies());
     all.add(failure);
     return new PolicyRecord(good, null, null, all, undecided, unusableBy);
   }
 
-  /** Notes that no decision could be made with the built-in policies either. */
+  /** Records that a decision failed even with the built-in policies. */
   public PolicyRecord undecided(String why) {
     return new PolicyRecord(good, null, null, setAside, why, unusableBy);
   }
 
   /**
-   * Notes whether a member can use the policies of the configuration.
+   * Records whether a member can use the configured policies.
    *
    * @param problem why it cannot use them; null if it can
    */

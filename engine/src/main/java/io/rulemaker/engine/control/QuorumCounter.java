@@ -14,7 +14,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Counts the votes of the members in touch (L-33). Policies say how many are needed. */
+/**
+ * Counts the votes of the connected members (L-33). Policies determine how many votes are needed
+ * for quorum.
+ */
 public final class QuorumCounter {
   private final PolicySet policies;
   private final Settings settings;
@@ -24,16 +27,16 @@ public final class QuorumCounter {
   private boolean sawAll;
 
   /**
-   * How votes are counted.
+   * The vote counting settings.
    *
-   * @param votes of each member, {@code quorum_votes}; usually one
-   * @param twoNode one vote of two is enough, once both saw each other
-   * @param waitForAll not quorate before all were seen together
-   * @param autoTieBreaker half of the votes is enough with the tie-breaking node
-   * @param tieBreaker that node; null for the first by name
-   * @param lastManStandingMs {@code last_man_standing_window}: after this time members that are
-   *     lost are not expected any more; 0 for never
-   * @param allowDownscale members that leave in order are not expected any more
+   * @param votes the votes of each member ({@code quorum_votes}); usually one
+   * @param twoNode whether one of two votes suffices once both members have seen each other
+   * @param waitForAll whether quorum requires that all members have been seen together once
+   * @param autoTieBreaker whether half of the votes suffice if they include the tie-breaker node
+   * @param tieBreaker the tie-breaker node; null for the first by name
+   * @param lastManStandingMs {@code last_man_standing_window}: the time after which the votes of
+   *     lost members are no longer expected; 0 for never
+   * @param allowDownscale whether the votes of members that leave gracefully are no longer expected
    */
   public record Settings(
       Map<String, Integer> votes,
@@ -64,17 +67,20 @@ public final class QuorumCounter {
           false);
     }
 
-    /** All members by the node's own file. */
+    /** Returns the members listed in the node's configuration file. */
     public Set<String> members() {
       return votes.keySet();
     }
 
-    /** The votes of some members; one that was added later has one vote, as a witness has. */
+    /**
+     * Returns the total votes of the given members. A member that was added later has one vote, as
+     * does a witness.
+     */
     private int votesOf(Collection<String> some) {
       return some.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
     }
 
-    /** The tie-breaking node among the members that count. */
+    /** Returns the tie-breaker node among the counted members. */
     private String breaker(Set<String> counted) {
       return tieBreaker != null && counted.contains(tieBreaker)
           ? tieBreaker
@@ -90,24 +96,24 @@ public final class QuorumCounter {
     this.voters = new Voters(settings.members(), null);
   }
 
-  /** The members list of the configuration in force here. */
+  /** Returns the member list of this node's current configuration. */
   public Members members() {
     return members;
   }
 
-  /** The members that have a vote, or had one and are not being removed. */
+  /** Returns the members that have a vote, or had one and are not being removed. */
   public Set<String> established() {
     Set<String> names = new TreeSet<>(members.names(Members.State.MEMBER));
     names.addAll(voters.memberNames());
     return names;
   }
 
-  /** The voters: the members whose votes are expected. */
+  /** Returns the voters: the members whose votes are expected. */
   public Voters voters() {
     return voters;
   }
 
-  /** Replaces the members list and the voters. */
+  /** Replaces the member list and the voters. */
   public void expect(Members all, Voters others) {
     members = all;
     voters = others;
@@ -122,13 +128,16 @@ public final class QuorumCounter {
     }
   }
 
-  /** Whether these members are quorate. Notes whether they are all members. */
+  /**
+   * Returns whether the given members have quorum, and records whether they include all established
+   * members.
+   */
   public boolean quorate(Collection<String> present) {
     sawAll |= present.containsAll(established());
     return enough(present);
   }
 
-  /** Whether one vote of two is enough, so that each member may be quorate alone. */
+  /** Returns whether one of two votes suffices, so that each member may have quorum alone. */
   public boolean oneOfTwo() {
     return isOneOfTwo(voters.members()) || (voters.before() != null && isOneOfTwo(voters.before()));
   }
@@ -139,22 +148,22 @@ public final class QuorumCounter {
         && counted.stream().noneMatch(Voters::isWitness);
   }
 
-  /** Whether all members were seen together since the start, by this member or by its leader. */
+  /** Returns whether this member or its leader has seen all members together since startup. */
   public boolean sawAll() {
     return sawAll;
   }
 
-  /** Notes that another member has seen all members together. */
+  /** Records that another member has seen all members together. */
   public void learnSawAll() {
     sawAll = true;
   }
 
-  /** Whether these members would be quorate. */
+  /** Returns whether the given members would have quorum. */
   public boolean enough(Collection<String> present) {
     return enough(present, voters);
   }
 
-  /** Whether these members would be quorate with these voters. */
+  /** Returns whether the given members would have quorum with the given voters. */
   public boolean enough(Collection<String> present, Voters expected) {
     return enough(present, expected.members())
         && (expected.before() == null || enough(present, expected.before()));
@@ -186,12 +195,13 @@ public final class QuorumCounter {
   }
 
   /**
-   * Whose votes should be expected from now on, for a quorate partition. Members that are back or
-   * new always count; those that are lost or leave may be left out. Witnesses are not included.
+   * Returns the members whose votes a quorate partition should expect from now on. Returning and
+   * new members are always included; lost and leaving members may be excluded. Witnesses are not
+   * included.
    *
    * @param present the members in this partition
    * @param leaving those of them that were asked to leave
-   * @param stableMs how long no member has come or gone, in ms
+   * @param stableMs how long the membership has been unchanged, in ms
    */
   public Set<String> wanted(Collection<String> present, Collection<String> leaving, long stableMs) {
     Set<String> here = new TreeSet<>(present);

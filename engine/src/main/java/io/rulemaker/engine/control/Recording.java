@@ -7,23 +7,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The steps of a recorded controller. As a controller is pure, the same events lead to the same
- * decisions again, so that a recording can be decided again later and elsewhere. Elements are never
- * changed.
+ * An entry in the recording of a controller's steps. The controller is deterministic, so a
+ * recording can be replayed later or elsewhere and yields the same decisions. The contained
+ * elements are never modified.
  */
 public sealed interface Recording extends Message {
 
   /**
-   * A recording begins, or goes on under another leader. No transition is under way.
+   * Marks the start of a recording, or its continuation under a new leader. No transition is in
+   * progress.
    *
-   * @param atMs the time, ms since the epoch
-   * @param controller whose steps follow
-   * @param cib the configuration and status that it decides from
-   * @param transitions how many transitions it had decided
-   * @param timers how many timers it had set
-   * @param failedFencings how many attempts to fence a node failed in a row, by node
-   * @param causes why it decides in the next step, whatever happens; empty if no decision is due
-   * @param ownPolicies how many of the operator's rules are in force beside the built-in ones
+   * @param atMs the time, in ms since the Unix epoch
+   * @param controller the controller whose steps follow
+   * @param cib its configuration and status at this point
+   * @param transitions the number of transitions that it has computed
+   * @param timers the number of timers that it has set
+   * @param failedFencings the number of consecutive failed fencing attempts, by node
+   * @param causes the causes of a decision that is due in the next step regardless of its events;
+   *     empty if none is due
+   * @param ownPolicies the number of active user rules, in addition to the built-in ones
    */
   record SegmentBegun(
       long atMs,
@@ -43,13 +45,13 @@ public sealed interface Recording extends Message {
       causes = Require.allOrNone(causes, "causes");
     }
 
-    /** Returns the same with causes for a decision in the next step. */
+    /** Returns a copy with the given causes for a decision in the next step. */
     public SegmentBegun decidingFor(List<String> why) {
       return new SegmentBegun(
           atMs, controller, cib, transitions, timers, failedFencings, why, ownPolicies);
     }
 
-    /** Returns the same with a number of the operator's rules. */
+    /** Returns a copy with the given number of user rules. */
     public SegmentBegun withOwnPolicies(int rules) {
       return new SegmentBegun(
           atMs, controller, cib, transitions, timers, failedFencings, causes, rules);
@@ -57,11 +59,11 @@ public sealed interface Recording extends Message {
   }
 
   /**
-   * One step.
+   * One step of the controller.
    *
-   * @param atMs the time, ms since the epoch
-   * @param events the events, taken together
-   * @param decisions the decisions of this step, in this order
+   * @param atMs the time, in ms since the Unix epoch
+   * @param events the batch of events that it processed
+   * @param decisions the decisions made in this step, in order
    */
   record StepTaken(long atMs, List<Event> events, List<Decided> decisions) implements Recording {
     public StepTaken {
@@ -71,12 +73,12 @@ public sealed interface Recording extends Message {
   }
 
   /**
-   * One decision.
+   * One decision of the controller.
    *
-   * @param transition its number
-   * @param causes what made it necessary
-   * @param summary what it will do, as the transition summary shows it
-   * @param graph the transition
+   * @param transition the transition number
+   * @param causes the events that triggered it
+   * @param summary the lines of the transition summary
+   * @param graph the transition graph
    */
   record Decided(long transition, List<String> causes, List<String> summary, Element graph) {
     public Decided {

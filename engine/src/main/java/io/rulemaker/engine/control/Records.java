@@ -18,7 +18,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Writes the results that executors report into the status (L-20). */
+/** Writes the results that executors report into the CIB status (L-20). */
 final class Records {
   private static final Set<Task> WITHOUT_PENDING =
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
@@ -26,25 +26,26 @@ final class Records {
   private final WorkingCib cib;
 
   /**
-   * Operations that use the parameters with which the resource was started. If these are not the
-   * configured ones, a restart is due, and must not be forgotten if a decision comes before it.
+   * Operations that run with the parameters with which the resource was started. If those differ
+   * from the configured ones, a restart is due, and a decision made before that restart must still
+   * see the difference.
    */
   private static final Set<Task> CHANGES_ROLE = Set.of(Task.PROMOTE, Task.DEMOTE);
 
   private final HistoryEffects history;
 
   /**
-   * Creates the records of one transition.
+   * Creates the recorder for one transition.
    *
-   * @param names as the scheduler knows resources
-   * @param problems takes lines about operations that history cannot hold
+   * @param names the scheduler's names for the resources
+   * @param problems receives a message for each operation that cannot be recorded in the history
    */
   Records(WorkingCib cib, ActionNames names, Consumer<String> problems) {
     this.cib = cib;
     this.history = new HistoryEffects(cib.status(), names, problems);
   }
 
-  /** Records that an operation began; that stays if its result never comes. */
+  /** Records an operation as pending. The entry remains if no result ever arrives. */
   void begun(GraphAction action, TransitionKey key, long nowSeconds) {
     if (!WITHOUT_PENDING.contains(action.type())
         && !"false".equals(action.meta().get("record_pending"))) {
@@ -57,7 +58,10 @@ final class Records {
     }
   }
 
-  /** Records the result of an operation of the transition, with the request as carried out. */
+  /**
+   * Records the result of an operation of the transition, using the request as it was actually
+   * executed.
+   */
   void ended(GraphAction action, OperationFinished event, long nowSeconds) {
     cib.recall(event.key());
     Element state = history.nodeState(action);
@@ -90,7 +94,10 @@ final class Records {
     cib.statusChanged();
   }
 
-  /** The expected exit code; for a probe, any that tells whether the resource runs. */
+  /**
+   * Returns the expected exit code. For a probe, any code that establishes whether the resource is
+   * running counts as expected.
+   */
   private static int expected(GraphAction action, OperationResult result) {
     boolean found =
         switch (result.exitCode()) {
@@ -125,12 +132,12 @@ final class Records {
   }
 
   /**
-   * Takes the refusal of an operation, which was not even tried. It is not recorded as a failure,
-   * or a node would be fenced because of a stop that an earlier leader ordered.
+   * Handles an operation that was rejected without being attempted. It is not recorded as a
+   * failure; otherwise a node could be fenced because of a stop that an earlier leader dispatched.
    *
-   * <p>If no node ever got the order, the history from before is restored, since the node may be
-   * impossible to probe now. Otherwise the history is forgotten, so that the resource is probed. A
-   * resource that is not configured any more is never probed: it counts as running, and is stopped.
+   * <p>If the action never reached any node, the previous history is restored, since it may now be
+   * impossible to probe the node. Otherwise the history is cleared, so that the resource is probed.
+   * A resource that is no longer configured is never probed: it is treated as running and stopped.
    */
   static void refused(WorkingCib cib, OperationFinished event, long nowSeconds) {
     TransitionKey key = event.key();
@@ -158,7 +165,10 @@ final class Records {
     }
   }
 
-  /** Restores only what the beginning changed, and no failure that was forgotten since. */
+  /**
+   * Restores only the entry that the pending record replaced, so that failures cleared in the
+   * meantime do not reappear.
+   */
   private static void takeBack(Element record, Element beginning, Element before) {
     int index = record.children().indexOf(beginning);
     beginning.detach();
@@ -202,8 +212,8 @@ final class Records {
   }
 
   /**
-   * Records which agent a probe used. The resource may have been started with another agent than
-   * the configured one, and is then replaced.
+   * Records the agent that a probe used. If the resource was started with an agent other than the
+   * configured one, it is then replaced.
    */
   private static void nameAgent(WorkingCib cib, Element state, OperationRequest request) {
     for (Element record : cib.status().histories(state, request.resource())) {
@@ -215,8 +225,8 @@ final class Records {
   }
 
   /**
-   * The digest of an operation's parameters. A recurring operation keeps the one that was recorded
-   * when it began, since its request may come from an earlier leader or from a recording.
+   * Returns the digest of an operation's parameters. A recurring operation keeps the digest
+   * recorded when it began, since its request may come from an earlier leader or from a recording.
    */
   private static ParameterDigest digest(WorkingCib cib, Element state, OperationFinished event) {
     OperationRequest request = event.request();
@@ -247,7 +257,10 @@ final class Records {
         result.traits());
   }
 
-  /** Whether a result is what its action asked for; degraded counts as well. */
+  /**
+   * Returns whether an operation completed with the expected exit code. Degraded codes count as
+   * their healthy equivalents.
+   */
   static boolean asExpected(int expected, OperationResult result) {
     int exitCode =
         switch (result.exitCode()) {

@@ -5,7 +5,7 @@ import io.rulemaker.engine.port.FencingRequest;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.transition.GraphAction;
 
-/** Turns actions of a graph into requests to executors and fencers. */
+/** Converts transition graph actions to requests for executors and fencers. */
 final class Requests {
   private Requests() {}
 
@@ -24,15 +24,15 @@ final class Requests {
         action.metaNumber("start_delay", 0));
   }
 
-  /** How long an action may take, in ms. */
+  /** Returns the timeout of an action, in ms. */
   static long timeoutMs(GraphAction action) {
     return action.metaNumber("timeout", OperationRequest.DEFAULT_TIMEOUT_MS);
   }
 
   /**
-   * Returns the request for a fencing of a graph (L-18).
+   * Returns the request for a fencing action of a graph (L-18).
    *
-   * @param fencingTimeoutMs the option {@code fencing-timeout}, in ms
+   * @param fencingTimeoutMs the {@code fencing-timeout} option, in ms
    */
   static FencingRequest fencing(GraphAction action, long fencingTimeoutMs, long watchdogMs) {
     long delayMs = 1000 * action.metaNumber("priority_fencing_delay", 0);

@@ -16,7 +16,7 @@ import io.rulemaker.rules.PolicySet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Takes the results that executors and fencers report (L-14, L-15, L-18). */
+/** Processes the results that executors and fencers report (L-14, L-15, L-18). */
 final class ResultKeeper {
   private final Controller controller;
   private final FailCountAttributes failures;
@@ -27,7 +27,7 @@ final class ResultKeeper {
     this.failures = new FailCountAttributes(policies);
   }
 
-  /** How many attempts to fence a node failed in a row, by node. */
+  /** Returns the number of consecutive failed fencing attempts, by node. */
   Map<String, Integer> failedFencings() {
     return Map.copyOf(failedFencings);
   }
@@ -36,7 +36,7 @@ final class ResultKeeper {
     failedFencings.putAll(fencings);
   }
 
-  /** Takes the result of an operation. */
+  /** Processes the result of an operation. */
   void operation(OperationFinished event, Step step) {
     GraphAction action =
         controller.isCurrent(event.key())
@@ -53,8 +53,8 @@ final class ResultKeeper {
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRefused(result)) {
-      // There is a newer leader, or the node leaves: the next event will say so. If asked
-      // again, the executor would refuse again at once, without end.
+      // Either there is a newer leader or the node is leaving; the next event will report which.
+      // Retrying now would only be rejected again, in an endless loop.
       Records.refused(controller.working(), event, step.nowSeconds());
       controller.transition().fail(action.id());
       return;
@@ -70,7 +70,10 @@ final class ResultKeeper {
     controller.decideBecause(Causes.of(request, result));
   }
 
-  /** Whether an operation was refused: it was not tried, and says nothing about its resource. */
+  /**
+   * Returns whether an operation was rejected. It was then never attempted, so its result reveals
+   * nothing about the resource.
+   */
   private static boolean wasRefused(OperationResult result) {
     return result.status() == ExecutionStatus.INVALID;
   }
@@ -83,7 +86,7 @@ final class ResultKeeper {
         step.nowSeconds());
   }
 
-  /** Takes a changed result of a recurring operation, or one that is not awaited any more. */
+  /** Processes a changed result of a recurring operation, or a result that is no longer awaited. */
   private void unasked(OperationFinished event, Step step) {
     OperationRequest request = event.request();
     boolean trace = !request.is(Task.CANCEL) && !request.is(Task.DELETE);
@@ -102,7 +105,7 @@ final class ResultKeeper {
     controller.happened(Causes.of(request, event.result()));
   }
 
-  /** Handles an action whose result did not come in time. */
+  /** Handles an action whose result did not arrive in time. */
   void overdue(ControllerTimer timer, Step step) {
     TransitionRun transition = controller.transition();
     if (transition == null || controller.transitions() != timer.number()) {
@@ -110,7 +113,7 @@ final class ResultKeeper {
     }
     GraphAction action = transition.underWay(timer.action());
     if (action == null) {
-      return; // it was answered
+      return; // the result has already arrived
     }
     if (action.isFencing()) {
       FencingResult nothing =
@@ -126,7 +129,7 @@ final class ResultKeeper {
     ended(action, new OperationFinished(key, action.executor(), request, lost), step);
   }
 
-  /** Fails all actions that wait for results from a node, because none will come. */
+  /** Fails all in-flight actions that await a result from a node, because none will arrive. */
   void abandon(String node) {
     TransitionRun transition = controller.transition();
     if (transition == null) {
@@ -142,7 +145,7 @@ final class ResultKeeper {
     }
   }
 
-  /** Takes the result of a fencing. */
+  /** Processes the result of a fencing operation. */
   void fencing(FencingFinished event, Step step) {
     GraphAction action =
         controller.isCurrent(event.key())
@@ -189,10 +192,10 @@ final class ResultKeeper {
     markRemote(action.node(), step);
   }
 
-  /** Marks a remote node as fenced, so that it does not look like one that was never seen. */
+  /** Marks a remote node as fenced, to distinguish it from one that was never seen. */
   private void markRemote(String name, Step step) {
     if (controller.decision() == null) {
-      return; // it is not known yet which nodes are remote
+      return; // before the first decision, it is unknown which nodes are remote
     }
     var node = controller.decision().cluster().nodes.named(name);
     if (node != null && node.isRemoteNode()) {

@@ -6,7 +6,7 @@ import io.rulemaker.engine.model.Options;
 import io.rulemaker.engine.transition.Limits;
 import io.rulemaker.engine.value.Durations;
 
-/** The cluster options that concern the controller, as of the last decision. */
+/** The cluster options that the controller uses, as of the last decision. */
 final class Settings {
   private static final long RECHECK_MS = 15 * 60_000L;
   private static final int MAX_FENCING_ATTEMPTS = 10;
@@ -21,7 +21,7 @@ final class Settings {
     return options.startFailureIsFatal;
   }
 
-  /** How long messages may take in addition to an action's own time, in ms. */
+  /** Returns the allowance for message latency that is added to an action's timeout, in ms. */
   long clusterDelayMs() {
     return Durations.interval(options.clusterDelay).orElse(60_000);
   }
@@ -30,12 +30,12 @@ final class Settings {
     return Durations.interval(options.fencingTimeout).orElse(60_000);
   }
 
-  /** How long to gather events before a decision, in ms. */
+  /** Returns how long to batch events before a decision, in ms. */
   long transitionDelayMs() {
     return Durations.interval(options.texts.get("transition-delay")).orElse(0);
   }
 
-  /** After which time an idle cluster decides anew, in ms; 0 for never. */
+  /** Returns the interval at which an idle cluster is re-evaluated, in ms; 0 for never. */
   long recheckMs() {
     return Durations.interval(options.texts.get("cluster-recheck-interval")).orElse(RECHECK_MS);
   }

@@ -3,7 +3,7 @@ package io.rulemaker.engine.control;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One step of the controller: its time, and its effects so far. */
+/** One step of the controller: its time and the effects collected so far. */
 final class Step {
   private final long nowMs;
   private final List<Effect> effects = new ArrayList<>();

@@ -4,19 +4,22 @@ import io.rulemaker.engine.cib.Element;
 import java.util.Optional;
 
 /**
- * A change of the configuration that is undone unless a client confirms it. It is written as
- * attributes of the root of the configuration, so that every later leader knows it.
+ * A configuration change that is reverted unless a client confirms it. It is stored as attributes
+ * of the CIB root, so that every later leader sees it.
  *
- * @param before the version that it changed, {@code A.E} ({@code admin_epoch} and {@code epoch})
- * @param after the version that it made
- * @param untilMs when it is undone, ms since the epoch
+ * @param before the version before the change, as {@code A.E} ({@code admin_epoch} and {@code
+ *     epoch})
+ * @param after the version that the change produced
+ * @param untilMs when it will be reverted, in ms since the Unix epoch
  */
 public record UnconfirmedChange(String before, String after, long untilMs) {
   private static final String BEFORE = "unconfirmed-before";
   private static final String AFTER = "unconfirmed-change";
   private static final String UNTIL = "unconfirmed-until";
 
-  /** Reads it from the root of a document; damaged attributes count as missing. */
+  /**
+   * Reads the unconfirmed change from the CIB root. Malformed attributes are treated as missing.
+   */
   public static Optional<UnconfirmedChange> of(Element cib) {
     if (cib == null || cib.get(BEFORE) == null || cib.get(AFTER) == null) {
       return Optional.empty();
@@ -27,18 +30,18 @@ public record UnconfirmedChange(String before, String after, long untilMs) {
         : Optional.empty();
   }
 
-  /** Writes it to the root of a document. */
+  /** Writes this change to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(BEFORE, before).set(AFTER, after).set(UNTIL, Long.toString(untilMs));
   }
 
-  /** Copies it from the root of one document to that of another. */
+  /** Copies the unconfirmed change from the root of one CIB to that of another. */
   public static void copy(Element from, Element to) {
     remove(to);
     of(from).ifPresent(change -> change.writeTo(to));
   }
 
-  /** Removes it from the root of a document, because it is confirmed or undone. */
+  /** Removes the unconfirmed change from the CIB root, once it has been confirmed or reverted. */
   public static void remove(Element cib) {
     cib.set(BEFORE, null).set(AFTER, null).set(UNTIL, null);
   }

@@ -7,22 +7,23 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The nodes that may run something. Their names are an attribute of the root of the configuration,
- * so that they are replicated with it on the disks of a quorum, and the newest copy counts. A node
- * is named before it gets its first order, and until it is known to be down.
+ * Tracks the nodes that may be running resources. The list is an attribute of the CIB root, so it
+ * is persisted on a quorum along with the configuration, and the newest copy takes precedence. A
+ * node is listed before it receives its first action, and stays listed until it is known to be
+ * down.
  */
 public final class UpNodes {
   private static final String NAMES = "nodes-up";
 
   private UpNodes() {}
 
-  /** The nodes that a document names; none if it was written before nodes were named. */
+  /** Returns the nodes listed in a CIB; empty if the CIB predates this attribute. */
   public static Set<String> of(Element cib) {
     String names = cib == null ? null : cib.get(NAMES);
     return names == null || names.isEmpty() ? Set.of() : new TreeSet<>(List.of(names.split(" ")));
   }
 
-  /** Names these nodes, and no others. */
+  /** Replaces the list with the given nodes. */
   public static void write(Element cib, Collection<String> names) {
     cib.set(NAMES, String.join(" ", new TreeSet<>(names)));
   }

@@ -7,14 +7,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The members whose votes are expected (L-33). They are attributes of the root of the
- * configuration, so that they are replicated with it, and the newest copy counts.
+ * The members whose votes are expected (L-33). They are stored as attributes of the CIB root, so
+ * that they are replicated with the configuration and the newest copy takes precedence.
  *
- * <p>While they change, a partition needs a quorum of the previous voters as well. Otherwise the
- * members that know of the change and those that do not could be quorate at once.
+ * <p>During a change, a partition needs a quorum of both the new and the previous voters. Otherwise
+ * the members that have seen the change and those that have not could both have quorum at the same
+ * time.
  *
  * @param members the voters
- * @param before the previous voters, until a quorum knows of the change; null for none
+ * @param before the previous voters, until a quorum has the change; null if no change is in
+ *     progress
  */
 public record Voters(Set<String> members, Set<String> before) {
   private static final String NOW = "expected-voters";
@@ -27,9 +29,9 @@ public record Voters(Set<String> members, Set<String> before) {
   }
 
   /**
-   * Reads the voters from the root of a configuration.
+   * Reads the voters from the CIB root.
    *
-   * @param all the voters if it names none
+   * @param all the members, which are the voters if the CIB lists none
    */
   public static Voters of(Element cib, Set<String> all) {
     String now = cib == null ? null : cib.get(NOW);
@@ -38,30 +40,30 @@ public record Voters(Set<String> members, Set<String> before) {
         now == null ? all : known(now, all), before == null ? null : known(before, all));
   }
 
-  /** The voters that are named and still on the members list. */
+  /** Returns the listed voters that are witnesses or are still on the member list. */
   private static Set<String> known(String names, Collection<String> all) {
     Set<String> known = new TreeSet<>(List.of(names.split(" ")));
     known.removeIf(name -> !all.contains(name) && !isWitness(name));
     return known;
   }
 
-  /** The name by which the witness with this identity counts as a voter. */
+  /** Returns the voter name of the witness with the given identity. */
   public static String witness(String identity) {
     return WITNESS + identity;
   }
 
-  /** Whether a name is that of a witness, which has a vote and is no member. */
+  /** Returns whether a voter name denotes a witness, which has a vote but is not a member. */
   public static boolean isWitness(String name) {
     return name.startsWith(WITNESS);
   }
 
-  /** Whether a witness has a vote, or had it before the change under way. */
+  /** Returns whether a witness has a vote, or had one before the change in progress. */
   public boolean haveWitness() {
     return members.stream().anyMatch(Voters::isWitness)
         || (before != null && before.stream().anyMatch(Voters::isWitness));
   }
 
-  /** The members that have a vote, or had one before the change under way. */
+  /** Returns the members that have a vote, or had one before the change in progress. */
   public Set<String> memberNames() {
     Set<String> names = new TreeSet<>(members);
     names.addAll(before == null ? Set.of() : before);
@@ -69,18 +71,18 @@ public record Voters(Set<String> members, Set<String> before) {
     return names;
   }
 
-  /** Writes the voters to the root of a configuration. */
+  /** Writes the voters to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(NOW, String.join(" ", new TreeSet<>(members)));
     cib.set(BEFORE, before == null ? null : String.join(" ", new TreeSet<>(before)));
   }
 
-  /** Returns other voters; the change has to be {@link #settled} later. */
+  /** Begins a change to the given voters. The change must be {@link #settled} later. */
   public Voters changedTo(Collection<String> others) {
     return new Voters(Set.copyOf(others), members);
   }
 
-  /** Returns the voters without the previous ones, because a quorum knows of the change. */
+  /** Completes a change by dropping the previous voters, once a quorum has the change. */
   public Voters settled() {
     return new Voters(members, null);
   }

@@ -14,11 +14,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The CIB that the controller decides from, and the changes that events make in it: node states
- * (L-6), attributes, tickets, history. Each change raises the version (L-8).
+ * The CIB on which the controller bases its decisions, with the updates that events make to it:
+ * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  /** How many histories are kept for orders that may be refused; there are never as many. */
+  /**
+   * The maximum number of histories saved for actions that may be rejected; not reached in
+   * practice.
+   */
   private static final int REMEMBERED = 20_000;
 
   private final Map<TransitionKey, Element> remembered =
@@ -35,9 +38,9 @@ final class WorkingCib {
   private final StatusDocument status;
 
   /**
-   * Takes a document over; it is changed in place from now on.
+   * Takes ownership of a CIB, which is then modified in place.
    *
-   * @param cib upgraded to the newest schema
+   * @param cib the CIB, upgraded to the newest schema
    */
   WorkingCib(Element cib) {
     this.cib = cib;
@@ -57,22 +60,22 @@ final class WorkingCib {
     return CibVersion.of(cib);
   }
 
-  /** Keeps a history as it is before an order changes it. */
+  /** Saves a copy of a history before an action changes it. */
   void remember(TransitionKey key, Element history) {
     remembered.put(key, history.copy());
   }
 
-  /** Returns the history from before an order; null if it is not known. */
+  /** Removes and returns the history saved before an action, or null if there is none. */
   Element recall(TransitionKey key) {
     return remembered.remove(key);
   }
 
-  /** Raises the version for a change of the status. */
+  /** Increments the version after a status change. */
   void statusChanged() {
     version().afterStatusChange().writeTo(cib);
   }
 
-  /** Replaces the configuration, and records origin and time in the document. */
+  /** Replaces the configuration and records the origin and time of the change in the CIB. */
   void replaceConfiguration(Element configuration, String origin, Instant time)
       throws CibException {
     Element old = cib.child("configuration");
@@ -93,14 +96,14 @@ final class WorkingCib {
           status.nodeStates().stream()
               .noneMatch(s -> node.equals(s.get("uname")) && "member".equals(s.get("join")));
       if (gone) {
-        status.drop(node); // else it would be shown, and fenced, for ever
+        status.drop(node); // otherwise it would be displayed, and fenced, forever
       }
     }
   }
 
   /**
-   * Gives node states the ids that the configuration has now, for example after an import. With an
-   * old id a node would count as never seen, and be fenced repeatedly.
+   * Updates node states to the currently configured node IDs, for example after an import. With an
+   * old ID, a node would count as never seen and be fenced repeatedly.
    */
   private void followConfiguredIds() {
     Set<String> taken = new LinkedHashSet<>();
@@ -120,7 +123,8 @@ final class WorkingCib {
     for (Element state : status.nodeStates()) {
       String name = state.get("uname");
       if (status.configuredId(name) == null && taken.contains(state.id())) {
-        status.drop(name); // else it would count as the state of the node that has the id
+        status.drop(
+            name); // otherwise it would be mistaken for the state of the node that now has this ID
       }
     }
   }
@@ -136,7 +140,7 @@ final class WorkingCib {
     return names;
   }
 
-  /** Sets the leader and its feature set; returns whether it is another leader. */
+  /** Sets the leader and its feature set, and returns whether the leader changed. */
   boolean setLeader(String node, String featureSet) {
     String id = member(node).id();
     boolean other = !id.equals(cib.get("dc-uuid"));
@@ -160,24 +164,24 @@ final class WorkingCib {
   }
 
   /**
-   * The state of a node. A node that is not configured is not added to the configuration: the
-   * machine of that name may belong to another cluster, and would be fenced.
+   * Returns the state of a node. An unconfigured node is not added to the configuration, because a
+   * machine with that name may belong to another cluster and would be fenced.
    */
   Element nodeState(String node) {
     return status.nodeState(node);
   }
 
-  /** The state of a member, which is added to the configuration if it is new. */
+  /** Returns the state of a member, adding the member to the configuration if it is new. */
   private Element member(String node) {
     return status.nodeStateOfUser(node);
   }
 
   /**
-   * Notes that a node is a member.
+   * Records that a node is a member.
    *
-   * @param history a state with what the node remembers; null if it remembers nothing, so that it
-   *     is probed
-   * @return whether it was none before; under a new leader the others were members all along
+   * @param history the state that the node retained; null if it has none, in which case it is
+   *     probed
+   * @return whether the node has newly joined, rather than remained a member across a leader change
    */
   boolean join(String node, Element history, long nowSeconds) {
     Element state = member(node);
@@ -186,7 +190,7 @@ final class WorkingCib {
     if (history != null) {
       status.remember(state, history);
     }
-    // Under a new leader a member keeps the time when it joined.
+    // Across a leader change, a member keeps its original join time.
     String known = history == null || away ? "" : history.get("in_ccm", "");
     boolean stayed = known.matches("[1-9]\\d+");
     String since = stayed ? known : Long.toString(nowSeconds);
@@ -195,11 +199,14 @@ final class WorkingCib {
     return !stayed;
   }
 
-  /** Notes that an executor is there, without a known past; connecting to it may be tried again. */
+  /**
+   * Records that an executor has joined with unknown history, and allows its connection to be
+   * retried.
+   */
   void remoteJoined(String node) {
     Element state = status.nodeState(node, node);
     status.forget(state);
-    state.set("expected", null); // it may have been fenced, and is not down any more
+    state.set("expected", null); // it may have been fenced, but is no longer down
     if (state.has("node_fenced")) {
       state.set("node_fenced", "0");
     }
@@ -208,10 +215,10 @@ final class WorkingCib {
   }
 
   /**
-   * Notes that an executor is out of touch. It counts as if each member had failed to connect to
-   * it, so that its resources need not wait for these attempts.
+   * Records that an executor is unreachable, as if every member had failed to connect to it, so
+   * that recovery of its resources need not wait for those attempts.
    *
-   * @param unknown whether it is unknown what it runs; then it counts as never seen, and is fenced
+   * @param unknown whether its resources are unknown; if so, it counts as never seen and is fenced
    */
   void remoteLost(String node, boolean unknown, long nowSeconds) {
     if (unknown) {
@@ -226,8 +233,8 @@ final class WorkingCib {
   }
 
   /**
-   * Notes that a node vanished. It is marked as expected to stay, so that it is fenced, even if it
-   * had asked to leave: it may still run the resources that it was to stop.
+   * Records that a node was lost. It is marked as an expected member so that it is fenced, even if
+   * it had requested shutdown, because it may still be running the resources that it was to stop.
    */
   void lose(String node) {
     StatusDocument.setTransientAttribute(member(node), "shutdown", null);
@@ -235,14 +242,14 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Notes that a node left in order, or is known to run nothing. */
+  /** Records that a node shut down gracefully or is known to be running no resources. */
   void takeDown(Element state) {
     HistoryEffects.takeDown(status, state);
     state.set("in_ccm", "0").set("crmd", "0");
     statusChanged();
   }
 
-  /** The state of the node with that id; null if there is none. */
+  /** Returns the state of the node with the given ID, or null if there is none. */
   Element stateWithId(String id) {
     for (Element state : status.nodeStates()) {
       if (id.equals(state.id())) {
@@ -276,7 +283,7 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Changes a ticket; null leaves a value as it is. The time of a grant is kept. */
+  /** Updates a ticket; a null value is left unchanged. A grant also records its time. */
   void setTicket(String ticket, Boolean granted, Boolean standby, long nowSeconds) {
     Element state = status.ticketState(ticket);
     if (granted != null) {
@@ -291,18 +298,24 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Clears history (L-39), see {@link HistoryCleaner#clear}. */
+  /** Clears history (L-39); see {@link HistoryCleaner#clear}. */
   void clearHistory(String resource, String node, boolean failuresOnly) {
     new HistoryCleaner(cib, status).clear(resource, node, failuresOnly);
     statusChanged();
   }
 
-  /** Whether a recorded resource is configured: itself, by its bundle, or as a connection. */
+  /**
+   * Returns whether a resource in the history is configured: directly, as part of a bundle, or as a
+   * connection.
+   */
   boolean isConfigured(String instance) {
     return new HistoryCleaner(cib, status).isConfigured(instance);
   }
 
-  /** Has stopped what may run and is not configured, see {@link HistoryCleaner#stopUnprobed}. */
+  /**
+   * Causes unconfigured resources that may be running to be stopped; see {@link
+   * HistoryCleaner#stopUnprobed}.
+   */
   void stopUnprobed(long nowSeconds) {
     new HistoryCleaner(cib, status).stopUnprobed(nowSeconds);
   }

@@ -6,14 +6,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Statements for access control (L-37): {@code role ID RIGHT WHAT…}, {@code acl_target USER ROLE…},
- * {@code acl_group GROUP ROLE…}, and the former {@code user USER role:ROLE… RIGHT WHAT…}.
+ * Reads and writes access control statements (L-37): {@code role ID RIGHT WHAT…}, {@code acl_target
+ * USER ROLE…}, {@code acl_group GROUP ROLE…}, and the legacy {@code user USER role:ROLE… RIGHT
+ * WHAT…}.
  */
 final class AclStatements {
   private static final String NEXT = " \\\n\t";
   private static final Set<String> RIGHTS = Set.of("read", "write", "deny");
 
-  /** The meaning of shortcuts without a name. */
+  /** The XPath for each shortcut that takes no name. */
   private static final Map<String, String> WHOLE =
       Map.of(
           "cib", "/cib",
@@ -23,7 +24,7 @@ final class AclStatements {
           "nodeattr", "//nodes/node/instance_attributes",
           "nodeutil", "//nodes/node/utilization");
 
-  /** The meaning of shortcuts with a name: {@code %s} is the name. */
+  /** The XPath for each shortcut that takes a name, which replaces {@code %s}. */
   private static final Map<String, String> NAMED =
       Map.of(
           "property", "//crm_config/cluster_property_set/nvpair[@name='%s']",
@@ -35,7 +36,7 @@ final class AclStatements {
           "params", "//primitive[@id='%s']/instance_attributes",
           "utilization", "//primitive[@id='%s']/utilization");
 
-  /** The words for the target of a permission, and the attributes for them. */
+  /** Maps the keywords for a permission's target to XML attributes. */
   private static final Map<String, String> ATTRIBUTES =
       Map.of(
           "xpath", "xpath",
@@ -103,7 +104,10 @@ final class AclStatements {
     }
   }
 
-  /** Moves the rights of a user to a new role, because today only roles have rights. */
+  /**
+   * Reads a legacy {@code user} statement. The user's own rights move to a generated role, because
+   * only roles have rights in the current schema.
+   */
   private void user(String id) throws EditException {
     Element target = new Element("acl_target").set("id", id);
     while (words.peek().startsWith("role:")) {
@@ -125,7 +129,10 @@ final class AclStatements {
     return members;
   }
 
-  /** A user or group may have the same id as another element. */
+  /**
+   * Adds or replaces a user or group. It is matched by tag and ID, because it may share its ID with
+   * another element.
+   */
   private void put(Element fresh) {
     Element acls = sections.configuration().childOrNew("acls");
     Element replaced =
@@ -136,7 +143,7 @@ final class AclStatements {
     sections.put(fresh, replaced);
   }
 
-  /** Returns the statement for an element; null if there is none. */
+  /** Returns the statement for an ACL element. */
   static String write(Element acl) {
     StringBuilder out = new StringBuilder();
     for (Element child : acl.children()) {

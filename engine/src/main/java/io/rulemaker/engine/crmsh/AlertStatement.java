@@ -4,8 +4,9 @@ import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
 
 /**
- * {@code alert ID PATH [attributes …] [meta …] [select [nodes|fencing|resources|attributes { NAME…
- * }]…] [to [{] VALUE [attributes …] [meta …] [}]]…}, read and written (L-36, L-40).
+ * Reads and writes the statement {@code alert ID PATH [attributes …] [meta …] [select
+ * [nodes|fencing|resources|attributes { NAME… }]…] [to [{] VALUE [attributes …] [meta …] [}]]…}
+ * (L-36, L-40).
  */
 final class AlertStatement {
   private static final String NEXT = " \\\n\t";
@@ -67,7 +68,7 @@ final class AlertStatement {
     }
   }
 
-  /** The statement of an element. */
+  /** Returns the statement for an alert element. */
   static String write(Element alert, BlockText blocks) {
     StringBuilder out = new StringBuilder("alert ").append(alert.id()).append(' ');
     out.append(BlockText.quoted(alert.get("path", "")));

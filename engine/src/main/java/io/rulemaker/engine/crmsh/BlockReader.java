@@ -9,7 +9,7 @@ import java.util.Map;
  * NAME=VALUE…}.
  */
 final class BlockReader {
-  /** The tag of the block that a keyword begins. */
+  /** Maps each keyword to the tag of the block that it introduces. */
   static final Map<String, String> TAGS =
       Map.of(
           "params", "instance_attributes",
@@ -38,7 +38,7 @@ final class BlockReader {
     return false;
   }
 
-  /** Reads the contents of a block, and adds it to its owner. It may be empty. */
+  /** Reads the contents of a block, which may be empty, and adds the block to its owner. */
   Element read(Element owner, String tag, String wantedId) throws EditException {
     Element block = new Element(tag);
     String reference = words.takePair("$id-ref");
@@ -64,7 +64,10 @@ final class BlockReader {
     return owner.add(block);
   }
 
-  /** {@code NAME=VALUE}, or with an id for references: {@code $[ID:]NAME=VALUE}. */
+  /**
+   * Reads {@code NAME=VALUE}, or {@code $[ID:]NAME=VALUE} for a pair with an ID that others can
+   * reference.
+   */
   private Element pair(String block) throws EditException {
     String[] pair = words.nextPair();
     if (!pair[0].startsWith("$")) {
@@ -74,7 +77,10 @@ final class BlockReader {
     return pair(ids.of(names[0]), names[names.length - 1], pair[1]);
   }
 
-  /** {@code @ID[:NAME]}: refers to the value with this id, perhaps under another name. */
+  /**
+   * Parses {@code @ID[:NAME]}, a reference to the pair with that ID, optionally under a different
+   * name.
+   */
   private static Element reference(String word) {
     String[] names = word.substring(1).split(":", 2);
     return new Element("nvpair")

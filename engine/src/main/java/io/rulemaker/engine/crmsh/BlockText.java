@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Blocks of values and rules as text. */
+/** Formats value blocks and rules in crmsh syntax. */
 final class BlockText {
   private final Set<String> referenced;
 
@@ -13,7 +13,7 @@ final class BlockText {
     this.referenced = referenced;
   }
 
-  /** A block with its keyword. */
+  /** Formats a block, preceded by its keyword. */
   String of(String keyword, Element block) {
     if (block.has("id-ref")) {
       return keyword + " " + pair("$id-ref", block.get("id-ref"));
@@ -22,9 +22,9 @@ final class BlockText {
   }
 
   /**
-   * Score, rule and values of a block, each with a blank before.
+   * Formats the score, rule and values of a block, each preceded by a space.
    *
-   * @param valuesOnly neither score nor rule
+   * @param valuesOnly whether to omit the score
    */
   String inside(Element block, boolean valuesOnly) {
     StringBuilder out = new StringBuilder();
@@ -46,14 +46,17 @@ final class BlockText {
     return out.toString();
   }
 
-  /** Returns {@code $id=} with a blank before if an element refers to it; otherwise nothing. */
+  /**
+   * Returns {@code $id=} and the element's ID, preceded by a space, if the element is referenced;
+   * otherwise an empty string.
+   */
   String idIfReferenced(Element element) {
     return element.id() != null && referenced.contains(element.id())
         ? " " + pair("$id", element.id())
         : "";
   }
 
-  /** A rule behind its keyword, with a blank before. */
+  /** Formats the part of a rule that follows its keyword, preceded by a space. */
   String rule(Element rule) {
     if (rule.has("id-ref")) {
       return " " + pair("$id-ref", rule.get("id-ref"));
@@ -102,7 +105,7 @@ final class BlockText {
     return spec == null ? "" : attributes(spec, Set.of("id"));
   }
 
-  /** The attributes of an element, each with a blank before. */
+  /** Formats the attributes of an element, each preceded by a space. */
   static String attributes(Element element, Set<String> without) {
     StringBuilder out = new StringBuilder();
     element.forEachAttribute(
@@ -118,7 +121,7 @@ final class BlockText {
     return name + "=" + quoted(value);
   }
 
-  /** A word, in quotes if it needs them. */
+  /** Returns a word, quoted if necessary. */
   static String quoted(String word) {
     boolean plain =
         !word.isEmpty() && word.chars().noneMatch(c -> c <= ' ' || "\"'\\".indexOf(c) >= 0);

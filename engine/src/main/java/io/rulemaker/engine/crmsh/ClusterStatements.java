@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Options, defaults, nodes, tags, fencing levels and alerts. */
+/** Applies crmsh statements for options, defaults, nodes, tags, fencing levels and alerts. */
 final class ClusterStatements {
   private final Sections sections;
   private final StatementWords words;
@@ -37,8 +37,8 @@ final class ClusterStatements {
   }
 
   /**
-   * Merges values into the set with that id, or the usual one; a set with a rule is replaced as a
-   * whole.
+   * Merges values into the set with the given id, or into the default set. If the existing or the
+   * new set has a rule, the whole set is replaced.
    */
   private void options(String section, String tag, String usualId) throws EditException {
     Element owner = sections.configuration().childOrNew(section);
@@ -69,7 +69,10 @@ final class ClusterStatements {
     return Scores.isBeforeColon(word) ? Scores.withoutColon(word) : word;
   }
 
-  /** Returns the set to change; null for a new one, such as a set with a rule and without id. */
+  /**
+   * Returns the set to modify, or null if a new set is needed, for example for a set with a rule
+   * and no id.
+   */
   private Element find(Element owner, String tag, String id, String usualId) {
     List<Element> blocks = owner.children(tag);
     String wanted = id == null ? usualId : id;
@@ -79,7 +82,7 @@ final class ClusterStatements {
     if (id != null || named != null && !ruled && named.child("rule") == null) {
       return named;
     }
-    // Sets of cluster options belong to agents, but any set of defaults will do.
+    // Other sets of cluster options belong to agents, but any set of defaults can be reused.
     return ruled || tag.equals("cluster_property_set")
         ? null
         : blocks.stream()
@@ -105,7 +108,7 @@ final class ClusterStatements {
     existing.set("score", fresh.has("score") ? fresh.get("score") : existing.get("score"));
   }
 
-  /** {@code node [ID:] NAME[:TYPE] [attributes …] [utilization …]}. */
+  /** Applies {@code node [ID:] NAME[:TYPE] [attributes …] [utilization …]}. */
   private void node() throws EditException {
     String id = words.takePair("$id");
     if (Scores.isBeforeColon(words.peek())) {
@@ -136,7 +139,7 @@ final class ClusterStatements {
     sections.put(fresh, existing);
   }
 
-  /** {@code tag ID[:] THING…}. */
+  /** Applies {@code tag ID[:] THING…}. */
   private void tag() throws EditException {
     String id = withoutColon(words.next("the id"));
     Element replaced = sections.replaced(words, id, "tag");
@@ -147,7 +150,7 @@ final class ClusterStatements {
     sections.put(tag, replaced);
   }
 
-  /** {@code fencing_topology [TARGET:] DEVICES… …}: replaces all levels. */
+  /** Applies {@code fencing_topology [TARGET:] DEVICES… …}, which replaces all fencing levels. */
   private void fencingTopology() throws EditException {
     Map<String, List<String>> levels = new LinkedHashMap<>();
     String target = null;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Reads location, colocation, order and ticket constraints. */
+/** Parses location, colocation, ordering and ticket constraints. */
 final class ConstraintReader {
   private static final Set<String> KINDS = Set.of("Mandatory", "Optional", "Serialize");
 
@@ -21,7 +21,7 @@ final class ConstraintReader {
     this.ids = ids;
   }
 
-  /** {@code location ID RESOURCE [NAME=VALUE…] SCORE: NODE}, or {@code … rule …}. */
+  /** Parses {@code location ID RESOURCE [NAME=VALUE…] SCORE: NODE} or the {@code … rule …} form. */
   Element location(String id) throws EditException {
     Element location = new Element("rsc_location").set("id", ids.of(id));
     resources(location, id);
@@ -63,7 +63,9 @@ final class ConstraintReader {
     return score;
   }
 
-  /** {@code colocation ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE]}, or sets. */
+  /**
+   * Parses {@code colocation ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE]} or the resource set form.
+   */
   Element colocation(String id) throws EditException {
     Element colocation = new Element("rsc_colocation").set("id", ids.of(id));
     colocation.set("score", score());
@@ -79,7 +81,7 @@ final class ConstraintReader {
     return colocation;
   }
 
-  /** {@code order ID [KIND:] FIRST[:ACTION] THEN[:ACTION]}, or sets. */
+  /** Parses {@code order ID [KIND:] FIRST[:ACTION] THEN[:ACTION]} or the resource set form. */
   Element order(String id) throws EditException {
     Element order = new Element("rsc_order").set("id", ids.of(id));
     if (Scores.isBeforeColon(words.peek())) {
@@ -112,7 +114,7 @@ final class ConstraintReader {
     return score.equals("0") ? "Optional" : "Mandatory";
   }
 
-  /** {@code rsc_ticket ID TICKET: RESOURCE[:ROLE]… [loss-policy=]}. */
+  /** Parses {@code rsc_ticket ID TICKET: RESOURCE[:ROLE]… [loss-policy=]}. */
   Element ticket(String id) throws EditException {
     String ticket = words.next("the ticket");
     if (!Scores.isBeforeColon(ticket)) {
@@ -138,7 +140,7 @@ final class ConstraintReader {
     words.end();
   }
 
-  /** A resource with a role or an action behind a colon; that is null if there is none. */
+  /** A resource name and the role or action after its colon; the suffix is null if absent. */
   private record Name(String resource, String suffix) {
     void writeTo(Element constraint, String attribute, String suffixAttribute) {
       constraint.set(attribute, resource).set(suffixAttribute, suffix);
@@ -146,9 +148,9 @@ final class ConstraintReader {
   }
 
   /**
-   * Resources in one set.
+   * A parsed resource set.
    *
-   * @param bracket 0, {@code (} or {@code [}
+   * @param bracket the opening bracket, {@code (} or {@code [}; 0 if there is none
    * @param attributes the attributes between the brackets
    */
   private record ResourceSet(char bracket, List<Name> names, Map<String, String> attributes) {
@@ -166,8 +168,8 @@ final class ConstraintReader {
   }
 
   /**
-   * The resources up to the first {@code NAME=VALUE} or, if they begin with a brace, up to the
-   * closing one. A new set begins with a bracket, and where the role or action changes.
+   * Parses resource sets up to the first {@code NAME=VALUE} or, if they start with a brace, up to
+   * the closing brace. A new set starts at each bracket and wherever the role or action changes.
    */
   private List<ResourceSet> sets() throws EditException {
     List<ResourceSet> sets = new ArrayList<>();
@@ -201,7 +203,7 @@ final class ConstraintReader {
     return sets;
   }
 
-  /** A word, with the brackets around it apart. */
+  /** Splits a word into tokens, with each bracket as a separate token. */
   private static List<String> tokens(String word) {
     return List.of(word.replaceAll("([(\\[{)\\]}])", " $1 ").strip().split(" +"));
   }

@@ -4,7 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import java.util.Objects;
 import java.util.Set;
 
-/** Constraints as text. */
+/** Formats constraints as crmsh statements. */
 final class ConstraintText {
   private static final Set<String> WRITTEN_APART =
       Set.of(
@@ -29,7 +29,7 @@ final class ConstraintText {
     this.blocks = blocks;
   }
 
-  /** The statement; null if this is no constraint. */
+  /** Returns the statement for a constraint, or null if the element is not a constraint. */
   String of(Element constraint) {
     return switch (constraint.name()) {
       case "rsc_location" -> location(constraint);
@@ -94,7 +94,7 @@ final class ConstraintText {
     for (Element set : constraint.children("resource_set")) {
       boolean any = "false".equals(set.get("require-all"));
       boolean parallel = "false".equals(set.get("sequential"));
-      // Without brackets the set would be read as a part of the one before.
+      // Without brackets, this set would be parsed as part of the previous one.
       boolean apart = before != null && Objects.equals(before.get(suffix), set.get(suffix));
       String bracket = any ? "[]" : parallel || apart ? "()" : "";
       out.append(bracket.isEmpty() ? "" : " " + bracket.charAt(0));

@@ -40,7 +40,10 @@ public final class CrmshLoader {
           "acl_group",
           "xml");
 
-  /** Words of crmsh scripts without effect here: all changes are sent together at the end. */
+  /**
+   * Keywords of crmsh scripts that are ignored, because all changes are submitted together at the
+   * end.
+   */
   private static final Set<String> IDLE =
       Set.of("crm", "configure", "show", "commit", "verify", "up", "end", "quit", "exit", "bye");
 
@@ -50,28 +53,31 @@ public final class CrmshLoader {
   private final Sections sections;
 
   /**
-   * Begins.
+   * Creates a loader.
    *
-   * @param configuration the element {@code <configuration>}, which is changed
-   * @param mayReplace whether existing elements may be replaced; otherwise that is refused
+   * @param configuration the {@code <configuration>} element, which is modified in place
+   * @param mayReplace whether existing elements may be replaced; if false, replacing one is an
+   *     error
    */
   public CrmshLoader(Element configuration, boolean mayReplace) {
     this.sections = new Sections(configuration, mayReplace);
   }
 
-  /** Returns whether a text begins with a statement of this language. */
+  /** Returns whether the text starts with a crmsh statement. */
   public static boolean understands(String text) {
     String first = Lexer.firstWord(text);
     return VERBS.contains(first) || CONSTRAINTS.contains(first) || IDLE.contains(first);
   }
 
-  /** The section of a configuration that elements with a tag belong to; null if there is none. */
+  /**
+   * Returns the configuration section that holds elements with this XML tag, or null if none does.
+   */
   public static String sectionOf(String tag) {
     return Sections.of(tag);
   }
 
   /**
-   * Applies all statements of a text. Their order has no effect, except around a {@code delete}.
+   * Applies all statements in the text. Statement order matters only relative to a {@code delete}.
    */
   public void load(String text) throws EditException {
     List<Statement> together = new ArrayList<>();
@@ -88,8 +94,8 @@ public final class CrmshLoader {
   }
 
   /**
-   * Constraints come last. A new clone takes over the constraints of its resource, but constraints
-   * in the same text apply to the resource that they name.
+   * Applies the statements, constraints last. A new clone inherits the existing constraints of its
+   * resource, but constraints in the same text must apply to the resource they name.
    */
   private void loadTogether(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);
@@ -111,7 +117,7 @@ public final class CrmshLoader {
     carryOut(new StatementWords(statement.line(), statement.words()), statement.raw());
   }
 
-  /** Applies one statement that is split into words already. */
+  /** Applies one statement that has already been split into words. */
   public void statement(List<String> words) throws EditException {
     carryOut(new StatementWords(0, words), String.join(" ", words));
   }

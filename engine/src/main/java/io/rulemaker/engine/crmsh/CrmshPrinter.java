@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes a configuration in the crmsh language. Elements that this language cannot express exactly
- * are written as {@code xml <…>}: reading the text gives the same configuration, except for ids
- * that operators do not see.
+ * Formats a configuration in crmsh syntax. Elements that the syntax cannot express exactly are
+ * written as {@code xml <…>}, so parsing the output yields the same configuration, except for ids
+ * that are not visible to operators.
  */
 public final class CrmshPrinter {
   private static final List<String> OPTION_SECTIONS =
@@ -21,7 +21,7 @@ public final class CrmshPrinter {
   private final Element configuration;
   private final StatementText text;
 
-  /** Takes the element {@code <configuration>}. */
+  /** Creates a printer for a {@code <configuration>} element. */
   public CrmshPrinter(Element configuration) {
     this.configuration = configuration;
     this.text = new StatementText(referenced(configuration));
@@ -38,7 +38,7 @@ public final class CrmshPrinter {
     return ids;
   }
 
-  /** The whole configuration, a statement after the other, each ending with a newline. */
+  /** Returns the whole configuration as a sequence of newline-terminated statements. */
   public String all() {
     StringBuilder out = new StringBuilder();
     elements("nodes").forEach(node -> out.append(statement(node)));
@@ -60,7 +60,10 @@ public final class CrmshPrinter {
     return out.toString();
   }
 
-  /** Returns an element by its id, or a node by its name, with its contents; null if none. */
+  /**
+   * Formats the element with this id, or the node with this name, including its children. Returns
+   * null if there is no match.
+   */
   public String one(String id) {
     Element element = new ConfigurationTree(configuration).find(id);
     if (element == null) {
@@ -87,7 +90,10 @@ public final class CrmshPrinter {
     return found == null ? List.of() : found.children();
   }
 
-  /** Options are merged when they are read, so that each set is a statement of its own. */
+  /**
+   * Formats an options section with one statement per set, which works because options are merged
+   * on load. Falls back to XML if a set cannot be expressed exactly.
+   */
   private String options(String section) {
     StringBuilder out = new StringBuilder();
     for (Element block : elements(section)) {
@@ -100,7 +106,7 @@ public final class CrmshPrinter {
     return out.toString();
   }
 
-  /** The statement for a set of options; null if the language cannot express the set exactly. */
+  /** Returns the statement for an option set, or null if crmsh syntax cannot express it exactly. */
   private String options(String section, Element block) {
     String statement = text.of(section, block);
     Element scratch = new Element("configuration");
@@ -156,7 +162,7 @@ public final class CrmshPrinter {
       new CrmshLoader(scratch, false).load(statement);
       return true;
     } catch (EditException e) {
-      return false; // the language cannot express this
+      return false; // not expressible in crmsh syntax
     }
   }
 

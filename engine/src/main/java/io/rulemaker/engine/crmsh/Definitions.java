@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The elements that the statements of a text define. None may be defined twice, because the later
- * statement would silently replace the earlier one; and a statement may come before those for its
- * parts.
+ * Index of the elements defined by the statements of a text. Rejects duplicate definitions, because
+ * the later one would silently replace the earlier one, and lets a statement refer to members that
+ * are defined later.
  */
 final class Definitions {
   private static final Set<String> RESOURCES =
@@ -19,7 +19,7 @@ final class Definitions {
 
   private static final Set<String> OPTIONS = Set.of("property", "rsc_defaults", "op_defaults");
 
-  /** Statements whose subject is not an id that another element could have. */
+  /** Verbs whose subject is in its own namespace and cannot collide with other element ids. */
   private static final Set<String> WITH_NAMES_OF_THEIR_OWN =
       Set.of("node", "user", "acl_target", "acl_group");
 
@@ -65,7 +65,10 @@ final class Definitions {
     return List.of(WITH_NAMES_OF_THEIR_OWN.contains(verb) ? verb + " " + name : name);
   }
 
-  /** Returns names for a set of options, or for options that are merged with existing ones. */
+  /**
+   * Returns the id of an option set or, for options merged into an existing set, one name per
+   * option.
+   */
   private static List<String> optionsOf(Statement statement) {
     List<String> words = statement.words();
     String first = words.size() > 1 ? words.get(1) : "";
@@ -85,7 +88,7 @@ final class Definitions {
         .toList();
   }
 
-  /** {@code node [ID:|$id=ID] NAME[:TYPE]}. */
+  /** Extracts the node name from {@code node [ID:|$id=ID] NAME[:TYPE]}. */
   private static String nodeOf(Statement statement) {
     List<String> words = statement.words();
     String first = words.size() > 1 ? words.get(1) : "";
@@ -94,8 +97,8 @@ final class Definitions {
   }
 
   /**
-   * Returns a statement after those that define what it names, wherever they are in the text; empty
-   * if it was applied already.
+   * Returns the statement, preceded by the not yet applied statements that define the resources it
+   * refers to. Returns an empty list if the statement has already been applied.
    */
   List<Statement> openUpTo(Statement statement) {
     List<Statement> open = new ArrayList<>();

@@ -5,14 +5,14 @@ import io.rulemaker.engine.cib.Element;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Finds unused ids. */
+/** Generates unused ids. */
 final class FreshIds {
   private final Set<String> taken = new HashSet<>();
 
   /**
-   * Begins with the ids of a configuration.
+   * Reserves the ids that a configuration already uses.
    *
-   * @param replaced an element whose ids are free again; null if there is none
+   * @param replaced an element being replaced, whose ids may be reused; null if there is none
    */
   FreshIds(Element configuration, Element replaced) {
     collect(configuration, replaced);
@@ -31,7 +31,10 @@ final class FreshIds {
     }
   }
 
-  /** The wanted id, or that with a number behind, {@code -0}, {@code -1} … */
+  /**
+   * Reserves and returns the requested id, with a suffix ({@code -0}, {@code -1}, …) if it is
+   * taken.
+   */
   String of(String wanted) {
     String id = wanted;
     for (int n = 0; !taken.add(id); n++) {

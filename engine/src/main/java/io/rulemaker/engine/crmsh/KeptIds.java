@@ -4,14 +4,14 @@ import io.rulemaker.engine.admin.ConfigurationTree;
 import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
-/** Keeps the ids of elements when a printed text is edited and read again. */
+/** Preserves element ids when a printed configuration is edited and parsed again. */
 public final class KeptIds {
   private KeptIds() {}
 
   /**
-   * Gives unchanged elements their former ids, so that an edit changes only what was edited.
+   * Restores the previous ids of unchanged elements, so that an edit affects only what was edited.
    *
-   * @param fresh the configuration from the text; changed
+   * @param fresh the configuration parsed from the edited text; modified in place
    * @param before the configuration that was printed
    */
   public static void restore(Element fresh, Element before) {

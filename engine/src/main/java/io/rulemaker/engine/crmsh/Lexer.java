@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Splits text into statements: one a line, continued after a backslash; lines that begin with
- * {@code #} are comments; quotes keep words together. It removes the prompt and command that are
- * often published with a statement, as in {@code crm(live)configure# primitive …} and {@code crm
+ * Splits text into statements, one per line. A trailing backslash continues a line, lines that
+ * start with {@code #} are comments, and quotes group words. Strips the prompt and command that
+ * often precede a published statement, as in {@code crm(live)configure# primitive …} and {@code crm
  * configure primitive …}.
  */
 public final class Lexer {
@@ -35,7 +35,7 @@ public final class Lexer {
     this.text = text;
   }
 
-  /** The first word of the first statement; empty if there is none. */
+  /** Returns the first word of the first statement, or an empty string if there is none. */
   public static String firstWord(String text) {
     return text.lines()
         .map(String::strip)
@@ -77,7 +77,7 @@ public final class Lexer {
     return statements;
   }
 
-  /** Skips comments between the lines of a statement, too. */
+  /** Advances to the continuation line, skipping any comment lines in between. */
   private void continueOnNextLine() {
     do {
       skipLine();
@@ -103,12 +103,15 @@ public final class Lexer {
     startAt = at;
   }
 
-  /** Web pages indent with non-breaking spaces. */
+  /** Also accepts non-breaking spaces, which appear in text copied from web pages. */
   private static boolean isBlank(char c) {
     return Character.isWhitespace(c) || Character.isSpaceChar(c);
   }
 
-  /** Returns whether only blanks, or a comment after them, follow a backslash in its line. */
+  /**
+   * Returns whether the backslash is followed on its line only by whitespace and an optional
+   * comment.
+   */
   private boolean continues() {
     int next = at + 1;
     while (next < text.length() && text.charAt(next) != '\n' && isBlank(text.charAt(next))) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Reads primitives, templates, groups, clones and bundles. */
+/** Parses primitives, templates, groups, clones and bundles. */
 final class ResourceReader {
   private static final Set<String> OPERATION_ATTRIBUTES =
       Set.of(
@@ -33,7 +33,7 @@ final class ResourceReader {
     this.blocks = new BlockReader(words, ids);
   }
 
-  /** {@code primitive ID AGENT|@TEMPLATE …} and {@code rsc_template ID AGENT …}. */
+  /** Parses {@code primitive ID AGENT|@TEMPLATE …} and {@code rsc_template ID AGENT …}. */
   Element primitive(String tag, String id) throws EditException {
     Element primitive = new Element(tag).set("id", ids.of(id));
     String agent = words.next("the agent, such as ocf:heartbeat:IPaddr2,");
@@ -58,7 +58,7 @@ final class ResourceReader {
   }
 
   private void setAgent(Element primitive, String text) throws EditException {
-    // An agent without class and provider is one of ocf:heartbeat.
+    // Class and provider default to ocf:heartbeat.
     String full = text.contains(":") ? text : "ocf:heartbeat:" + text;
     try {
       AgentId agent = AgentId.parse(full);
@@ -77,7 +77,7 @@ final class ResourceReader {
     return description != null;
   }
 
-  /** Values before any keyword are parameters. */
+  /** Parses name-value pairs that have no preceding keyword as parameters. */
   private void implicitParameters(Element primitive) throws EditException {
     if (!words.atPair() || primitive.child("instance_attributes") != null) {
       words.end();
@@ -104,7 +104,7 @@ final class ResourceReader {
     op.set("id", ids.of(id == null ? wanted : id));
     addParameters(op, parameters);
     while (blocks.readInto(op, "op_params", "op_meta")) {
-      // any number
+      // the loop condition consumes each block
     }
     primitive.childOrNew("operations").add(op);
   }
@@ -125,10 +125,10 @@ final class ResourceReader {
     }
   }
 
-  /** Members of a collective, by id, and the collective itself without them. */
+  /** A parsed collective resource: its element, without members, and the ids of its members. */
   record Collective(Element element, List<String> members) {}
 
-  /** {@code group ID MEMBER… [params|meta …]}. */
+  /** Parses {@code group ID MEMBER… [params|meta …]}. */
   Collective group(String id) throws EditException {
     Element group = new Element("group").set("id", ids.of(id));
     List<String> members = new ArrayList<>();
@@ -142,7 +142,7 @@ final class ResourceReader {
     return new Collective(group, members);
   }
 
-  /** {@code clone ID CHILD [params|meta …]}; {@code ms} is a promotable one. */
+  /** Parses {@code clone ID CHILD [params|meta …]}; {@code ms} defines a promotable clone. */
   Collective clone(String id, boolean promotable) throws EditException {
     Element clone = new Element("clone").set("id", ids.of(id));
     List<String> members = List.of(words.next("what is to be cloned"));
@@ -169,14 +169,17 @@ final class ResourceReader {
     }
   }
 
-  /** {@code bundle ID docker|podman|rkt k=v… [network …] [storage …] [primitive ID] [meta …]}. */
+  /**
+   * Parses {@code bundle ID docker|podman|rkt k=v… [network …] [storage …] [primitive ID] [meta
+   * …]}.
+   */
   Collective bundle(String id) throws EditException {
     Element bundle = new Element("bundle").set("id", ids.of(id));
     List<String> members = new ArrayList<>(1);
     description(bundle);
     Element container = bundle.add(new Element(words.next("docker, podman or rkt")));
     pairs(container);
-    String masters = container.get("masters"); // Its name before Pacemaker 2.0.
+    String masters = container.get("masters"); // the name of promoted-max before Pacemaker 2.0
     container.set("masters", null).set("promoted-max", container.get("promoted-max", masters));
     while (words.has()) {
       if (words.take("network")) {
@@ -209,7 +212,7 @@ final class ResourceReader {
     }
   }
 
-  /** {@code monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]}: the operation. */
+  /** Parses {@code monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]} into an operation element. */
   Element monitor(String resource, String role) throws EditException {
     String[] times = words.next("INTERVAL[:TIMEOUT]").split(":", 2);
     words.end();

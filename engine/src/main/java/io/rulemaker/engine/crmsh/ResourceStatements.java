@@ -93,7 +93,7 @@ final class ResourceStatements {
     return member;
   }
 
-  /** Returns whether a collective is already as wanted. */
+  /** Returns whether the existing collective already matches the new definition. */
   private static boolean isSo(Element existing, Element fresh, List<Element> members) {
     if (existing == null) {
       return false;
@@ -112,7 +112,7 @@ final class ResourceStatements {
       List<Element> leaving = new ArrayList<>(replaced.children());
       leaving.removeIf(child -> !ConfigurationTree.isResource(child) || members.contains(child));
       replaced.detach();
-      // A former member becomes a resource of its own after the collective.
+      // A removed member becomes a standalone resource, inserted after the collective.
       for (Element left : leaving) {
         left.detach();
         parent.insert(position, left);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads rules: {@code rule [$id=] [$role=] [SCORE:] EXPRESSION [and|or EXPRESSION]…}. As pcs has
- * them, too: {@code ( EXPRESSION … )}, {@code resource CLASS:PROVIDER:TYPE}, {@code op NAME}.
+ * Parses rules: {@code rule [$id=] [$role=] [SCORE:] EXPRESSION [and|or EXPRESSION]…}. Also accepts
+ * the pcs forms {@code ( EXPRESSION … )}, {@code resource CLASS:PROVIDER:TYPE} and {@code op NAME}.
  */
 final class RuleReader {
   static final Set<String> COMPARISONS = Set.of("eq", "ne", "lt", "gt", "lte", "gte");
@@ -38,9 +38,9 @@ final class RuleReader {
   }
 
   /**
-   * Reads a rule after its first word.
+   * Parses a rule whose leading keyword has already been consumed.
    *
-   * @param usualScore the score if none is written; null for none
+   * @param usualScore the default score; null for no default
    */
   Element read(String owner, String usualScore) throws EditException {
     Element rule = new Element("rule");
@@ -63,7 +63,7 @@ final class RuleReader {
     return rule;
   }
 
-  /** A number, or the name of an attribute that holds it. */
+  /** Parses the score: a number, or the name of an attribute that holds the score. */
   private void readScore(Element rule, String usualScore) throws EditException {
     if (!Scores.isBeforeColon(words.peek())) {
       rule.set("score", usualScore);
@@ -89,7 +89,7 @@ final class RuleReader {
       rule.set("boolean-op", "or");
     }
     Element first = rule.children().get(0);
-    if (operator == null && first.is("rule")) { // parentheses around all of it
+    if (operator == null && first.is("rule")) { // the whole expression is parenthesized
       first.detach();
       rule.set("boolean-op", first.get("boolean-op"));
       for (Element each : List.copyOf(first.children())) {
@@ -156,7 +156,7 @@ final class RuleReader {
         .set("id", id);
   }
 
-  /** Resources of an agent; parts that are empty do not matter. */
+  /** Builds an expression that matches resources by agent; empty parts match anything. */
   private static Element agent(String name) {
     String[] parts = name.split(":", -1);
     Element expression = new Element("rsc_expression");
@@ -186,7 +186,9 @@ final class RuleReader {
     return date.set("id", id);
   }
 
-  /** {@code start=A end=B}, or as pcs has it {@code A to B}; in place of an end, a duration. */
+  /**
+   * Parses {@code start=A end=B} or the pcs form {@code A to B}. A duration may replace the end.
+   */
   private void inRange(Element date, String id) throws EditException {
     date.set("operation", "in_range");
     String start = words.takePair("start");

@@ -2,11 +2,13 @@ package io.rulemaker.engine.crmsh;
 
 import java.util.Locale;
 
-/** Scores as operators write them: {@code inf}, {@code -inf}, {@code mandatory}, {@code 100}. */
+/**
+ * Parses and formats scores such as {@code inf}, {@code -inf}, {@code mandatory} and {@code 100}.
+ */
 final class Scores {
   private Scores() {}
 
-  /** Returns the score for a word; null if it is none. */
+  /** Parses a score; returns null if the word is not a valid score. */
   static String read(String word) {
     String lower = word.toLowerCase(Locale.ROOT);
     return switch (lower) {
@@ -17,7 +19,7 @@ final class Scores {
     };
   }
 
-  /** A score as it is shown. */
+  /** Formats a score for display. */
   static String show(String score) {
     return switch (score) {
       case "INFINITY", "+INFINITY" -> "inf";
@@ -26,7 +28,7 @@ final class Scores {
     };
   }
 
-  /** Whether a word is a score or an attribute's name with a colon behind. */
+  /** Returns whether a word, such as a score or an attribute name, has a trailing colon. */
   static boolean isBeforeColon(String word) {
     return word.length() > 1 && word.endsWith(":");
   }

@@ -6,7 +6,7 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the sections of elements in a configuration, and puts elements there. */
+/** Maps elements to their configuration sections and inserts them there. */
 final class Sections {
   private static final Map<String, String> BY_TAG =
       Map.ofEntries(
@@ -45,15 +45,15 @@ final class Sections {
     return tree;
   }
 
-  /** The section of elements with a tag; null if there is none. */
+  /** Returns the section that holds elements with this XML tag, or null if none does. */
   static String of(String tag) {
     return BY_TAG.get(tag);
   }
 
   /**
-   * Returns the element that a new one with this id will replace; null if there is none.
+   * Returns the element that a new one with this id will replace, or null if there is none.
    *
-   * @param tags that it may have
+   * @param tags the XML tags that the existing element is allowed to have
    */
   Element replaced(StatementWords words, String id, String... tags) throws EditException {
     Element existing = tree.find(id);
@@ -75,7 +75,10 @@ final class Sections {
     return existing;
   }
 
-  /** Puts an element in the place of another one, or at the end of its section. */
+  /**
+   * Replaces {@code replaced} unless it is equivalent to the new element. If it is null, appends
+   * the new element to its section.
+   */
   void put(Element fresh, Element replaced) {
     if (replaced == null) {
       configuration.childOrNew(of(fresh.name())).add(fresh);

@@ -3,11 +3,11 @@ package io.rulemaker.engine.crmsh;
 import java.util.List;
 
 /**
- * One statement as written, over one or several lines.
+ * One parsed statement, which may span several lines.
  *
- * @param line where it begins, from 1
- * @param words without quotes
- * @param raw the text with its quotes, continued lines joined
+ * @param line the 1-based number of its first line
+ * @param words its words, with quotes removed
+ * @param raw its original text, including quotes, with continuation lines joined
  */
 public record Statement(int line, List<String> words, String raw) {
   /** Returns the first word, the kind of the statement. */
@@ -15,7 +15,7 @@ public record Statement(int line, List<String> words, String raw) {
     return words.get(0);
   }
 
-  /** The word behind the verb, without a colon; empty if there is none. */
+  /** Returns the word after the verb, without a trailing colon; empty if there is none. */
   String subject() {
     String word = words.size() > 1 ? words.get(1) : "";
     return Scores.isBeforeColon(word) ? Scores.withoutColon(word) : word;

@@ -4,7 +4,7 @@ import io.rulemaker.engine.admin.ConfigurationTree;
 import io.rulemaker.engine.cib.Element;
 import java.util.Set;
 
-/** Writes the statement for an element. The printer checks whether it expresses everything. */
+/** Formats an element as a crmsh statement. The printer verifies that the result is lossless. */
 final class StatementText {
   private static final String NEXT = " \\\n\t";
 
@@ -14,16 +14,16 @@ final class StatementText {
   private final ConstraintText constraints;
 
   /**
-   * Prepares.
+   * Creates a formatter.
    *
-   * @param referenced ids to which other elements refer, so that they must be written
+   * @param referenced the ids that other elements refer to, which must therefore be printed
    */
   StatementText(Set<String> referenced) {
     this.blocks = new BlockText(referenced);
     this.constraints = new ConstraintText(blocks);
   }
 
-  /** The statement, without newline at its end; null if there is none for such an element. */
+  /** Returns the statement without a trailing newline, or null if this kind of element has none. */
   String of(Element element) {
     return switch (element.name()) {
       case "primitive" -> "primitive " + element.id() + " " + agent(element) + contents(element);
@@ -40,7 +40,7 @@ final class StatementText {
     };
   }
 
-  /** The statement for a set of options. */
+  /** Returns the statement for an option set. */
   String of(String section, Element block) {
     String verb = section.equals("crm_config") ? "property" : section;
     return verb + " " + block.id() + ":" + blocks.inside(block, false);
@@ -82,7 +82,7 @@ final class StatementText {
         case "utilization" -> out.append(NEXT).append(blocks.of("utilization", child));
         case "operations" -> operations(child, out);
         default -> {
-          // members were named; anything else makes the printer write XML
+          // members are already listed; any other child makes the printer fall back to XML
         }
       }
     }
@@ -127,7 +127,7 @@ final class StatementText {
     if (bundle.has("description")) {
       out.append(' ').append(BlockText.pair("description", bundle.get("description")));
     }
-    // The kind of container comes first, wherever it stands.
+    // The container type is printed first, regardless of its position in the XML.
     for (Element child : bundle.children()) {
       if (CONTAINERS.contains(child.name())) {
         out.append(' ').append(child.name()).append(BlockText.attributes(child, Set.of()));

@@ -4,7 +4,7 @@ import io.rulemaker.engine.admin.EditException;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads the words of a statement one after the other. */
+/** A cursor over the words of a statement. */
 final class StatementWords {
   private static final Pattern PAIR = Pattern.compile("(?s)\\$?[\\w.:#-]+=.*");
 
@@ -13,9 +13,9 @@ final class StatementWords {
   private int at;
 
   /**
-   * Begins.
+   * Creates a cursor positioned at the first word.
    *
-   * @param line the line of the statement, for messages; 0 if it is not from a file
+   * @param line the line number for error messages; 0 if the statement is not from a file
    */
   StatementWords(int line, List<String> words) {
     this.line = line;
@@ -26,7 +26,7 @@ final class StatementWords {
     return at < words.size();
   }
 
-  /** Returns the next word without taking it; empty at the end. */
+  /** Returns the next word without consuming it, or an empty string at the end. */
   String peek() {
     return has() ? words.get(at) : "";
   }
@@ -36,7 +36,7 @@ final class StatementWords {
     return at + 1 < words.size() ? words.get(at + 1) : "";
   }
 
-  /** The next word, which must be there. */
+  /** Consumes and returns the next word; fails if there is none. */
   String next(String what) throws EditException {
     if (!has()) {
       throw error(what + " is missing at the end of '" + String.join(" ", words) + "'");
@@ -44,7 +44,7 @@ final class StatementWords {
     return words.get(at++);
   }
 
-  /** Takes the next word if it is this one. */
+  /** Consumes the next word if it equals the keyword, ignoring case. */
   boolean take(String keyword) {
     if (peek().equalsIgnoreCase(keyword)) {
       at++;
@@ -53,12 +53,15 @@ final class StatementWords {
     return false;
   }
 
-  /** Whether the next word is {@code NAME=VALUE}. */
+  /** Returns whether the next word has the form {@code NAME=VALUE}. */
   boolean atPair() {
     return PAIR.matcher(peek()).matches();
   }
 
-  /** The value of the next word if that is {@code NAME=VALUE} with this name, else null. */
+  /**
+   * Consumes a {@code NAME=VALUE} word with this name and returns its value, or null if the next
+   * word does not match.
+   */
   String takePair(String name) {
     if (peek().startsWith(name + "=")) {
       return words.get(at++).substring(name.length() + 1);
@@ -66,14 +69,14 @@ final class StatementWords {
     return null;
   }
 
-  /** The next word {@code NAME=VALUE}, as name and value. */
+  /** Consumes a {@code NAME=VALUE} word and returns its name and value. */
   String[] nextPair() throws EditException {
     String pair = next("NAME=VALUE");
     int equals = pair.indexOf('=');
     return new String[] {pair.substring(0, equals), pair.substring(equals + 1)};
   }
 
-  /** Refuses any words that are left. */
+  /** Fails if any words remain. */
   void end() throws EditException {
     if (has()) {
       throw error("[" + peek() + "] makes no sense in '" + String.join(" ", words) + "'");

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code xml <…>}: an element for which the language has no words. */
+/** Applies {@code xml <…>}, the statement for elements that crmsh syntax cannot express. */
 final class XmlStatement {
   private static final Pattern ROOT = Pattern.compile("(?s)\\s*<([\\w-]+).*");
 
@@ -44,7 +44,7 @@ final class XmlStatement {
     Element replaced =
         element.id() == null ? null : sections.replaced(words, element.id(), element.name());
     boolean part =
-        replaced != null && WHOLE.contains(replaced.parent().name()); // as a set of options
+        replaced != null && WHOLE.contains(replaced.parent().name()); // e.g. an option set
     if (element.id() == null || Sections.of(element.name()) == null && !part) {
       throw words.error("<" + element.name() + "> cannot be configured on its own");
     }

@@ -1,2 +1,2 @@
-/** The configuration as text, in the language of crmsh's configure level (L-40). */
+/** Parses and prints the configuration in the syntax of the crmsh configure level (L-40). */
 package io.rulemaker.engine.crmsh;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Explains why actions run, are held back, or are not needed. */
+/** Explains why actions run, are blocked, or are not needed. */
 final class ActionExplainer {
   private static final int MOST_LISTED = 12;
 
@@ -25,7 +25,7 @@ final class ActionExplainer {
     this.outcome = outcome;
   }
 
-  /** The required actions of a resource itself, oldest first. */
+  /** Explains the required actions of the resource itself, in creation order. */
   List<ActionExplanation> of(Resource resource) {
     return cluster.actions.stream()
         .filter(action -> action.resource == resource && action.required())
@@ -34,7 +34,7 @@ final class ActionExplainer {
         .toList();
   }
 
-  /** Explains why one action runs, is held back, or is not needed. */
+  /** Explains why an action runs, is blocked, or is not needed. */
   ActionExplanation explain(Action action) {
     return new ActionExplanation(
         action.key,
@@ -54,7 +54,7 @@ final class ActionExplainer {
     if (!action.runnable()) {
       return "blocked";
     }
-    // An action on an unmanaged resource, or after a fencing that no device can carry out.
+    // The action is on an unmanaged resource, or follows a fencing that no device can perform.
     boolean leftOut = action.resource instanceof Primitive && !outcome.has(action);
     return leftOut ? "not carried out" : "done";
   }
@@ -89,7 +89,7 @@ final class ActionExplainer {
     return (link.kinds() & (Kind.BLOCK | Kind.REMOTE_PROBE)) != 0;
   }
 
-  /** Returns the reason for an action that lies in its resource. */
+  /** Returns the reason for an action based on the state of its own resource. */
   private static String ownReason(Action action) {
     Resource resource = action.resource;
     Node to = resource.placement.assigned();
@@ -124,7 +124,7 @@ final class ActionExplainer {
     };
   }
 
-  /** Returns why the start after a stop is needed, if not because of the resource itself. */
+  /** Returns the recorded reason for the start that follows a stop, as a suffix; empty if none. */
   private static String cause(Action stop) {
     for (Link output : stop.outputs) {
       Action start = output.other;

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Explains, as sentences with remedies, why the score of a resource on a node is -INFINITY. */
+/** Explains why a resource has a score of -INFINITY on a node, and suggests a remedy. */
 final class Bans {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
@@ -58,7 +58,7 @@ final class Bans {
     return "it is banned by [" + Sources.name(source) + "]" + text + remedy;
   }
 
-  /** Explains a ban after failures of the resource itself, or of one that is placed with it. */
+  /** Explains a ban caused by failures of the resource or of another in the same collective. */
   private String failures(Resource resource, Node node, String remedy) {
     Resource failed = resource;
     Failures failures = FailCounts.recorded(resource, node);
@@ -91,7 +91,7 @@ final class Bans {
             + " (failure-timeout)";
   }
 
-  /** Returns the utilization that the resource needs and the node does not have left. */
+  /** Describes the utilization that the resource requires and the node lacks. */
   private static String room(Resource resource, Node node) {
     Map<String, Integer> lacking = new TreeMap<>(resource.config.utilization());
     lacking
@@ -113,13 +113,13 @@ final class Bans {
         + "] left (utilization)";
   }
 
-  /** Returns the remedy for a source; for tickets it names them. */
+  /** Returns the remedy for a ban source, including the ticket names if it concerns tickets. */
   String remedy(Resource resource, String source) {
     String remedy = Sources.remedy(source);
     return remedy.endsWith(" the ticket") ? remedy + " " + tickets(resource) : remedy;
   }
 
-  /** Returns the tickets in constraints of a resource, or of a collective around it. */
+  /** Lists the tickets named in the constraints of a resource or of its ancestors. */
   private String tickets(Resource resource) {
     Set<String> names = new TreeSet<>();
     Element constraints = cluster.document.configuration("constraints");

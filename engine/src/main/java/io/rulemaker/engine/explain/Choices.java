@@ -4,11 +4,11 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Score;
 
-/** Describes the comparison that decided, as a sentence. */
+/** Describes the criterion that decided a node choice, as a sentence. */
 final class Choices {
   private Choices() {}
 
-  /** Returns why a resource got its node; empty if it was not placed by itself. */
+  /** Returns why a resource was assigned to its node, or why it was not assigned to any. */
   static String sentence(Resource resource, Reason.Choice choice) {
     if (choice == null) {
       return resource.isCollective() ? "its parts are placed one by one" : "it was not placed";

@@ -1,19 +1,20 @@
 package io.rulemaker.engine.explain;
 
 /**
- * A circumstance other than scores that affects a resource.
+ * A condition other than scores that affects a resource.
  *
- * @param ofCluster whether the text is a sentence about the cluster or a parent; otherwise it
- *     continues "the resource is …"
- * @param text the circumstance
- * @param remedy what to do so that the resource can run; empty if it can run nevertheless
+ * @param ofCluster true if the text is a sentence about the cluster or a parent; false if it
+ *     completes "the resource is …"
+ * @param text the description of the condition
+ * @param remedy how to let the resource run; empty if the condition does not prevent it from
+ *     running
  */
 record Condition(boolean ofCluster, String text, String remedy) {
   boolean isObstacle() {
     return !remedy.isEmpty();
   }
 
-  /** Returns the circumstance and its remedy, as a sentence about a resource. */
+  /** Formats the condition and its remedy as a sentence about a resource. */
   String sentence(String resource) {
     return (ofCluster ? text : resource + " is " + text) + ": " + remedy;
   }

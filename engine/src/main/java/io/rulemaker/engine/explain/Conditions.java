@@ -11,7 +11,7 @@ import io.rulemaker.engine.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds circumstances other than scores that affect a resource or a node. */
+/** Finds conditions other than scores that affect a resource or a node. */
 final class Conditions {
   private final Cluster cluster;
   private final List<Condition> list = new ArrayList<>();
@@ -20,7 +20,7 @@ final class Conditions {
     this.cluster = cluster;
   }
 
-  /** Returns the conditions of a resource, with those of the collectives around it. */
+  /** Returns the conditions that affect a resource, including those of its ancestors. */
   static List<Condition> of(Cluster cluster, Resource resource) {
     Conditions conditions = new Conditions(cluster);
     conditions.ofCluster();
@@ -113,7 +113,7 @@ final class Conditions {
         : resource instanceof Clone ? "clone" : resource instanceof Bundle ? "bundle" : "resource";
   }
 
-  /** Returns why a node can run no resources; empty if it can. */
+  /** Returns why a node cannot run resources; empty if it can. */
   static String nodeObstacle(Node node) {
     if (node.unclean()) {
       return "unclean";
@@ -133,7 +133,7 @@ final class Conditions {
     return node.maintenance() ? "in maintenance" : "";
   }
 
-  /** Returns the remedy for that reason. */
+  /** Returns the remedy for the obstacle reported by {@code nodeObstacle}. */
   static String nodeRemedy(Node node) {
     if (node.unclean()) {
       return "fence it, or confirm that it is down";

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains a decision, from the decision itself and the recording of its placement. */
+/** Explains a decision, using the decision itself and its recorded placement reasons. */
 public final class Explainer {
   private final Cluster cluster;
   private final PlacementReasons recording;
@@ -31,7 +31,7 @@ public final class Explainer {
   private final FiredRules rules;
   private TransitionOutcome outcome;
 
-  /** Makes an explainer for a decision and the recording that was attached to it. */
+  /** Creates an explainer for a decision and the placement reasons recorded while it was made. */
   public Explainer(Decision decision, PlacementReasons recording) {
     this.cluster = decision.cluster();
     this.recording = recording;
@@ -60,7 +60,7 @@ public final class Explainer {
         resource.children().stream().map(child -> resource(child, false)).toList());
   }
 
-  /** Explains why an action runs or not; returns one explanation for each action with this key. */
+  /** Explains whether and why an action runs; returns one explanation per action with this key. */
   public List<ActionExplanation> action(String key) {
     return cluster.actions.stream()
         .filter(action -> action.key.equalsIgnoreCase(key))
@@ -68,21 +68,22 @@ public final class Explainer {
         .toList();
   }
 
-  /** Explains whether a resource runs on a node when the transition is over, and why not. */
+  /** Explains whether a resource runs on a node after the transition and, if not, why. */
   public Standing on(Resource resource, Node node) {
     return standings().of(resource, node);
   }
 
-  /** Returns why parts restart that would not with another configuration; empty if none does. */
+  /** Explains the restarts that a configuration change could avoid; empty if there are none. */
   public List<String> avoidable(Resource resource) {
     return new Restarts(outcome()).avoidable(resource);
   }
 
   /**
-   * Returns what an operator can remove so that a resource runs that will not run anywhere; empty
-   * if it will run, or if the comparison of nodes says more.
+   * Returns the obstacle that prevents a resource from running anywhere; empty if it will run, or
+   * if the node comparison is more informative.
    *
-   * @param asked whether the explanation was requested for this resource; its parts need no advice
+   * @param asked true if the explanation was requested for this resource; advice is omitted for its
+   *     children
    */
   private String obstacle(Resource resource, Reason.Choice choice, boolean asked) {
     boolean nowhere = choice == null ? resource.isCollective() : choice.node() == null;
@@ -107,7 +108,7 @@ public final class Explainer {
         : "";
   }
 
-  /** Returns what keeps each node from running anything; empty if one can. */
+  /** Describes why each node is unavailable; empty if any node is available. */
   private String unusable() {
     return cluster.nodes.stream().anyMatch(Node::available)
         ? ""
@@ -116,14 +117,18 @@ public final class Explainer {
             .collect(Collectors.joining(", "));
   }
 
-  /** Returns what decided, and whether the resource will get there. */
+  /**
+   * Describes what decided the placement, and notes if the resource will not reach the chosen node.
+   */
   private String decided(Resource resource, Reason.Choice choice) {
     return Choices.sentence(resource, choice)
         + mostly(resource, choice)
         + (isHeldBack(resource, choice) ? "; but it is held back" : "");
   }
 
-  /** Returns what contributed most to the difference, if scores decided. */
+  /**
+   * Describes the largest contribution to the score difference, if scores decided the placement.
+   */
   private String mostly(Resource resource, Reason.Choice choice) {
     if (choice == null || choice.by() != Criterion.SCORE || !choice.over().available()) {
       return "";
@@ -149,7 +154,7 @@ public final class Explainer {
     return rule + " for " + String.join(", ", contribution.facts());
   }
 
-  /** Returns whether a resource does not get to the node that was chosen for it. */
+  /** Returns whether a resource will not be running on its chosen node after the transition. */
   private boolean isHeldBack(Resource resource, Reason.Choice choice) {
     return resource instanceof Primitive
         && choice != null
@@ -165,7 +170,7 @@ public final class Explainer {
     return new Standings(cluster, recording, outcome());
   }
 
-  /** Calculated on first use. */
+  /** Returns the transition outcome, computing it on first use. */
   private TransitionOutcome outcome() {
     if (outcome == null) {
       outcome = new TransitionOutcome(decision);
@@ -174,8 +179,8 @@ public final class Explainer {
   }
 
   /**
-   * What would have to change for a resource to run on a node: each obstacle with its remedy, the
-   * strongest first; empty if it runs or will run there.
+   * Returns the obstacles that keep a resource off a node, each with its remedy, strongest first;
+   * empty if the resource runs or will run there.
    */
   public List<String> obstacles(Resource resource, Node node) {
     Standing standing = on(resource, node);
@@ -183,11 +188,11 @@ public final class Explainer {
   }
 
   /**
-   * Returns the conditions of a resource, and what prevents it from running at all, if it should
-   * run.
+   * Returns the conditions of a resource and, if it should run, the obstacles that prevent it from
+   * running anywhere.
    *
-   * @param asked whether the explanation was requested for this resource; what affects a whole
-   *     group is returned once
+   * @param asked true if the explanation was requested for this resource; notes that apply to a
+   *     whole group are not repeated for its members
    */
   private List<String> notes(Resource resource, boolean asked) {
     List<String> notes = new ArrayList<>();
@@ -228,7 +233,9 @@ public final class Explainer {
     return notes;
   }
 
-  /** Returns the built-in rules that operators changed, and whether they affected the decision. */
+  /**
+   * Describes the built-in rules that operators changed, and whether they affected the decision.
+   */
   private List<String> changedRules() {
     List<String> notes = new ArrayList<>();
     for (BuiltInChange change : cluster.policies.changes()) {
@@ -248,7 +255,7 @@ public final class Explainer {
     return notes;
   }
 
-  /** Returns the contributions to a node's score, oldest first, without those that cancel out. */
+  /** Returns the contributions to a node's score, oldest first, omitting those with no effect. */
   List<Contribution> contributions(Resource resource, Node node) {
     List<Contribution> list = new ArrayList<>();
     for (Reason reason : recording.of(resource)) {
@@ -333,7 +340,7 @@ public final class Explainer {
     return last;
   }
 
-  /** Returns whether a required action runs. */
+  /** Returns whether an action is both required and runnable. */
   static boolean done(Action action) {
     return action.required() && action.runnable();
   }

@@ -6,7 +6,7 @@ import io.rulemaker.engine.value.Score;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes explanations as lines for operators. */
+/** Formats explanations as lines of text for operators. */
 public final class ExplanationText {
   private static final String INDENT = "  ";
 
@@ -14,14 +14,14 @@ public final class ExplanationText {
 
   private ExplanationText() {}
 
-  /** A resource, with its parts and actions. */
+  /** Formats the explanation of a resource, including its children and actions. */
   public static List<String> of(ResourceExplanation explanation) {
     ExplanationText text = new ExplanationText();
     text.resource(explanation, "");
     return text.lines;
   }
 
-  /** An action. */
+  /** Formats the explanation of an action. */
   public static List<String> of(ActionExplanation action) {
     ExplanationText text = new ExplanationText();
     text.action(action, "", true);

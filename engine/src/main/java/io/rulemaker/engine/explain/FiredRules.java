@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the rules behind scores, bans and vetoes, built-in ones and those of operators. */
+/** Finds the built-in or user-defined rules that produced scores, bans and vetoes. */
 final class FiredRules {
   private final Cluster cluster;
 
@@ -25,10 +25,10 @@ final class FiredRules {
   }
 
   /**
-   * The rule that gave a resource a score on a node.
+   * Returns the rule that gave a resource a score on a node.
    *
-   * @param source the origin of the score, as placement recorded it
-   * @return empty if it comes from placement itself
+   * @param source the origin of the score, as recorded during placement
+   * @return the rule; empty if the placement algorithm itself produced the score
    */
   Optional<Because> behind(Resource resource, Node node, String source) {
     return find(
@@ -53,12 +53,12 @@ final class FiredRules {
                     && source.equals(ShutdownLock.SOURCE));
   }
 
-  /** The rule that forbids the promotion of a clone's instances. */
+  /** Returns the rule that forbids promoting a clone's instances. */
   Optional<Because> behindVeto(Resource clone) {
     return find(demand -> demand instanceof PromotionVeto veto && veto.resource().equals(clone.id));
   }
 
-  /** Returns whether a source is a constraint; then the matched facts only repeat it. */
+  /** Returns whether a source is a constraint id, in which case the matched facts are redundant. */
   boolean isConstraint(String source) {
     Element constraints = cluster.document.configuration("constraints");
     return constraints != null
@@ -85,7 +85,7 @@ final class FiredRules {
         .flatMap(demand -> cluster.policies.because(conclusions, demand));
   }
 
-  /** The source of an operator's conclusion begins with the rule. */
+  /** Matches a source. For a user policy, the recorded source is prefixed with the rule. */
   private static boolean says(String source, String given) {
     return source.equals(given) || Sources.isRule(source) && source.endsWith(given);
   }

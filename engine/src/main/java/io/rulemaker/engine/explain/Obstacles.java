@@ -41,7 +41,7 @@ final class Obstacles {
     this.bans = new Bans(cluster);
   }
 
-  /** Each obstacle with its remedy, the strongest first; never empty. */
+  /** Returns the obstacles with their remedies, strongest first; never empty. */
   List<String> of(Resource resource, Node node) {
     Set<String> list = new LinkedHashSet<>();
     collect(resource, node, new HashSet<>(), list);
@@ -76,7 +76,7 @@ final class Obstacles {
       addScores(part, node, met, list);
     }
     if (outcome.of(part).isEmpty() || part.placement.assigned() == node) {
-      // The start is held back, on whatever node.
+      // The start is blocked regardless of the node.
       for (Action start : part.plan.actionsCreatedFor(Task.START)) {
         addWaits(start, list);
         part.plan.actionsCreatedFor(Task.STOP).forEach(stop -> addWaits(stop, list));
@@ -92,7 +92,7 @@ final class Obstacles {
       return "it is fenced now";
     }
     if (node.connection() != null && !node.online()) {
-      // A remote node is there as soon as its connection is.
+      // A remote node comes online when its connection resource starts.
       for (Condition condition : Conditions.of(cluster, node.connection())) {
         if (condition.isObstacle()) {
           return condition.sentence(node.connection().id);
@@ -104,8 +104,9 @@ final class Obstacles {
   }
 
   /**
-   * Returns the primitive that decides whether a resource runs on a node: the first member of a
-   * group that does not, or an unplaced instance of a clone. Null if all instances run elsewhere.
+   * Returns the primitive that determines whether a resource runs on a node: the first group member
+   * that does not run there, or an unplaced clone instance. Returns null if all instances run
+   * elsewhere.
    */
   private Resource part(Resource resource, Node node) {
     if (resource instanceof Primitive) {
@@ -132,7 +133,7 @@ final class Obstacles {
             .orElse(null);
   }
 
-  /** Adds what an action waits for, if its cause is not known from other obstacles. */
+  /** Adds the reasons an action is blocked, except those already covered by other obstacles. */
   private void addWaits(Action action, Set<String> list) {
     for (String wait : waits.inVain(action)) {
       if (list.stream().noneMatch(wait::endsWith)) {
@@ -179,7 +180,10 @@ final class Obstacles {
     }
   }
 
-  /** Adds what keeps the primary of a colocation away from the node, since its place decides. */
+  /**
+   * Adds the obstacles caused by a colocation, including those that keep the other resource off the
+   * node.
+   */
   private void addColocation(
       Reason.Colocated reason, Node node, Set<Resource> met, Set<String> list) {
     Colocation by = reason.by();
@@ -216,7 +220,7 @@ final class Obstacles {
     collect(primary, node, met, list);
   }
 
-  /** Returns what lowered the score of a node. */
+  /** Adds the contributions that lowered the node's score. */
   private String lowered(Resource resource, Node node) {
     Set<String> names = new LinkedHashSet<>();
     for (Reason reason : recording.of(resource)) {

@@ -16,11 +16,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Describes the places and roles of a resource. */
+/** Describes the nodes on which a resource runs and its role on each. */
 final class PlaceText {
   private PlaceText() {}
 
-  /** Returns where a resource, or a part of it, is active now, with the highest role there. */
+  /**
+   * Returns the nodes where a resource or any of its children is active, with the highest role on
+   * each.
+   */
   static Map<Node, Role> now(Resource resource) {
     return merged(resource, PlaceText::seen);
   }
@@ -34,7 +37,7 @@ final class PlaceText {
     return places;
   }
 
-  /** The places of all parts, each node with the highest role there. */
+  /** Merges the nodes of all primitives of a resource, keeping the highest role on each node. */
   static Map<Node, Role> merged(Resource resource, Function<Primitive, Map<Node, Role>> places) {
     Map<Node, Role> all = new LinkedHashMap<>();
     for (Primitive primitive : resource.primitives()) {
@@ -43,7 +46,7 @@ final class PlaceText {
           .forEach((node, role) -> all.merge(node, role, (a, b) -> a.above(b) ? a : b));
     }
     if (resource instanceof Bundle bundle) {
-      // A resource in a container has the role, and the node of the container shows it.
+      // Report the role of the resource inside a container on the container's host.
       for (Bundle.Replica replica : bundle.replicas) {
         Role inside = all.get(replica.node());
         for (Node host : places.apply(replica.container()).keySet()) {
@@ -54,13 +57,16 @@ final class PlaceText {
     return all;
   }
 
-  /** The role that a start leads to. */
+  /** Returns the role that a primitive has after it starts. */
   static Role afterStart(Primitive primitive) {
     Clone clone = primitive.enclosingClone();
     return clone != null && clone.config.promotable() ? Role.UNPROMOTED : Role.STARTED;
   }
 
-  /** Returns the places of a resource as a phrase, highest role first, without nodes inside it. */
+  /**
+   * Formats the nodes of a resource as a phrase, highest role first, omitting a bundle's own guest
+   * nodes.
+   */
   static String text(Resource resource, Map<Node, Role> everywhere) {
     Map<Node, Role> places = new LinkedHashMap<>(everywhere);
     places.keySet().removeIf(node -> resource instanceof Bundle own && own.replicaOn(node) != null);
@@ -80,7 +86,7 @@ final class PlaceText {
     return String.join("; ", parts);
   }
 
-  /** The nodes that it, or its parts, are assigned to. */
+  /** Returns the nodes to which a resource or its children are assigned. */
   static Set<Node> assigned(Resource resource) {
     Set<Node> nodes = new LinkedHashSet<>();
     for (Primitive primitive : resource.primitives()) {

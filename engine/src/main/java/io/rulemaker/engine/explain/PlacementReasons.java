@@ -7,7 +7,10 @@ import io.rulemaker.engine.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records the reasons of placement. Those of a trial that is undone are removed again. */
+/**
+ * Records placement reasons. Reasons recorded during a tentative assignment are discarded if the
+ * assignment is rolled back.
+ */
 public final class PlacementReasons implements PlacementRecorder {
   private record Entry(Resource resource, Reason reason) {}
 

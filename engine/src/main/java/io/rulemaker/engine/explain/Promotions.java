@@ -25,7 +25,7 @@ final class Promotions {
     this.outcome = outcome;
   }
 
-  /** The reasons for a node where an instance runs, or will run, unpromoted; never empty. */
+  /** Returns why the instance that runs or will run on a node is not promoted; never empty. */
   List<String> whyNot(Clone clone, Node place) {
     Node node = inside(clone, place);
     List<String> why = new ArrayList<>();
@@ -55,7 +55,10 @@ final class Promotions {
     return why;
   }
 
-  /** Returns, for a clone in containers, the node inside the container that runs on a host. */
+  /**
+   * For a clone in a bundle, returns the guest node of the container on the given host; otherwise
+   * returns the given node.
+   */
   private Node inside(Clone clone, Node place) {
     if (clone.parent instanceof Bundle bundle) {
       for (Bundle.Replica replica : bundle.replicas) {

@@ -5,7 +5,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.PlacementRecorder.Criterion;
 import io.rulemaker.engine.value.Score;
 
-/** A step of the placement of a resource, recorded in the order of the steps. */
+/** One step in the placement of a resource. Steps are recorded in the order they occur. */
 public sealed interface Reason {
 
   /**
@@ -15,18 +15,19 @@ public sealed interface Reason {
    */
   record Contribution(Node node, int score, String source) implements Reason {}
 
-  /** A score was set and replaced the former one. */
+  /** A node's score was overwritten. */
   record Replacement(Node node, int score, String source) implements Reason {}
 
   /**
    * A colocation changed the score of a node.
    *
    * @param by the colocation
-   * @param wish true if the dependent prefers the node, false if the primary is assigned somewhere
+   * @param wish true if the change comes from the dependent's preferences, false if it comes from
+   *     the primary's assignment
    */
   record Colocated(Node node, Colocation by, int before, int after, boolean wish)
       implements Reason {
-    /** The resource at the other end. */
+    /** Returns the id of the other resource in the colocation. */
     String other() {
       return wish ? by.dependent().id : by.primary().id;
     }
@@ -37,7 +38,7 @@ public sealed interface Reason {
     }
   }
 
-  /** A colocation had no effect, because no usable node would have been left. */
+  /** A colocation was ignored because it would have left no usable node. */
   record SetAside(String other, String constraint) implements Reason {}
 
   /** A colocation changed the promotion priority of an instance. */
@@ -51,6 +52,6 @@ public sealed interface Reason {
    */
   record Choice(Node node, Node over, Criterion by) implements Reason {}
 
-  /** An instance is promoted, or not, for a reason. */
+  /** An instance was or was not chosen for promotion. */
   record Promotion(boolean promoted, int score, String why) implements Reason {}
 }

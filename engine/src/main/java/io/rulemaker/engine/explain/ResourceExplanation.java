@@ -3,18 +3,18 @@ package io.rulemaker.engine.explain;
 import java.util.List;
 
 /**
- * Why a resource runs, or will run, on its nodes.
+ * Explains why a resource runs, or will run, on its nodes.
  *
- * @param resource its id
+ * @param resource the resource id
  * @param agent its agent; empty for collectives
- * @param now where and in which role it is active, as a phrase
- * @param then where and in which role it will be, as a phrase
- * @param decision what decided, as a sentence
- * @param prevented whether that is an obstacle without which it could run
- * @param conditions other circumstances: unmanaged, target role, failures, blocked …
- * @param nodes every node in its table, the chosen one first
- * @param actions what will be done, and why
- * @param parts the explanations of its parts (collectives)
+ * @param now its current nodes and roles, as a phrase
+ * @param then its nodes and roles after the transition, as a phrase
+ * @param decision the deciding factor, as a sentence
+ * @param prevented whether the deciding factor is an obstacle that keeps the resource from running
+ * @param conditions other conditions, such as unmanaged, target role, failed or blocked
+ * @param nodes every node in its score table, the chosen one first
+ * @param actions the planned actions and their reasons
+ * @param parts the explanations of its children, for collectives
  */
 public record ResourceExplanation(
     String resource,
@@ -29,25 +29,26 @@ public record ResourceExplanation(
     List<ResourceExplanation> parts) {
 
   /**
-   * The result of a node in the placement.
+   * How a node scored during placement.
    *
-   * @param node its name
-   * @param score the score when the node was chosen
+   * @param node the node name
+   * @param score its score at the time of the choice
    * @param chosen whether the resource is assigned to it
-   * @param obstacle why it can run no resources, such as {@code standby}; empty if it can
-   * @param contributions the parts of the score
+   * @param obstacle why it cannot run resources, such as {@code standby}; empty if it can
+   * @param contributions the contributions to the score
    */
   public record NodeExplanation(
       String node, int score, boolean chosen, String obstacle, List<Contribution> contributions) {}
 
   /**
-   * A part of a score.
+   * One contribution to a score.
    *
-   * @param score what it added, or what it set
-   * @param set whether the score was set, not added
-   * @param source a constraint's id, a rule's file, or a name
-   * @param text the meaning, as a phrase: for a rule its name
-   * @param facts what the rule matched; empty if it was none, or only that constraint
+   * @param score the value that was added or set
+   * @param set true if the score was set, false if it was added
+   * @param source a constraint id, a rule's file, or an internal name
+   * @param text a short description; for a rule, its name
+   * @param facts the facts that the rule matched; empty if there was no rule or the source is a
+   *     constraint
    */
   public record Contribution(
       int score, boolean set, String source, String text, List<String> facts) {}

@@ -20,7 +20,7 @@ final class Restarts {
     this.outcome = outcome;
   }
 
-  /** Returns the reasons of all parts that restart on a node; empty if none does. */
+  /** Returns why each primitive of a resource restarts on a node; empty if none does. */
   List<String> of(Resource resource, Node node) {
     Set<String> why = new LinkedHashSet<>();
     for (Primitive primitive : resource.primitives()) {
@@ -34,7 +34,7 @@ final class Restarts {
     return List.copyOf(why);
   }
 
-  /** Returns the resources that restart and would not if their clone were interleaved. */
+  /** Describes the restarts that would not happen if the clone were interleaved. */
   List<String> avoidable(Resource resource) {
     Set<String> why = new LinkedHashSet<>();
     for (Primitive primitive : resource.primitives()) {
@@ -62,7 +62,10 @@ final class Restarts {
     return "must start again" + (reason == null ? "" : ": " + reason);
   }
 
-  /** A clone that is not interleaved restarts for changes of another one on other nodes, too. */
+  /**
+   * Adds a note if a non-interleaved clone restarts only because another clone changes on other
+   * nodes.
+   */
   private void addWider(Primitive primitive, Node node, Set<String> why) {
     Clone clone = primitive.enclosingClone();
     if (clone == null || clone.settings.interleave()) {
@@ -89,7 +92,7 @@ final class Restarts {
     }
   }
 
-  /** The nodes where something of a clone starts or stops. */
+  /** Returns the nodes where an instance of a clone is started, stopped, promoted or demoted. */
   private Set<String> changed(Clone clone) {
     Set<String> nodes = new TreeSet<>();
     for (Primitive primitive : clone.primitives()) {

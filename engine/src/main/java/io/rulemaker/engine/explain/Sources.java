@@ -3,19 +3,23 @@ package io.rulemaker.engine.explain;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Explains the names of score sources to operators. */
+/** Translates the names of score sources into descriptions and remedies for operators. */
 final class Sources {
-  /** The source of the score of an instance whose agent published none. */
+  /** The score source for an instance whose agent has not set a promotion score. */
   static final String NO_PROMOTION_SCORE = "no promotion score";
 
   /** The source of a ban for lack of capacity. */
   static final String NO_ROOM = "__limit_utilization__";
 
-  /** Sources that only follow from the state of a node, or from a ban of the whole clone. */
+  /**
+   * Matches sources that are merely a consequence of a node's state or of a ban on the whole clone.
+   */
   private static final Pattern CONSEQUENCE =
       Pattern.compile("node not available|removed instance|not allowed for .*");
 
-  /** Names that are not constraints or policies of the user. */
+  /**
+   * Descriptions of internal sources, i.e. those that are neither constraints nor user policies.
+   */
   private static final Map<String, String> MEANING =
       Map.ofEntries(
           Map.entry(NO_PROMOTION_SCORE, "its agent has set no promotion score there"),
@@ -36,7 +40,7 @@ final class Sources {
           Map.entry("not_managed_default", "is not managed and stays where it is"),
           Map.entry("target-role", "is to be stopped (target-role)"));
 
-  /** The remedy for a source that bans a resource. */
+  /** Remedies for sources that ban a resource, by source name. */
   private static final Map<String, String> REMEDY =
       Map.ofEntries(
           Map.entry("__fail_limit__", "mend the cause, then clean up its failures there"),
@@ -65,7 +69,7 @@ final class Sources {
           Map.entry("custom", "mend the node, then reset its health attribute"),
           Map.entry("only-green", "mend the node, then reset its health attribute"));
 
-  /** Remedies by prefix, for constraints that tools create with ids of their own. */
+  /** Remedies for tool-generated constraints, by id prefix. */
   private static final Map<String, String> REMEDY_BY_PREFIX =
       Map.of(
           "drbd-fence-by-handler-",
@@ -77,34 +81,34 @@ final class Sources {
 
   private Sources() {}
 
-  /** Returns whether a name is neither a constraint nor an operator's policy. */
+  /** Returns whether a source is internal, i.e. neither a constraint nor a user policy. */
   static boolean isInternal(String source) {
     return MEANING.containsKey(source);
   }
 
-  /** Returns whether a ban only follows from another fact that is reported anyway. */
+  /** Returns whether a ban is merely a consequence of a condition that is reported separately. */
   static boolean isConsequence(String source) {
     return CONSEQUENCE.matcher(source).matches();
   }
 
-  /** Returns a source without the text that an operator's rule gives as its reason. */
+  /** Returns a source without the reason text that a user-defined rule appends. */
   static String name(String source) {
     int text = textOfRule(source);
     return text > 0 ? source.substring(0, text - 2) : source;
   }
 
-  /** Returns whether a source is an operator's rule. */
+  /** Returns whether a source is a user-defined rule. */
   static boolean isRule(String source) {
     return source.startsWith("rule \"");
   }
 
-  /** Where the text begins in {@code rule "name" (file): text}; 0 if there is none. */
+  /** Returns the index of the text in {@code rule "name" (file): text}, or 0 if there is none. */
   private static int textOfRule(String source) {
     int end = isRule(source) ? source.indexOf("): ") : -1;
     return end < 0 ? 0 : end + 3;
   }
 
-  /** The meaning of a source as a phrase. */
+  /** Returns a short description of a source. */
   static String meaning(String source) {
     String known = MEANING.get(source);
     if (known != null) {
@@ -117,7 +121,7 @@ final class Sources {
     return text > 0 ? source.substring(text) : isRule(source) ? "policy" : "constraint";
   }
 
-  /** Returns what to do so that a source no longer bans a resource. */
+  /** Returns how to lift a ban imposed by a source. */
   static String remedy(String source) {
     String known = REMEDY.get(source);
     if (known != null) {

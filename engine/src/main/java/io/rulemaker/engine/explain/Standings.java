@@ -116,7 +116,7 @@ final class Standings {
     return started(resource, node).isEmpty() ? " runs on " : " is restarted on ";
   }
 
-  /** Returns the starts that run on a node. */
+  /** Returns the resource's start actions that will run on a node. */
   private List<Action> started(Resource resource, Node node) {
     List<Action> starts = new ArrayList<>();
     for (Primitive primitive : resource.primitives()) {
@@ -134,7 +134,7 @@ final class Standings {
     return starts.isEmpty() ? List.of() : waits.first(starts.get(0));
   }
 
-  /** Returns the members of a group that do not run with the others, though they should. */
+  /** Returns the obstacles for each group member that will not run on the node. */
   private List<String> missingParts(Resource resource, Node node) {
     List<String> missing = new ArrayList<>();
     if (resource instanceof Group group) {

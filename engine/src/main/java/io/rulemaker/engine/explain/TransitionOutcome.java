@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Calculates where resources run when the transition of a decision is over, which may differ from
- * their placement: fencings that no device can carry out never end, and actions that wait for them
+ * Calculates where resources run after a decision's transition. This may differ from their
+ * placement: a fencing that no device can perform never completes, so the actions that wait for it
  * do not run.
  */
 final class TransitionOutcome {
@@ -45,7 +45,7 @@ final class TransitionOutcome {
         });
   }
 
-  /** The nodes of a resource and its parts, each with the highest role there. */
+  /** Returns the nodes of a resource and its children, with the highest role on each. */
   Map<Node, Role> of(Resource resource) {
     return PlaceText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
   }
@@ -55,17 +55,17 @@ final class TransitionOutcome {
     return carriedOut.contains(action);
   }
 
-  /** Returns what to do so that a device can fence a node. */
+  /** Returns the configuration change that would let a device fence a node. */
   String remedy(Node node) {
     return reach.remedy(node);
   }
 
-  /** Whether a node is fenced. */
+  /** Returns whether the transition fences a node. */
   boolean fences(Node node) {
     return carriedOut.stream().anyMatch(action -> isFencing(action) && action.node() == node);
   }
 
-  /** Whether an action is the fencing of a node that no device reaches. */
+  /** Returns whether an action fences a node that no device can reach. */
   boolean isHopeless(Action action) {
     return isFencing(action) && reach.isOutOfReach(action.node());
   }
@@ -87,7 +87,7 @@ final class TransitionOutcome {
             .toList());
   }
 
-  /** Actions are numbered from 1 as they are made. */
+  /** Looks up the action for a graph step. Action ids start at 1 and follow creation order. */
   private Action action(GraphAction step) {
     return cluster.actions.get(step.id() - 1);
   }
@@ -104,7 +104,7 @@ final class TransitionOutcome {
         case PROMOTE -> nodes.put(action.node(), Role.PROMOTED);
         case DEMOTE -> nodes.put(action.node(), Role.UNPROMOTED);
         default -> {
-          // These tasks do not change places.
+          // Other tasks change neither node nor role.
         }
       }
     }

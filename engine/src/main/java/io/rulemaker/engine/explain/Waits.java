@@ -29,7 +29,7 @@ final class Waits {
     this.outcome = outcome;
   }
 
-  /** Returns what an action that never runs waits for, with the remedy. */
+  /** Returns the causes that block an action, each with its remedy; empty if the action runs. */
   List<String> inVain(Action action) {
     Set<String> found = new LinkedHashSet<>();
     if (outcome.has(action)) {
@@ -66,7 +66,7 @@ final class Waits {
     }
   }
 
-  /** Returns whether the reason of another action names this one. */
+  /** Returns whether the reason text of another action refers to this action. */
   private static boolean isNamed(Action action, String reason) {
     return action.resource != null
         && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
@@ -98,7 +98,7 @@ final class Waits {
         .orElse(null);
   }
 
-  /** Returns the nodes that are fenced before an action that is carried out. */
+  /** Returns the nodes that must be fenced before an action runs. */
   Stream<Node> fencedBefore(Action action) {
     return action.inputs.stream()
         .filter(input -> input.inGraph() && outcome.has(input.other))
@@ -112,14 +112,17 @@ final class Waits {
                         : Stream.empty());
   }
 
-  /** Returns what runs before an action: fencings, and actions of other resources. */
+  /** Describes what runs before an action: fencings and actions of other resources. */
   List<String> first(Action action) {
     Set<String> found = new LinkedHashSet<>();
     first(action, found);
     return List.copyOf(found);
   }
 
-  /** Returns what a collective has finished, for its events; else the action. */
+  /**
+   * Describes a collective's completion event as the state reached, and any other action by its
+   * name.
+   */
   private static String event(Action action) {
     Matcher finished = FINISHED.matcher(action.key);
     return finished.find()

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which nodes the fence devices reach, as far as the configuration says it. */
+/** Determines from the configuration which nodes the fence devices can fence. */
 public final class DeviceReach {
-  /** What to do if fencing is enabled and there is no device at all. */
+  /** The remedy when fencing is enabled but no fence device is configured. */
   public static final String NO_DEVICE_REMEDY =
       "create one with 'rulemaker stonith create ID AGENT …', or use watchdogs"
           + " (docs/how-to/fencing.md)";
@@ -24,7 +24,7 @@ public final class DeviceReach {
   private static final Set<String> AUXILIARY_AGENTS =
       Set.of("fence_kdump", "fence_heuristics_ping", "external/kdumpcheck");
 
-  /** Actions of agents that succeed without switching a node off. */
+  /** Agent actions that succeed without powering off a node. */
   private static final Set<String> HARMLESS_ACTIONS =
       Set.of("on", "status", "monitor", "list", "metadata", "validate-all");
 
@@ -38,8 +38,8 @@ public final class DeviceReach {
   }
 
   /**
-   * Whether there are devices, and the configuration rules out that they fence a node. A device
-   * that looks for its hosts by itself may reach any node.
+   * Returns whether devices exist but the configuration prevents them from fencing a node. A device
+   * that discovers its targets dynamically is assumed to reach any node.
    */
   public boolean isOutOfReach(Node node) {
     if (node.isGuest() || cluster.options().haveWatchdog || devices().isEmpty()) {
@@ -51,7 +51,7 @@ public final class DeviceReach {
         : levels.stream().allMatch(level -> obstacle(level, node).isPresent());
   }
 
-  /** What to do about a node that is out of reach. */
+  /** Returns the remedy for a node that no device can fence. */
   public String remedy(Node node) {
     Stream<Optional<String>> obstacles =
         levels(node).isEmpty()
@@ -97,7 +97,10 @@ public final class DeviceReach {
     return obstacle(named, node);
   }
 
-  /** Returns what must change before devices can fence a node together; empty if nothing must. */
+  /**
+   * Returns what must change before the devices can jointly fence a node; empty if they already
+   * can.
+   */
   private Optional<String> obstacle(List<Primitive> together, Node node) {
     for (Primitive device : together) {
       Optional<String> own = obstacle(device, node);

@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The resources that are fence devices, and which nodes may use them (L-28). */
+/** Finds the resources that are fence devices and the nodes that may use them (L-28). */
 public final class DeviceResources {
   private DeviceResources() {}
 

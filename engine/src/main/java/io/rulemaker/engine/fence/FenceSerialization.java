@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The order of fencings and shutdowns among each other (F-17). The designated controller goes last:
- * it has to carry the others out.
+ * Orders fencings and shutdowns relative to each other (F-17). The designated controller goes last,
+ * because it must execute the others.
  */
 final class FenceSerialization {
   private final Cluster cluster;
 
-  /** Fencings of other nodes: all of them if concurrent, else the last one. */
+  /** Fencings of other nodes: all of them if fencing is concurrent, otherwise only the last one. */
   private final List<Action> fencings = new ArrayList<>();
 
   private final List<Action> shutdowns = new ArrayList<>();
@@ -25,7 +25,7 @@ final class FenceSerialization {
     this.cluster = cluster;
   }
 
-  /** Takes the next fencing, in node order. */
+  /** Adds a fencing action; must be called in node order. */
   void fencing(Action fencing) {
     if (fencing.node() == cluster.dc()) {
       ofController = fencing;
@@ -37,7 +37,7 @@ final class FenceSerialization {
     }
   }
 
-  /** Takes the next shutdown, in node order. */
+  /** Adds a shutdown action; must be called in node order. */
   void shutdown(Action shutdown) {
     if (shutdown.node() == cluster.dc()) {
       ofController = shutdown;
@@ -47,7 +47,7 @@ final class FenceSerialization {
     }
   }
 
-  /** Puts the controller behind the others. */
+  /** Orders the controller's own fencing or shutdown after the others. */
   void finish() {
     if (ofController == null) {
       return;

@@ -19,13 +19,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one fencing means for the actions of all resources (F-18): starts elsewhere wait for it, and
- * stops on the fenced node become events, as no executor is left there to carry them out.
+ * Applies the effects of a fencing to resource actions (F-18): starts on other nodes wait for it,
+ * and stops on the fenced node become pseudo-actions because the node can no longer execute them.
  */
 final class FencedResources {
   private final Cluster cluster;
 
-  /** The managed primitives, in resource order, each with its actions that need something. */
+  /**
+   * The managed primitives in resource order, each with its actions that require quorum or fencing.
+   */
   private final List<Concerned> concerned = new ArrayList<>();
 
   private record Concerned(Primitive resource, List<Action> needy) {}
@@ -34,7 +36,9 @@ final class FencedResources {
     this.cluster = cluster;
   }
 
-  /** Relates all resources to a fencing of a cluster node, remote node or guest. */
+  /**
+   * Orders the actions of all resources relative to the fencing of a cluster, remote or guest node.
+   */
   void order(Action fencing) {
     if (concerned.isEmpty()) {
       collect(cluster.resources);
@@ -68,7 +72,10 @@ final class FencedResources {
     return needy;
   }
 
-  /** The first step of a live migration needs what the start needs that it takes the place of. */
+  /**
+   * Returns an action's prerequisite. The first step of a live migration has the same prerequisite
+   * as the start it replaces.
+   */
   private static Needs needs(Action action) {
     boolean begins =
         action.is(Task.MIGRATE_TO)
@@ -79,7 +86,8 @@ final class FencedResources {
   private void orderStarts(Concerned one, Action fencing) {
     Node target = fencing.node();
     for (Action action : one.needy) {
-      // What needs fencing waits wherever it runs: looking at tables would cost for every pair.
+      // An action that requires fencing always waits, so skip the costly per-pair node table
+      // lookup.
       WaitForFencing wait =
           needs(action) == Needs.FENCING
               ? ask(new NeedyAction(true, action.is(Task.START), false, false))
@@ -90,7 +98,8 @@ final class FencedResources {
                       one.resource.placement.allowed().contains(target),
                       isUnknownOn(one.resource, target)));
       if (wait != null) {
-        // A guest's launcher starts after the guest was "fenced", although it brings the guest up.
+        // A guest's launcher starts after the guest is "fenced", even though it brings the guest
+        // up.
         int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);
         Orderings.link(fencing, action, kinds);
       }
@@ -102,8 +111,9 @@ final class FencedResources {
   }
 
   /**
-   * Of an anonymous instance, what is known of its clone is known too (F-18). Not of a member of a
-   * group: that another member was probed there says nothing about this one, which may be running.
+   * Returns whether a resource's state on a node is unknown. An anonymous instance counts as known
+   * if its clone is (F-18). This does not apply to group members: a probe of one member does not
+   * show whether another is running.
    */
   private static boolean isUnknownOn(Primitive resource, Node node) {
     if (resource.seen.knownOn(node)) {

@@ -11,7 +11,8 @@ import io.rulemaker.rules.fence.NodeFate;
 import java.util.List;
 
 /**
- * Phase 15: required fencing, guest pseudo-fencing, shutdown of nodes (F-16 to F-22, N-1, AC-49).
+ * Phase 15: creates required fencing, guest pseudo-fencing and node shutdown actions (F-16 to F-22,
+ * N-1, AC-49).
  */
 public final class FencingActions {
   private FencingActions() {}

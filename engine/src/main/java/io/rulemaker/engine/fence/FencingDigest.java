@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Identifies the part of a configuration that determines how devices fence. */
+/** Computes a digest of the parts of a configuration that affect fence devices. */
 public final class FencingDigest {
   private FencingDigest() {}
 

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One level of topology (L-31): devices that must all succeed.
+ * One level of the fencing topology (L-31): a list of devices that must all succeed.
  *
  * @param kind how the level selects its targets
- * @param index 1 to 9; lower ones are tried first
- * @param name of the node, or of the attribute
- * @param value of the attribute; null for other kinds
- * @param pattern of node names; null for other kinds
- * @param devices ids, in the order in which they are used
+ * @param index 1 to 9; lower levels are tried first
+ * @param name the node or attribute name
+ * @param value the attribute value; null for other kinds
+ * @param pattern the pattern for node names; null for other kinds
+ * @param devices the device ids, in the order in which they are used
  */
 public record FencingLevel(
     Kind kind, int index, String name, String value, PosixPattern pattern, List<String> devices) {
@@ -28,9 +28,10 @@ public record FencingLevel(
   }
 
   /**
-   * Reads {@code <fencing-level>}.
+   * Parses a {@code <fencing-level>} element.
    *
-   * @throws IllegalArgumentException with a line for the operator if the level selects no target
+   * @throws IllegalArgumentException if the level lacks a valid index, devices or target; the
+   *     message is for the operator
    */
   static FencingLevel read(Element element) {
     int index = (int) Integers.parse(element.get("index")).orElse(0);

@@ -21,9 +21,9 @@ public final class FencingTopology {
   private FencingTopology() {}
 
   /**
-   * Reads the levels of an observed cluster.
+   * Reads the fencing levels of an observed cluster.
    *
-   * @param problems takes one line for each invalid level, which is ignored
+   * @param problems receives one message for each invalid level; such levels are ignored
    */
   public static FencingTopology of(Cluster cluster, Consumer<String> problems) {
     Element section = cluster.document.configuration("fencing-topology");

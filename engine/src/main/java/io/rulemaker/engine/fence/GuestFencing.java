@@ -11,8 +11,8 @@ import io.rulemaker.engine.request.Orderings;
 import io.rulemaker.engine.value.Task;
 
 /**
- * The fencing of guest and bundle nodes: a pseudo-event, as it is the restart of the launching
- * resource, or the fencing of its host, that really does it (F-22, BR-32).
+ * Fences guest and bundle nodes. The fencing is a pseudo-action: the actual work is done by
+ * restarting the launcher resource or by fencing its host (F-22, BR-32).
  */
 final class GuestFencing {
   private GuestFencing() {}

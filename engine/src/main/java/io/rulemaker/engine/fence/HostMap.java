@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The ports of a device by node: {@code node:port;node2:port2,port3} (L-29).
+ * Maps node names to the ports of a fence device: {@code node:port;node2:port2,port3} (L-29).
  *
- * @param ports by node, in the order written
+ * @param ports the ports by node name, in the configured order
  */
 public record HostMap(Map<String, List<String>> ports) {
 

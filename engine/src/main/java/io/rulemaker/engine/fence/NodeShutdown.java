@@ -15,18 +15,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The shutdown of nodes that leave, after the stops on them (N-1, AC-49). */
+/** Creates node shutdown actions, ordered after the stops on each node (N-1, AC-49). */
 final class NodeShutdown {
   private final Cluster cluster;
 
-  /** Stops by node, oldest first; built once, as a whole cluster may shut down at a time. */
+  /**
+   * Stop actions by node, oldest first. Built once, because all nodes may shut down at the same
+   * time.
+   */
   private Map<Node, List<Action>> stops;
 
   NodeShutdown(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /** Creates the shutdown of a node and puts it behind the stops there. */
+  /** Creates the shutdown action for a node and orders it after the stops on that node. */
   Action of(Node node) {
     Action shutdown =
         cluster.newAction("do_shutdown-" + node.name, null, Task.DO_SHUTDOWN.toString(), node);

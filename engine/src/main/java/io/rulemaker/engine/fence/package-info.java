@@ -1,2 +1,2 @@
-/** Fencing and unfencing of nodes, shutdown (chapter 08). */
+/** Schedules fencing, unfencing and shutdown of nodes (chapter 08). */
 package io.rulemaker.engine.fence;

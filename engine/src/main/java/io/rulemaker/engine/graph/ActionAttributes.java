@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The parameters and meta-attributes that an action carries (AC-54). */
+/** Computes the parameters and meta-attributes of an action (AC-54). */
 final class ActionAttributes {
-  /** The level of features that agents and executors are told. */
+  /** The feature set version passed to agents and executors. */
   private static final String FEATURE_SET = "3.20.0";
 
   private final Cluster cluster;
@@ -26,7 +26,7 @@ final class ActionAttributes {
     this.cluster = cluster;
   }
 
-  /** The parameters of the agent and the operation, by name. */
+  /** Returns the agent and operation parameters, by name. */
   SortedMap<String, String> parameters(Action action) {
     SortedMap<String, String> parameters = new TreeMap<>(action.parameters());
     if (action.resource instanceof Primitive primitive) {
@@ -41,7 +41,7 @@ final class ActionAttributes {
     return parameters;
   }
 
-  /** The meta-attributes, by name. */
+  /** Returns the meta-attributes, by name. */
   static SortedMap<String, String> meta(Action action) {
     SortedMap<String, String> meta = new TreeMap<>();
     action.meta.forEach(
@@ -82,7 +82,7 @@ final class ActionAttributes {
     }
   }
 
-  /** The id of what launches a resource, or its highest ancestor that is launched; null if none. */
+  /** Returns the id of the outermost launcher of a resource or its ancestors, or null if none. */
   private static String containerOf(Resource resource) {
     String id = null;
     for (Resource r = resource; r != null; r = r.parent) {
@@ -103,7 +103,7 @@ final class ActionAttributes {
     put(into, "physical_host", host.name);
   }
 
-  /** The node under a guest while the action is executed (BR-42). */
+  /** Returns the node that hosts a guest at the time the action is executed (BR-42). */
   private static Node physicalHost(Action action) {
     Resource container = action.node().connection().launcher();
     boolean tells = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);

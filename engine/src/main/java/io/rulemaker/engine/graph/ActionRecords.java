@@ -11,7 +11,7 @@ import io.rulemaker.engine.transition.ActionHead;
 import io.rulemaker.engine.transition.GraphAction;
 import io.rulemaker.engine.value.Task;
 
-/** Makes the records of actions that a transition consists of (OG-44, OG-45). */
+/** Builds the action records that make up a transition (OG-44, OG-45). */
 final class ActionRecords {
   private final Cluster cluster;
   private final ActionAttributes attributes;
@@ -21,7 +21,7 @@ final class ActionRecords {
     this.attributes = new ActionAttributes(cluster);
   }
 
-  /** An action with everything that its execution needs. */
+  /** Returns the complete record needed to execute an action. */
   GraphAction full(Action action) {
     boolean locked =
         action.resource != null && action.node() != null && action.node() == lockedTo(action);
@@ -37,7 +37,7 @@ final class ActionRecords {
         AffectedNodes.maintenance(cluster, action));
   }
 
-  /** What names an action among the inputs of others. */
+  /** Returns the header that identifies an action in the inputs of other actions. */
   static ActionHead head(Action action) {
     String historyKey = historyKey(action);
     Node node = showsNode(action) ? action.node() : null;
@@ -64,7 +64,10 @@ final class ActionRecords {
     };
   }
 
-  /** Whether the node belongs to the action: mere events have none, except guests' fencing. */
+  /**
+   * Returns whether an action's record includes its node. Pseudo-actions have no node, except for
+   * guest fencing.
+   */
   static boolean showsNode(Action action) {
     return action.node() != null && (!action.pseudo() || action.is(Task.STONITH));
   }
@@ -75,7 +78,10 @@ final class ActionRecords {
         : RemoteConnections.router(action);
   }
 
-  /** The key under the name that history knows the instance by; null if that is no other name. */
+  /**
+   * Returns the action key based on the instance's name in the operation history, or null if it has
+   * no separate name there.
+   */
   static String historyKey(Action action) {
     String name = action.resource == null ? null : action.resource.seen.historyName();
     if (name == null) {
@@ -94,7 +100,10 @@ final class ActionRecords {
     return name + "_" + operation + "_" + (interval == null ? "0" : interval);
   }
 
-  /** The node that the resource of an action is locked to, as far as the executor must know. */
+  /**
+   * Returns the node that the action's resource is locked to, or null if there is no lock to pass
+   * to the executor.
+   */
   private static Node lockedTo(Action action) {
     Lock lock = action.resource.placement.lock();
     return lock == null || (lock.node().shuttingDown() && !action.is(Task.STOP))
@@ -126,7 +135,7 @@ final class ActionRecords {
     return colon < 0 ? id : id.substring(0, colon);
   }
 
-  /** The instance number of an instance, or of a member of one; null if there is none. */
+  /** Returns the instance number of a clone instance or of one of its members, or null if none. */
   static String instanceNumber(Resource resource) {
     int colon = resource.id.lastIndexOf(':');
     return colon < 0 || resource.enclosingClone() == null ? null : resource.id.substring(colon + 1);

@@ -11,11 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What an action does to nodes: which go down with it, which change maintenance (OG-45, M-7). */
+/** Determines which nodes an action takes down or moves into or out of maintenance (OG-45, M-7). */
 final class AffectedNodes {
   private AffectedNodes() {}
 
-  /** The ids of the nodes that an action takes down. */
+  /** Returns the ids of the nodes that an action takes down. */
   static List<String> downed(Action action) {
     return switch (action.task()) {
       case DO_SHUTDOWN -> List.of(action.node().id);
@@ -25,7 +25,7 @@ final class AffectedNodes {
     };
   }
 
-  /** Fencing takes the node down and every guest on it; unfencing takes down none. */
+  /** Returns the fenced node and every guest on it; empty for unfencing. */
   private static List<String> fenced(Action action) {
     String operation = action.meta.get("stonith_action");
     if (!"off".equals(operation) && !"reboot".equals(operation)) {
@@ -41,7 +41,10 @@ final class AffectedNodes {
     return downed;
   }
 
-  /** The stop of a connection takes its node down, unless the connection merely moves. */
+  /**
+   * Returns the remote node taken down by stopping its connection; empty if the connection is only
+   * migrating.
+   */
   private static List<String> disconnected(Action action) {
     boolean disconnects =
         !action.pseudo()
@@ -60,7 +63,7 @@ final class AffectedNodes {
     return false;
   }
 
-  /** What an action tells of the maintenance of remote nodes, by their ids. */
+  /** Returns the maintenance changes of remote nodes that an action carries, by node id. */
   static Map<String, Boolean> maintenance(Cluster cluster, Action action) {
     Map<String, Boolean> changed = new LinkedHashMap<>();
     if (action.is(Task.MAINTENANCE_NODES)) {

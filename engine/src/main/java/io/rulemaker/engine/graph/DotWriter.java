@@ -8,7 +8,7 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** The DOT view of a decided cluster (OG-46, SO-41, SO-42). */
+/** Writes the actions of a decision as a DOT graph (OG-46, SO-41, SO-42). */
 public final class DotWriter {
   private final boolean allActions;
   private final boolean verbose;
@@ -20,10 +20,10 @@ public final class DotWriter {
   }
 
   /**
-   * Writes the DOT text of a cluster whose graph was built.
+   * Returns the DOT text for a cluster whose transition graph has been built.
    *
-   * @param allActions draw optional actions too ({@code -a})
-   * @param verbose append action ids ({@code -V})
+   * @param allActions whether to include optional actions ({@code -a})
+   * @param verbose whether to append action ids ({@code -V})
    */
   public static String write(Cluster cluster, boolean allActions, boolean verbose) {
     DotWriter writer = new DotWriter(allActions, verbose);

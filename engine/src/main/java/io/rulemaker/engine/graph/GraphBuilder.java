@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Writes a finished plan down as a graph, and changes nothing in it (OG-38 to OG-45). */
+/** Converts a finished plan into a transition graph without modifying the plan (OG-38 to OG-45). */
 public final class GraphBuilder {
   private final Cluster cluster;
   private final SynapseCollector synapses;
@@ -32,10 +32,10 @@ public final class GraphBuilder {
   }
 
   /**
-   * Builds a graph that need not fit into memory.
+   * Builds the graph in streaming fashion, so that it need not fit in memory.
    *
-   * @param synapses takes the synapses one by one, in the order of the graph
-   * @return the graph without synapses
+   * @param synapses receives the synapses one at a time, in graph order
+   * @return the graph without its synapses
    */
   public static TransitionGraph build(Cluster cluster, Consumer<Synapse> synapses) {
     TransitionGraph.Options options = options(cluster);
@@ -59,7 +59,7 @@ public final class GraphBuilder {
     addAll(cluster.actions);
   }
 
-  /** Adds what belongs to a resource and to all below it, in the order of OG-41. */
+  /** Adds the actions of a resource and its descendants, in the order defined by OG-41. */
   private void add(Resource resource) {
     if (resource instanceof Bundle bundle) {
       addBundle(bundle);
@@ -72,7 +72,10 @@ public final class GraphBuilder {
     }
   }
 
-  /** The bundle's own actions follow with those of nodes, at the end (BR-23). */
+  /**
+   * Adds the actions of a bundle's children. The bundle's own actions are added last, together with
+   * the node actions (BR-23).
+   */
   private void addBundle(Bundle bundle) {
     if (bundle.inner() != null) {
       add(bundle.inner());

@@ -19,16 +19,16 @@ final class SynapseCollector {
   private final BitSet added = new BitSet();
 
   /**
-   * Prepares for a cluster.
+   * Creates a collector for a cluster.
    *
-   * @param synapses takes each synapse as soon as it is complete
+   * @param synapses receives each synapse as soon as it is complete
    */
   SynapseCollector(Cluster cluster, Consumer<Synapse> synapses) {
     this.synapses = synapses;
     this.records = new ActionRecords(cluster);
   }
 
-  /** Adds an action, if it belongs into the graph and is not there yet. */
+  /** Adds an action if it belongs in the graph and has not been added yet. */
   void add(Action action) {
     if (!action.inGraph() || added.get(action.id)) {
       return;
@@ -47,7 +47,10 @@ final class SynapseCollector {
     synapses.accept(new Synapse(priority, records.full(action), inputs));
   }
 
-  /** Completions of clones and bundles, and what is told afterwards, go before all the rest. */
+  /**
+   * Returns whether an action gets the highest priority. This applies to completion events of
+   * clones and bundles, and to post-notifications.
+   */
   private static boolean goesFirst(Action action) {
     return switch (action.task()) {
       case RUNNING, STOPPED, PROMOTED, DEMOTED -> !(action.resource instanceof Group);

@@ -7,20 +7,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A failure and its consequences; or a change by an operator that took services away which nobody
- * asked to stop. It lasts until they run again.
+ * A failure and its consequences, or an operator change that unintentionally took services down. An
+ * incident lasts until the affected services run again.
  *
- * @param id by its beginning, such as {@code 2026-12-24T02:15:07Z}
- * @param toMs its end; the present if a service is away still
+ * @param id its start time, such as {@code 2026-12-24T02:15:07Z}
+ * @param toMs its end time; the current time if a service is still down
  * @param subject the node or resource that failed first; empty if nothing failed
- * @param what the first failure, or the change, in a line
- * @param failures all failures, in their order
- * @param outages the services that ran on no node meanwhile
- * @param decisions the decisions of the cluster, each with its causes
- * @param longest the longest part of the recovery; empty if there is none
- * @param hindrance what keeps services away still, such as {@code no quorum}; empty if it is over
- *     or nothing is known
- * @param remedy a command that would reduce the harm next time; null if none is known
+ * @param what a one-line description of the first failure or of the change
+ * @param failures all failures, in chronological order
+ * @param outages the service outages during the incident
+ * @param decisions the cluster's decisions, each with its causes
+ * @param longest the longest step of the recovery; empty if there is none
+ * @param hindrance why services are still down, such as {@code no quorum}; empty if the incident is
+ *     over or the reason is unknown
+ * @param remedy a command that would reduce the impact next time; null if none is known
  */
 public record Incident(
     String id,
@@ -35,10 +35,10 @@ public record Incident(
     String hindrance,
     String remedy) {
 
-  /** Events within this time belong to one incident, in ms. */
+  /** Events at most this many milliseconds apart belong to the same incident. */
   public static final long QUIET_MS = 10_000;
 
-  /** The end of an outage of a service that was stopped on request before it ran again. */
+  /** Marks an outage that ended because the service was stopped on request before it recovered. */
   public static final String ON_REQUEST = "stopped on request";
 
   public Incident {
@@ -46,31 +46,31 @@ public record Incident(
     failures = Require.all(failures, "failures");
     outages = Require.all(outages, "outages");
     decisions = Require.all(decisions, "decisions");
-    hindrance = hindrance == null ? "" : hindrance; // kept by an earlier build
+    hindrance = hindrance == null ? "" : hindrance; // absent in incidents saved by older builds
   }
 
   /**
-   * A period in which a service ran on no node.
+   * A period during which a service was not running on any node.
    *
-   * @param from the node where it ran last
-   * @param to where it ran again; empty if it does not yet; {@link #ON_REQUEST} if it is not to run
-   *     any more
-   * @param ms how long
+   * @param from the node where it last ran
+   * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
+   *     no longer supposed to run
+   * @param ms the duration in milliseconds
    */
   public record Outage(String service, String from, String to, long ms) {}
 
-  /** Returns this incident with a remedy. */
+  /** Returns a copy of this incident with the given remedy. */
   public Incident withRemedy(String command) {
     return new Incident(
         id, fromMs, toMs, subject, what, failures, outages, decisions, longest, hindrance, command);
   }
 
-  /** Whether a service is away still that is to run. */
+  /** Returns whether a service that should be running is still down. */
   public boolean lasts() {
     return outages.stream().anyMatch(outage -> outage.to().isEmpty());
   }
 
-  /** Returns a line with the failures and losses. */
+  /** Returns a one-line summary of the cause and the resulting outages. */
   public String account() {
     if (lasts()) {
       return what + ": " + away();
@@ -82,7 +82,7 @@ public record Incident(
             : ": [" + outages.size() + "] services were away, up to " + seconds(mostMs));
   }
 
-  /** Returns what is away still, since when (UTC), and why if that is known. */
+  /** Describes which services are still down, since when (UTC) and, if known, why. */
   public String away() {
     List<Outage> lasting = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
     long mostMs = lasting.stream().mapToLong(Outage::ms).max().orElse(0);
@@ -94,14 +94,14 @@ public record Incident(
   }
 
   /**
-   * Returns the incidents in a timeline, in their order. Its end is the present: what is away then
-   * is away still.
+   * Returns the incidents in a timeline, in chronological order. The end of the timeline is treated
+   * as the present, so a service that is down at that point counts as still down.
    */
   public static List<Incident> in(Timeline timeline) {
     return new IncidentFinder(timeline).find();
   }
 
-  /** Returns a duration for operators, such as {@code 2.3 s}. */
+  /** Formats a duration for operators, such as {@code 2.3 s}. */
   public static String seconds(long ms) {
     return ms / 1000 + "." + ms % 1000 / 100 + " s";
   }

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds the incidents in a timeline. Each begins in a busy period, and lasts until the services run
- * again that stopped in it. Later busy periods belong to it until then, unless they take services
- * away themselves.
+ * Finds the incidents in a timeline. An incident starts in a busy period and lasts until the
+ * services that stopped in that period run again. Busy periods in between belong to the same
+ * incident, unless they cause outages of their own.
  */
 final class IncidentFinder {
   private final Timeline timeline;
@@ -29,21 +29,21 @@ final class IncidentFinder {
     this.gaps = gaps(timeline);
   }
 
-  /** A period in which a service was to run, and ran nowhere. */
+  /** A period during which a service should have been running but was not. */
   private record Gap(Stay last, String to, long endMs) {
     Outage outage() {
       return new Outage(last.service(), last.node(), to, endMs - last.toMs());
     }
   }
 
-  /** A period in which there was always something to do. */
+  /** A period of continuous cluster activity. */
   private record Busy(long fromMs, long toMs, List<Happening> happenings) {
     List<Happening> of(Kind kind) {
       return happenings.stream().filter(each -> each.kind() == kind).toList();
     }
   }
 
-  /** An incident that may go on. */
+  /** An incident under construction, which later busy periods may extend. */
   private static final class Draft {
     final Happening cause;
     final List<Gap> gaps;
@@ -116,7 +116,7 @@ final class IncidentFinder {
     if (!failures.isEmpty()) {
       return new Draft(failures.get(0), gapsSince(failures.get(0).atMs(), busy.toMs()), busy);
     }
-    // A move takes a service away, too, but brings it back before the cluster is at rest.
+    // A move also interrupts a service, but restores it before the cluster becomes idle.
     List<Gap> lost =
         gapsSince(busy.fromMs(), busy.toMs()).stream()
             .filter(gap -> gap.endMs() > busy.toMs() && gap.outage().ms() > QUIET_MS)
@@ -129,7 +129,9 @@ final class IncidentFinder {
         .orElse(null);
   }
 
-  /** Returns the gaps that a failure caused; losses are noticed a little later. */
+  /**
+   * Returns the gaps caused by a failure. A gap may start shortly before the failure is detected.
+   */
   private List<Gap> gapsSince(long fromMs, long toMs) {
     return gaps.stream()
         .filter(gap -> gap.last().toMs() >= fromMs - QUIET_MS && gap.last().toMs() <= toMs)

@@ -4,16 +4,16 @@ import io.rulemaker.engine.port.Require;
 import java.util.List;
 
 /**
- * The history of a cluster. All times are ms since 1970.
+ * The history of a cluster. All times are milliseconds since the Unix epoch.
  *
- * @param happenings events in their order
- * @param acts actions on the nodes, in the order of their ends
- * @param stays the places of services
+ * @param happenings the events, in chronological order
+ * @param acts the actions executed on nodes, in order of completion
+ * @param stays the periods during which services ran on each node
  */
 public record Timeline(
     long fromMs, long toMs, List<Happening> happenings, List<Act> acts, List<Stay> stays) {
 
-  /** The end of a stay that lasts still. */
+  /** The end time of a {@code Stay} that is still ongoing. */
   public static final long LASTS = Long.MAX_VALUE;
 
   public Timeline {
@@ -32,7 +32,7 @@ public record Timeline(
         stays.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList());
   }
 
-  /** Returns the same at a later time, until which nothing else happened. */
+  /** Returns a copy extended to a later end time, with no additional events. */
   public Timeline until(long nowMs) {
     return new Timeline(fromMs, Math.max(toMs, nowMs), happenings, acts, stays);
   }
@@ -41,18 +41,18 @@ public record Timeline(
   public enum Kind {
     /** A node was lost, a resource failed, or a fencing failed. */
     FAILURE,
-    /** A node joined or left in order, a member began to lead, or there is a notice. */
+    /** A node joined or left gracefully, a member became leader, or a notice was issued. */
     NEWS,
     /** The cluster made a decision. */
     DECISION
   }
 
   /**
-   * An event.
+   * An event in the timeline.
    *
-   * @param subject the node or resource that it is about; empty if none is
-   * @param text one line
-   * @param details of a decision: its effects, as in the transition summary
+   * @param subject the node or resource concerned; empty if there is none
+   * @param text a one-line description
+   * @param details for a decision, its effects as shown in the transition summary
    */
   public record Happening(long atMs, Kind kind, String subject, String text, List<String> details) {
     public Happening {
@@ -61,23 +61,23 @@ public record Timeline(
   }
 
   /**
-   * An action.
+   * An executed action.
    *
-   * @param node its node, or the target of a fencing
-   * @param resource empty for a fencing
-   * @param task such as {@code start} or {@code fence}
-   * @param failure why it failed; empty if it did not
+   * @param node the node it ran on, or the target of a fencing
+   * @param resource the resource; empty for a fencing
+   * @param task the task, such as {@code start} or {@code fence}
+   * @param failure why it failed; empty if it succeeded
    */
   public record Act(
       long fromMs, long toMs, String node, String resource, String task, String failure) {}
 
   /**
-   * A period in which a service ran on a node.
+   * A period during which a service ran on a node.
    *
-   * @param service its name; in its promoted role {@code NAME (promoted)}
-   * @param toMs {@link #LASTS} if it runs still
-   * @param neededMs until when it was to run, on whatever node: {@link #LASTS} unless it was
-   *     stopped on request, deleted, or is not managed any more
+   * @param service the service name, or {@code NAME (promoted)} for its promoted role
+   * @param toMs the end time; {@link #LASTS} if it is still running
+   * @param neededMs until when it was supposed to run on any node; {@link #LASTS} unless it was
+   *     stopped on request, deleted or made unmanaged
    */
   public record Stay(String service, String node, long fromMs, long toMs, long neededMs) {
     Stay until(long endMs) {

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes a timeline from the messages of a controller. Not thread-safe. */
+/** Builds a timeline from controller messages. Not thread-safe. */
 public final class TimelineBuilder {
   static final String NO_QUORUM = "no quorum";
   private static final String QUORUM = "there is a quorum again";
@@ -42,19 +42,19 @@ public final class TimelineBuilder {
   private long toMs;
   private boolean quorate = true;
 
-  /** The services that are to run; null if no configuration is known, so that all are. */
+  /** The services that should be running; null, meaning all, until a configuration is known. */
   private Set<String> wanted;
 
   /**
-   * Begins an empty timeline.
+   * Creates a builder with an empty timeline.
    *
-   * @param detectionMs how long the loss of a node is not noticed, in ms
+   * @param detectionMs the time it takes to detect a node failure, in milliseconds
    */
   public TimelineBuilder(long detectionMs) {
     this.detectionMs = detectionMs;
   }
 
-  /** Goes on from a timeline that was kept, such as that of an incident that is not over. */
+  /** Resumes from a saved timeline, such as that of an ongoing incident. */
   public void resume(Timeline kept) {
     passed(kept.fromMs());
     passed(kept.toMs());
@@ -70,7 +70,7 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Adds the next line of a recording; returns its events for operators. */
+  /** Adds the next line of a recording and returns the resulting timeline events. */
   public List<Happening> take(Recording line) {
     int before = happenings.size();
     read(line);
@@ -104,7 +104,7 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Begins with the document of a new leader, which says what runs where. */
+  /** Starts a segment from a new leader's CIB, which shows where each service is running. */
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
     passed(atMs);
@@ -115,7 +115,7 @@ public final class TimelineBuilder {
     runs(atMs, Services.of(new Scheduler(PolicySet.builtIn()).observe(snapshot)));
   }
 
-  /** Notes what is to run from now on; what was stopped on request is not missed. */
+  /** Records which services should run from now on, so that a requested stop is not an outage. */
   private void configured(long atMs, Element configuration) {
     Element cib = new Element("cib");
     cib.add(configuration.copy());
@@ -125,7 +125,7 @@ public final class TimelineBuilder {
     over.replaceAll(stay -> wanted.contains(stay.service()) ? stay : stay.neededUntil(atMs));
   }
 
-  /** Returns whether there is a quorum after events. */
+  /** Returns whether the cluster has quorum after the given events. */
   static boolean hasQuorum(List<Happening> happenings) {
     return happenings.stream()
         .map(Happening::text)
@@ -143,7 +143,7 @@ public final class TimelineBuilder {
   }
 
   /**
-   * Replaces what runs from now on.
+   * Replaces the set of running services as of the given time.
    *
    * @param places the nodes of each service
    */
@@ -229,10 +229,10 @@ public final class TimelineBuilder {
         ends(beganMs, Services.promoted(service), node);
       }
       case MIGRATE_TO -> {
-        // The service runs until the other node has it.
+        // The service keeps running until the target node takes over.
       }
       default -> {
-        return; // changes nothing that runs
+        return; // does not affect which services run
       }
     }
     acts.add(new Act(beganMs, atMs, node, request.resource(), request.task(), failure));
@@ -241,7 +241,10 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Handles a probe, which shows what runs, or a monitor, whose failure ends a stay. */
+  /**
+   * Handles a probe or monitor result: success records the service as running, and failure ends its
+   * {@code Stay}.
+   */
   private void monitored(long atMs, Event.OperationFinished end, String service) {
     OperationRequest request = end.request();
     int exitCode = end.result().exitCode();
@@ -336,7 +339,7 @@ public final class TimelineBuilder {
     toMs = Math.max(toMs, atMs);
   }
 
-  /** Removes what was over before a time. */
+  /** Discards entries that ended before the given time. */
   public void forget(long beforeMs) {
     if (fromMs < beforeMs) {
       fromMs = beforeMs;
@@ -353,7 +356,7 @@ public final class TimelineBuilder {
     return new Timeline(fromMs, toMs, happenings, acts, stays);
   }
 
-  /** Changes how long the loss of a node goes unnoticed, in ms, for the steps that follow. */
+  /** Sets the node failure detection time, in milliseconds, for subsequent steps. */
   public void setDetection(long ms) {
     detectionMs = ms;
   }

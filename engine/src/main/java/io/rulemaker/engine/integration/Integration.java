@@ -13,30 +13,31 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Another system that receives events, or sends messages to the cluster. Integrations are in the
- * replicated configuration: {@code <integrations><integration id="pager" kind="webhook"><nvpair
- * name="url" value="…"/></integration></integrations>}.
+ * An external system that receives events from the cluster or sends messages to it. Integrations
+ * are stored in the replicated configuration: {@code <integrations><integration id="pager"
+ * kind="webhook"><nvpair name="url" value="…"/></integration></integrations>}.
  *
  * @param id its name
  * @param kind how it is connected
- * @param receives whether the cluster receives messages from it, instead of sending events
- * @param parameters as configured
+ * @param receives true if the cluster receives messages from it, false if the cluster sends it
+ *     events
+ * @param parameters the configured parameters
  */
 public record Integration(String id, Kind kind, boolean receives, Map<String, String> parameters) {
-  /** The section of the configuration that holds them. */
+  /** The name of the configuration section that holds integrations. */
   public static final String SECTION = "integrations";
 
   private static final String ONE = "integration";
   private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,39}";
   private static final String EVENTS = "events";
 
-  /** Parameters that map the fields of incoming messages in another format. */
+  /** Parameters that map the fields of incoming messages from a foreign format. */
   private static final Set<String> MAPPING = Set.of("node", "name", "value");
 
-  /** The kinds of events, as {@link #wants} knows them. */
+  /** The event kinds accepted by {@link #wants}. */
   public static final List<String> KINDS = List.of("failure", "news", "decision", "incident");
 
-  /** The ways to connect another system. */
+  /** The supported connection types. */
   public enum Kind {
     WEBHOOK(List.of("url"), Set.of("user", "password", "token"), List.of()),
     KAFKA(List.of("brokers", "topic"), Set.of(), List.of("brokers", "topic")),
@@ -54,7 +55,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
       this.neededToReceive = neededToReceive;
     }
 
-    /** Returns the name in the configuration. */
+    /** Returns the name used in the configuration. */
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -64,7 +65,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
       return Arrays.stream(values()).map(Kind::text).toList();
     }
 
-    /** Returns the kind with a name. */
+    /** Returns the kind with the given name, if any. */
     public static Optional<Kind> of(String text) {
       return Arrays.stream(values()).filter(kind -> kind.text().equals(text)).findFirst();
     }
@@ -108,7 +109,10 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     return Optional.empty();
   }
 
-  /** Parameters with a dot in their names, such as {@code security.protocol}, are Kafka's own. */
+  /**
+   * Returns whether a parameter is supported. For Kafka, any name with a dot, such as {@code
+   * security.protocol}, is accepted as a Kafka client property.
+   */
   private boolean knows(String name) {
     return (receives ? kind.neededToReceive : kind.needed).contains(name)
         || kind.possible.contains(name)
@@ -121,20 +125,20 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     return wanted == null ? KINDS : List.of(wanted.split(","));
   }
 
-  /** Returns whether the system gets events of a kind, one of {@link #KINDS}. */
+  /** Returns whether the integration subscribes to an event kind, one of {@link #KINDS}. */
   public boolean wants(String event) {
     return !receives && events().contains(event);
   }
 
-  /** The value of a parameter, or another one if it is not there. */
+  /** Returns the value of a parameter, or {@code absent} if it is not set. */
   public String get(String name, String absent) {
     return parameters.getOrDefault(name, absent);
   }
 
   /**
-   * Returns the usable integrations of a document, in its order.
+   * Returns the valid integrations in a CIB, in configuration order.
    *
-   * @param cib the whole document; null if there is none
+   * @param cib the whole CIB; null if there is none
    */
   public static List<Integration> of(Element cib) {
     Element configuration = cib == null ? null : cib.child("configuration");
@@ -148,7 +152,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     return found;
   }
 
-  /** Returns an integration; empty if only a newer version knows its kind. */
+  /** Parses an integration; empty if it has no id or its kind is unknown to this version. */
   private static Optional<Integration> read(Element element) {
     Map<String, String> parameters = new LinkedHashMap<>();
     element
@@ -185,8 +189,8 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   }
 
   /**
-   * Removes an integration from a configuration; returns whether it was there. The section stays:
-   * in a configuration without it all former integrations would be kept.
+   * Removes an integration from a configuration and returns whether it existed. The section is kept
+   * even if empty, because a configuration without it would retain all previous integrations.
    */
   public static boolean remove(Element configuration, String id) {
     Element section = configuration.child(SECTION);

@@ -1,2 +1,2 @@
-/** Other systems that receive events from the cluster, or send it their own. */
+/** Integrations with external systems that receive events from the cluster or send events to it. */
 package io.rulemaker.engine.integration;

@@ -8,10 +8,10 @@ import io.rulemaker.engine.port.Require;
 import java.util.List;
 import java.util.Set;
 
-/** What a client asks of a member. The member forwards what only the leader can do. */
+/** A client request to a member. The member forwards commands that only the leader can execute. */
 public sealed interface Command extends Message {
 
-  /** Whether it asks this node to leave the cluster in order. */
+  /** Returns whether this command requests a graceful shutdown of the given node. */
   default boolean asksToLeave(String node) {
     return this instanceof Happen happen
         && happen.event() instanceof Event.ShutdownRequested request
@@ -19,10 +19,11 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * A command of a user whom access control lists may restrict (L-37). The service that gets the
-   * command names the user; the leader reads the lists when it carries the command out.
+   * A command from a user who may be restricted by access control lists (L-37). The service that
+   * receives the command identifies the user; the leader checks the ACLs when it executes the
+   * command.
    *
-   * @param groups the user's groups on the machine of that service
+   * @param groups the user's groups on the receiving service's machine
    */
   record AskedBy(String user, List<String> groups, Command command) implements Command {
     public AskedBy {
@@ -34,21 +35,24 @@ public sealed interface Command extends Message {
     }
   }
 
-  /** Asks for the state of the cluster; answered by {@link Reply.State}. */
+  /** Requests the cluster state; the response is {@link Reply.State}. */
   record Query() implements Command {}
 
   /**
-   * Replaces the configuration; answered when a quorum has it on disk.
+   * Replaces the configuration. The response is sent once a quorum has persisted it.
    *
-   * @param expected the version that the change was made from, {@code A.E} ({@code admin_epoch} and
-   *     {@code epoch}); refused if another one is in force by now. Null to replace any version.
-   * @param configuration the new element {@code configuration}
-   * @param what describes the change for people, such as {@code resource web was moved to s2}
+   * @param expected the version that the change is based on, {@code A.E} ({@code admin_epoch} and
+   *     {@code epoch}); the change is rejected if the current version differs. Null to replace any
+   *     version.
+   * @param configuration the new {@code configuration} element
+   * @param what a human-readable description, such as {@code resource web was moved to s2}
    * @param origin the program and its user, such as {@code rulemaker resource move on s1 by root}
-   * @param undoAfterMs the change is undone after this time, in ms, unless {@link ConfirmChange}
-   *     comes before; 0 if it stays; {@link #TAKES_BACK} if this undoes the one that waits
-   * @param written when the expected version was written, as its root says. A member that was cut
-   *     off may have written another version of the same number. Null if not known
+   * @param undoAfterMs the time in ms after which the change is reverted unless {@link
+   *     ConfirmChange} arrives first; 0 for a permanent change; {@link #TAKES_BACK} to revert the
+   *     unconfirmed change
+   * @param written when the expected version was written, as recorded in its root element; null if
+   *     unknown. Needed because an isolated member may have written a different version with the
+   *     same number.
    */
   record ChangeConfiguration(
       String expected,
@@ -58,10 +62,10 @@ public sealed interface Command extends Message {
       long undoAfterMs,
       String written)
       implements Command {
-    /** In place of a time: this change undoes the one that was not confirmed. */
+    /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
     public static final long TAKES_BACK = -1;
 
-    /** How much of the origin is kept that a program claims, in characters. */
+    /** The maximum number of characters kept from a client-supplied origin. */
     private static final int LONGEST_CLAIM = 200;
 
     public ChangeConfiguration {
@@ -76,15 +80,15 @@ public sealed interface Command extends Message {
       }
     }
 
-    /** Creates a change that stays. */
+    /** Creates a permanent change. */
     public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
       this(expected, configuration, what, origin, 0, null);
     }
 
     /**
-     * Creates a change of the document that a client read.
+     * Creates a change based on the CIB that a client read.
      *
-     * @param cib the document that it was made from
+     * @param cib the CIB that the change is based on
      */
     public static ChangeConfiguration of(
         Element cib, Element configuration, String what, String origin, long undoAfterMs) {
@@ -98,9 +102,10 @@ public sealed interface Command extends Message {
     }
 
     /**
-     * Adds the user's name, as the service knows it, to the origin, unless it is there already.
+     * Adds the user identified by the service to the origin, unless the origin already names that
+     * user.
      *
-     * @param who such as {@code ann over https}
+     * @param who the user, such as {@code ann over https}
      */
     public ChangeConfiguration signedBy(String who) {
       if (origin.endsWith(" by " + who)) {
@@ -116,12 +121,12 @@ public sealed interface Command extends Message {
     }
   }
 
-  /** Confirms a change that would be undone otherwise. */
+  /** Confirms a change that would otherwise be reverted. */
   record ConfirmChange() implements Command {}
 
   /**
-   * Makes an event happen: {@code AttributeChanged} (transient), {@code TicketChanged}, {@code
-   * HistoryCleared} or {@code ShutdownRequested}. Clients cannot ask for other events.
+   * Injects an event: {@code AttributeChanged} (transient), {@code TicketChanged}, {@code
+   * HistoryCleared} or {@code ShutdownRequested}. Clients cannot submit other events.
    */
   record Happen(Event event) implements Command {
     public Happen {
@@ -141,13 +146,13 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Changes a transient attribute when no other change of it was asked for during a time, on any
-   * node (L-26); answered when the change took effect.
+   * Changes a transient attribute after a delay during which no other change to it was requested on
+   * any node (L-26). The response is sent once the change has taken effect.
    *
-   * @param delayMs that time, in ms
+   * @param delayMs the dampening delay, in ms
    */
   record Dampen(Event.AttributeChanged change, long delayMs) implements Command {
-    /** The longest delay, in ms; a longer one is a mistake. */
+    /** The maximum delay, in ms; longer delays are rejected. */
     private static final long LONGEST_MS = 24 * 3_600_000L;
 
     public Dampen {
@@ -160,7 +165,7 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Fences a node now, whatever the policies say.
+   * Fences a node immediately, regardless of policies.
    *
    * @param action {@code off}, {@code reboot} or {@code on}
    */
@@ -175,7 +180,9 @@ public sealed interface Command extends Message {
     }
   }
 
-  /** Adds members, or changes their addresses. A new member gets its vote when it follows. */
+  /**
+   * Adds members or changes their addresses. A new member gets a vote once it follows the leader.
+   */
   record AddMembers(List<Place> members) implements Command {
     public AddMembers {
       members = Require.all(members, "members");
@@ -185,7 +192,7 @@ public sealed interface Command extends Message {
   /**
    * The addresses of a member.
    *
-   * @param addresses {@code host:port} for each link; none if the bus needs none
+   * @param addresses {@code host:port} for each link; empty if the bus does not need addresses
    */
   record Place(String node, List<String> addresses) {
     public Place {
@@ -203,8 +210,8 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Removes a member: it loses its vote, leaves in order if it is in touch, and is taken off the
-   * list then. Answered when the removal was begun.
+   * Removes a member: it loses its vote, shuts down gracefully if it is connected, and is then
+   * removed from the member list. The response is sent once the removal has started.
    */
   record RemoveMember(String node) implements Command {
     public RemoveMember {
@@ -213,9 +220,9 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Declares the configuration of the receiving member authoritative, and returns the vote to all
+   * Declares the configuration of the receiving member authoritative and restores the votes of all
    * connected members that are recovering. Changes that only other members have stored are lost.
-   * This command is not forwarded, and it is refused in a partition with quorum.
+   * This command is not forwarded, and it is rejected in a partition with quorum.
    */
   record Recover() implements Command {}
 
@@ -227,10 +234,10 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Asks for earlier versions of the configuration; answered by {@link Reply.Versions}, from the
-   * disk of the service that gets the command.
+   * Requests earlier versions of the configuration. The receiving service responds with {@link
+   * Reply.Versions} from its own disk.
    *
-   * @param version the only one wanted, {@code A.E} ({@code admin_epoch} and {@code epoch}); null
+   * @param version the version to return, {@code A.E} ({@code admin_epoch} and {@code epoch}); null
    *     to list all
    */
   record History(String version) implements Command {
@@ -240,10 +247,10 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Asks for the history of the cluster as people read it; answered by {@link Reply.Account}, by
-   * the service that gets the command.
+   * Requests the human-readable history of the cluster. The receiving service responds with {@link
+   * Reply.Account}.
    *
-   * @param incident the only incident wanted, with its timeline; null for the last day
+   * @param incident the incident to return, with its timeline; null for the last day
    */
   record LookBack(String incident) implements Command {
     public LookBack {
@@ -252,13 +259,13 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Asks for a part of a node's records of some time, for a report; answered by {@link Reply.Part}.
-   * The service that gets the command passes it on to that node.
+   * Requests a chunk of a node's records for a time range, for use in a report. The receiving
+   * service forwards the command to that node; the response is {@link Reply.Part}.
    *
    * @param node the node that has the records
-   * @param fromMs the beginning of that time, ms since the epoch
-   * @param toMs the end of that time, ms since the epoch
-   * @param offset how many bytes the client has already
+   * @param fromMs the start of the range, in ms since the Unix epoch
+   * @param toMs the end of the range, in ms since the Unix epoch
+   * @param offset the number of bytes that the client has already received
    */
   record Collect(String node, long fromMs, long toMs, long offset) implements Command {
     public Collect {
@@ -270,11 +277,11 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Asks for the steps of the leader's controller; answered by {@link Reply.Recorded}. To record, a
-   * client asks repeatedly, each time with the position from the previous answer.
+   * Requests the steps of the leader's controller; the response is {@link Reply.Recorded}. To
+   * record, a client polls repeatedly, passing the position from the previous response.
    *
-   * @param epoch the epoch in that answer; 0 at first
-   * @param after the number of the last line in that answer; 0 at first
+   * @param epoch the epoch from the previous response; initially 0
+   * @param after the number of the last line in the previous response; initially 0
    */
   record Record(long epoch, long after) implements Command {
     public Record {

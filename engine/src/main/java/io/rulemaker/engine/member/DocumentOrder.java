@@ -5,13 +5,14 @@ import io.rulemaker.engine.port.MemberDocument;
 import java.util.Comparator;
 
 /**
- * The version of a configuration, ordered by age (L-8). A document of a later leader is newer than
- * one of an earlier leader, whatever their counters say: the later leader knew what a quorum had.
+ * A comparable CIB version (L-8). A CIB written by a later leader is newer than one written by an
+ * earlier leader, regardless of their change counters, because the later leader has seen everything
+ * that a quorum had stored.
  *
- * @param adminEpoch changed by administrators only
+ * @param adminEpoch changed only by administrators; compared first
  * @param writtenIn the epoch of the leader that wrote it
- * @param epoch counts changes of the configuration
- * @param numUpdates counts changes of the status before it was written
+ * @param epoch the number of configuration changes
+ * @param numUpdates the number of status changes before it was written
  */
 public record DocumentOrder(long adminEpoch, long writtenIn, long epoch, long numUpdates)
     implements Comparable<DocumentOrder> {
@@ -21,10 +22,10 @@ public record DocumentOrder(long adminEpoch, long writtenIn, long epoch, long nu
           .thenComparingLong(DocumentOrder::epoch)
           .thenComparingLong(DocumentOrder::numUpdates);
 
-  /** A version that no document is older than. */
+  /** The lowest possible version. */
   public static final DocumentOrder OLDEST = new DocumentOrder(0, 0, 0, 0);
 
-  /** The version of a document. */
+  /** Returns the version of a stored CIB. */
   public static DocumentOrder of(MemberDocument document) {
     CibVersion version = CibVersion.of(document.cib());
     return new DocumentOrder(

@@ -10,42 +10,43 @@ import java.util.List;
 /** The inputs of a member. */
 public sealed interface MemberInput {
 
-  /** The view has changed. */
+  /** The cluster view changed. */
   record Viewed(ClusterView view) implements MemberInput {}
 
-  /** The bus refuses messages of this leader, because its epoch is over. */
+  /** The bus rejects this leader's messages because its epoch has been superseded. */
   record Outranked(String why) implements MemberInput {}
 
-  /** A message came from a member, perhaps from this one. */
+  /** A message was received from a member, possibly this one. */
   record Heard(String sender, Message message) implements MemberInput {}
 
-  /** The witness answered {@link MemberOutput.AskWitness}. */
+  /** The witness responded to {@link MemberOutput.AskWitness}. */
   record WitnessAnswered(WitnessMessage.VoteAnswer answer) implements MemberInput {}
 
-  /** The document of {@link MemberOutput.Store} is durably on disk. */
+  /** The CIB of a {@link MemberOutput.Store} was persisted. */
   record Stored(long ticket) implements MemberInput {}
 
-  /** The disk refused the document of {@link MemberOutput.Store}. */
+  /** The CIB of a {@link MemberOutput.Store} could not be persisted. */
   record NotStored(long ticket, String why) implements MemberInput {}
 
-  /** The decision for {@link MemberOutput.Decide}. */
+  /** The decision requested by {@link MemberOutput.Decide}. */
   record Decided(long question, Decision decision) implements MemberInput {}
 
   /**
-   * There is no decision for {@link MemberOutput.Decide}, and its snapshot is not used any more.
+   * No decision could be made for {@link MemberOutput.Decide}; its snapshot is no longer in use.
    *
-   * @param why one line for the operator: what [value], where, what to do
+   * @param why a one-line message for the operator: the problem and [value], its location, and the
+   *     remedy
    */
   record Undecided(long question, String why) implements MemberInput {}
 
   /**
-   * The operator's policies on this node.
+   * The user policies loaded on this node.
    *
-   * @param sets the names of the sets, made from their content, newest first: earlier sets serve if
-   *     a later one fails. An empty name stands for no policies
-   * @param rules how many rules the newest set has
-   * @param problem why this program cannot use the policies of the configuration, so that they are
-   *     not the newest set; null if it can
+   * @param sets the content-derived names of the policy sets, newest first; older sets are
+   *     fallbacks if a newer one fails. An empty name means no policies.
+   * @param rules the number of rules in the newest set
+   * @param problem why this node cannot use the configured policies, which are then not the newest
+   *     set; null if it can
    */
   record PoliciesLoaded(List<String> sets, int rules, String problem) implements MemberInput {
     public PoliciesLoaded {
@@ -54,46 +55,51 @@ public sealed interface MemberInput {
   }
 
   /**
-   * The answer to {@link MemberOutput.CheckPolicies}.
+   * The response to {@link MemberOutput.CheckPolicies}.
    *
-   * @param problem why this program cannot use the policies, in one line; null if it can
+   * @param problem why this node cannot use the policies, in one line; null if it can
    */
   record PoliciesChecked(long question, String problem) implements MemberInput {}
 
   /**
-   * Policies in shadow mode decided the input of a {@link MemberOutput.KeepInput}.
+   * Policies in shadow mode were evaluated on the input of a {@link MemberOutput.KeepInput}.
    *
-   * @param policies the name of the set, made from its content
-   * @param decision the number of the decision
-   * @param difference what would have been different, as {@link Reply.ShadowDifference} says it;
-   *     null if there was no decision
+   * @param policies the content-derived name of the policy set
+   * @param decision the decision number
+   * @param difference how the result would have differed, in the format of {@link
+   *     Reply.ShadowDifference}; null if no decision was made
    */
   record ShadowDecided(String policies, long decision, List<String> difference)
       implements MemberInput {}
 
-  /** What would follow from each loss, by the input of a {@link MemberOutput.KeepInput}. */
+  /**
+   * The predicted impact of each failure, computed from the input of a {@link
+   * MemberOutput.KeepInput}.
+   */
   record SurvivalFound(Survival survival) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
   record Happened(Event event) implements MemberInput {}
 
-  /** A client's command; {@link MemberOutput.Answer} with that number answers it. */
+  /**
+   * A client command. The response is a {@link MemberOutput.Answer} with the same request number.
+   */
   record Asked(long request, Command command) implements MemberInput {}
 
   /**
-   * The wall clock was set.
+   * The wall clock was stepped.
    *
-   * @param offsetMs wall time minus monotonic time from now on
+   * @param offsetMs the new difference between wall-clock time and monotonic time
    */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
   /**
-   * The watchdog of this machine is armed, so the member may promise to fence itself.
+   * This machine's watchdog is armed, so the member can promise to self-fence.
    *
-   * @param timeoutMs the timeout that the device confirmed; 0 withdraws the promise
+   * @param timeoutMs the timeout confirmed by the device; 0 withdraws the promise
    */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
-  /** A timer ran out. */
+  /** A timer expired. */
   record TimerFired(String timer) implements MemberInput {}
 }

@@ -8,25 +8,29 @@ import io.rulemaker.engine.port.Require;
 import java.util.List;
 
 /**
- * The messages between members. Orders to executors and fencers are sent as they are: {@code
- * PerformOperation}, {@code FenceNode}, {@code LetLeave}. Sender and receiver share the elements in
- * a message: neither changes them or adds them to a document.
+ * The messages exchanged between members. Requests to executors and fencers ({@code
+ * PerformOperation}, {@code FenceNode}, {@code LetLeave}) are sent unwrapped. Sender and receiver
+ * share the elements in a message, so neither may modify them or attach them to a document.
  */
 public sealed interface MemberMessage extends Message {
 
-  /** Whether members take this message from an executor, whose key is not that of a member. */
+  /**
+   * Returns whether members accept this message from an executor, which does not hold a member key.
+   */
   static boolean mayComeFromExecutors(Message message) {
     return message instanceof Report || message instanceof Attend || message instanceof Forward;
   }
 
   /**
-   * Says which instance runs here; sent to all nodes when the view changes, or a leader is silent.
+   * Announces the instance running on the sender. Broadcast when the view changes or the leader is
+   * silent.
    *
-   * @param instance tells this run of the service from earlier ones
-   * @param promised the highest epoch that this member promised
-   * @param document the newest configuration that it knows of; null from an older version
-   * @param members the members list of that configuration, as {@link
-   *     io.rulemaker.engine.control.Members} writes it; null if it has none
+   * @param instance distinguishes this run of the service from earlier ones
+   * @param promised the highest epoch that the sender has promised
+   * @param document the version of the newest configuration it has seen; null if sent by an older
+   *     release
+   * @param members the member list of that configuration, as written by {@link
+   *     io.rulemaker.engine.control.Members}; null if it has none
    */
   record Hello(String instance, long promised, DocumentOrder document, String members)
       implements MemberMessage {
@@ -37,10 +41,11 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Asks a member to follow in an epoch.
+   * A vote request from a candidate for an epoch.
    *
-   * @param document the version of the claimant's configuration; members with a newer one send it
-   * @param statusEpoch the epoch of the claimant's copy of the status
+   * @param document the version of the candidate's configuration; a member with a newer one returns
+   *     it
+   * @param statusEpoch the epoch of the candidate's copy of the status
    * @param statusNumber the number of the last update in that copy
    */
   record Claim(long epoch, DocumentOrder document, long statusEpoch, long statusNumber)
@@ -52,20 +57,21 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Grants a claim. The sender has promised the epoch, and that is on its disk already.
+   * Grants a vote. The sender has already persisted its promise for the epoch.
    *
-   * @param instance of the sender
-   * @param sawAll whether it saw all members together, or a leader that did
-   * @param leaving whether it was asked to leave
+   * @param instance the sender's instance
+   * @param sawAll whether it, or a leader it followed, has seen all members connected at once
+   * @param leaving whether it was asked to shut down
    * @param document the version of its configuration
-   * @param newer its document if it is newer than the claimant's; null otherwise
-   * @param writtenIn the epoch in which that document was written
-   * @param statusEpoch of its copy of the status; 0 if it was just started and has none
-   * @param status its copy if the claimant may not have it; null otherwise
-   * @param taken the number of its last report that a leader took, as far as it knows
-   * @param reports the reports of its executor and fencer that no leader took yet, oldest first
-   * @param underWay keys of orders that its executor has not answered; null from an older version
-   * @param recovering whether it follows without a vote, because it has not caught up yet
+   * @param newer its CIB if that is newer than the candidate's; null otherwise
+   * @param writtenIn the epoch in which that CIB was written
+   * @param statusEpoch the epoch of its copy of the status; 0 if it has just started and has none
+   * @param status its copy of the status if the candidate may lack it; null otherwise
+   * @param taken the number of its last report known to be acknowledged by a leader
+   * @param reports the unacknowledged reports of its executor and fencer, oldest first
+   * @param underWay the keys of the actions pending on its executor; null if sent by an older
+   *     release
+   * @param recovering whether it is a non-voting follower because it has not caught up yet
    */
   record Grant(
       long epoch,
@@ -99,10 +105,10 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Refuses a claim.
+   * Rejects a vote request.
    *
-   * @param promised the highest epoch that the sender promised, or claimed itself
-   * @param leader the leader that the sender follows; null for none
+   * @param promised the highest epoch that the sender has promised or campaigned for
+   * @param leader the leader that the sender follows; null if none
    */
   record Deny(long epoch, long promised, String leader, String why) implements MemberMessage {
     public Deny {
@@ -111,17 +117,18 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Says that the sender leads.
+   * The leader's heartbeat.
    *
-   * @param sentMs by the leader's clock; comes back in {@link Alive}
-   * @param followers the names of all followers, the leader included
+   * @param sentMs the send time on the leader's clock; echoed in {@link Alive}
+   * @param followers the names of all followers, including the leader
    * @param quorate whether they have quorum
-   * @param sawAll whether all members were seen together
-   * @param document the version of the configuration in force
-   * @param status number of the last {@link StatusUpdate} in this epoch; 0 if none was sent yet
-   * @param fenced the nodes that are being fenced: they stop to feed their watchdogs
+   * @param sawAll whether all members have been seen connected at once
+   * @param document the version of the active configuration
+   * @param status the number of the last {@link StatusUpdate} in this epoch; 0 if none has been
+   *     sent
+   * @param fenced the nodes being fenced, which must stop feeding their watchdogs
    * @param leaseMs the cluster-wide failure timeout, which the receivers adopt
-   * @param watchdogsReleased whether a committed configuration turns watchdog fencing off
+   * @param watchdogsReleased whether a committed configuration disables watchdog fencing
    */
   record Heartbeat(
       long epoch,
@@ -147,12 +154,12 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * A follower's answer to a {@link Heartbeat}.
+   * A follower's response to a {@link Heartbeat}.
    *
-   * @param watchdogMs the timeout of its armed watchdog, in ms; 0 if it does not promise to fence
-   *     itself
-   * @param policyProblem why it cannot use the policies of its configuration; null if it can
-   * @param recovering whether it follows without a vote, because it has not caught up yet
+   * @param watchdogMs the timeout of its armed watchdog, in ms; 0 if it does not promise to
+   *     self-fence
+   * @param policyProblem why it cannot use the policies in its configuration; null if it can
+   * @param recovering whether it is a non-voting follower because it has not caught up yet
    */
   record Alive(
       long epoch,
@@ -180,11 +187,11 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Returns the vote to a recovering member.
+   * Restores the vote of a recovering member.
    *
    * @param epoch the sender's epoch
-   * @param instance the receiver's instance; a later one may have lost its disk again
-   * @param document the oldest version that the receiver must have on its disk
+   * @param instance the receiver's instance; a later instance may have lost its disk again
+   * @param document the minimum configuration version that the receiver must have persisted
    */
   record Readmit(long epoch, String instance, DocumentOrder document) implements MemberMessage {
     public Readmit {
@@ -194,7 +201,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** Says that the sender leads no more, so that its followers look for another leader. */
+  /** Announces that the leader has stepped down, so that its followers elect a new one. */
   record Resign(long epoch, String why) implements MemberMessage {}
 
   /**
@@ -211,17 +218,17 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Says that the sender has stored a configuration, or could not.
+   * Reports whether the sender persisted a replicated configuration.
    *
-   * @param problem why it could not; null if it has
+   * @param problem why it failed; null on success
    */
   record StoredBy(long epoch, long number, String problem) implements MemberMessage {}
 
   /**
-   * Asks whether the receiver, which may run another version, can use new policies.
+   * Checks whether the receiver, which may run a different version, can use new policies.
    *
-   * @param number comes back in {@link PoliciesChecked}
-   * @param policies as they stand in the configuration
+   * @param number the request number, echoed in {@link PoliciesChecked}
+   * @param policies the policies element from the configuration
    */
   record CheckPolicies(long epoch, long number, Element policies) implements MemberMessage {
     public CheckPolicies {
@@ -230,13 +237,13 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * The answer to {@link CheckPolicies}.
+   * The response to {@link CheckPolicies}.
    *
-   * @param problem why the sender cannot use them; null if it can
+   * @param problem why the sender cannot use the policies; null if it can
    */
   record PoliciesChecked(long epoch, long number, String problem) implements MemberMessage {}
 
-  /** The whole status, for a follower that has none or an old one. */
+  /** A full status snapshot, for a follower whose copy is missing or stale. */
   record StatusFull(StatusCopy status) implements MemberMessage {
     public StatusFull {
       Require.present(status, "status");
@@ -244,18 +251,18 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * What changed in the status.
+   * An incremental status update.
    *
-   * @param number one more than that of the last update in this epoch
-   * @param root attributes of the document
+   * @param number the sequence number, consecutive within the epoch
+   * @param root the attributes of the CIB root element
    * @param nodes the changes by node
-   * @param gone the names of nodes that have no status any more
+   * @param gone the names of the nodes whose status was removed
    * @param tickets the tickets if they changed; null otherwise
-   * @param taken the reports that the leader has taken
+   * @param taken the reports that the leader has acknowledged
    * @param notes new notes
-   * @param fencings the newest fencings if they changed; null otherwise
-   * @param settled whether the leader has nothing under way and nothing to decide
-   * @param findings what was found out beside the decisions if that changed; null otherwise
+   * @param fencings the most recent fencings if they changed; null otherwise
+   * @param settled whether the leader has no pending actions or decisions
+   * @param findings the results of background analysis if they changed; null otherwise
    */
   record StatusUpdate(
       long epoch,
@@ -273,14 +280,14 @@ public sealed interface MemberMessage extends Message {
     public StatusUpdate {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
-      gone = Require.allOrNone(gone, "gone"); // an older leader names none
+      gone = Require.allOrNone(gone, "gone"); // not sent by older leaders
       taken = Require.all(taken, "taken");
       notes = Require.all(notes, "notes");
       fencings = fencings == null ? null : Require.all(fencings, "fencings");
     }
   }
 
-  /** Asks for the whole status, because the sender missed an update. */
+  /** Requests a full status snapshot after the sender missed an update. */
   record Resync(long epoch) implements MemberMessage {}
 
   /** Forwards a client's command to the leader. */
@@ -300,10 +307,10 @@ public sealed interface MemberMessage extends Message {
   /**
    * Reports an event on the sender's node.
    *
-   * @param instance of the sender
-   * @param number counts its reports; by {@link Taken} the leader says which it took
-   * @param event what happened
-   * @param about for a fencing: the instance that ran on the target when it began; null if unknown
+   * @param instance the sender's instance
+   * @param number the sequence number, which the leader acknowledges with {@link Taken}
+   * @param event the event
+   * @param about for a fencing, the instance that ran on the target when it began; null if unknown
    */
   record Report(String instance, long number, Event event, String about) implements MemberMessage {
     public Report {
@@ -311,7 +318,10 @@ public sealed interface MemberMessage extends Message {
       Require.present(event, "event");
     }
 
-    /** Whether it is about this node only, so that an executor may send it about itself. */
+    /**
+     * Returns whether the report concerns only the given node, so that the executor on that node is
+     * allowed to send it.
+     */
     public boolean isAbout(String node) {
       return event instanceof Event.OperationFinished end && end.request().node().equals(node)
           || event instanceof Event.AttributeChanged change && change.node().equals(node)
@@ -319,7 +329,10 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** Says that an instance was fenced. If it still runs, it ends: its resources start elsewhere. */
+  /**
+   * Announces that an instance was fenced. If it is still running, it must exit, because its
+   * resources are being started elsewhere.
+   */
   record FencedInstance(long epoch, String node, String instance) implements MemberMessage {
     public FencedInstance {
       Require.name(node, "node");
@@ -328,8 +341,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Says that a follower, which the leader allowed to leave by {@code LetLeave}, runs nothing and
-   * obeys no more. From then on it does not count as lost.
+   * Announces that a follower, permitted to leave by {@code LetLeave}, runs no resources and
+   * accepts no further actions. From then on, its absence is not treated as a failure.
    */
   record Farewell(long epoch, String instance) implements MemberMessage {
     public Farewell {
@@ -337,7 +350,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** Answers a {@link Farewell}: the follower may end. */
+  /** Acknowledges a {@link Farewell}; the follower may now exit. */
   record Dismissed(long epoch, String instance) implements MemberMessage {
     public Dismissed {
       Require.name(instance, "instance");
@@ -345,13 +358,14 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Says that an executor obeys a leader from now on; that is on its disk already.
+   * Registers an executor with a leader. The executor has already persisted that it accepts this
+   * leader.
    *
-   * @param instance tells this run of its service from earlier ones
-   * @param taken the number of its last report that a leader took, as far as it knows; it has kept
-   *     only later ones
+   * @param instance distinguishes this run of its service from earlier ones
+   * @param taken the number of its last report known to be acknowledged by a leader; it retains
+   *     only later reports
    * @param reported the number of its last report; it will send those after {@code taken}
-   * @param busy the resources of the orders that it has not answered yet
+   * @param busy the resources that have pending actions on it
    */
   record Attend(long epoch, String instance, long taken, long reported, List<String> busy)
       implements MemberMessage {
@@ -384,8 +398,9 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Says that an executor was probed for everything that may run there since its instance came up:
-   * now it knows from its own orders what runs.
+   * Notifies an executor that, since its instance started, it has been probed for every resource
+   * that may run there. From then on, it can derive what is running from the actions it has
+   * executed.
    */
   record Probed(long epoch, String instance) implements MemberMessage {
     public Probed {
@@ -393,7 +408,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** The number of the last report of an instance that the leader took. */
+  /** Acknowledges the reports of an instance up to the given number. */
   record Taken(String node, String instance, long number) {
     public Taken {
       Require.name(node, "node");
@@ -402,12 +417,12 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * The state of a node, as the leader knows it.
+   * The leader's view of a node's state.
    *
-   * @param head {@code node_state} with its attributes only
-   * @param attributes {@code transient_attributes}; null if there are none
-   * @param histories each {@code lrm_resource}
-   * @param stampEpoch the epoch in which it was last certain that the node is up, or down
+   * @param head the {@code node_state} element, without children
+   * @param attributes the {@code transient_attributes} element; null if there is none
+   * @param histories all {@code lrm_resource} elements
+   * @param stampEpoch the last epoch in which the node was known for certain to be up or down
    * @param stampNumber the number of that update
    */
   record NodeCopy(
@@ -427,12 +442,13 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * The changes of a node's state.
+   * The changes to a node's state.
    *
    * @param head as in {@link NodeCopy}
-   * @param attributes {@code transient_attributes}, changed or not; null if there are none
-   * @param histories each changed {@code lrm_resource}
-   * @param forgotten ids of histories that are gone
+   * @param attributes the {@code transient_attributes} element, even if unchanged; null if there is
+   *     none
+   * @param histories the changed {@code lrm_resource} elements
+   * @param forgotten the ids of the removed histories
    */
   record NodeChange(
       Element head,
@@ -448,7 +464,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** The whole status of a cluster, with what {@link StatusUpdate} says. */
+  /** A full snapshot of the cluster status. See {@link StatusUpdate} for the shared fields. */
   record StatusCopy(
       long epoch,
       long number,

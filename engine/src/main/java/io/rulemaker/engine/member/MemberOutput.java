@@ -14,29 +14,32 @@ import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationResult;
 
-/** The outputs of a member, to be carried out in their order. */
+/** The outputs of a member, which must be executed in order. */
 public sealed interface MemberOutput {
 
   /**
-   * The input for the member if this output cannot even be begun.
+   * Returns the input to pass to the member if execution of this output cannot be started.
    *
-   * @param why one line
-   * @return null if the member awaits no input
+   * @param why a one-line reason
+   * @return the input; null if the member does not expect one
    */
   default MemberInput undone(String why) {
     return null;
   }
 
-  /** Sends a message to one member, perhaps to this one. */
+  /** Sends a message to one member, possibly this one. */
   record Send(String to, Message message) implements MemberOutput {}
 
   /** Sends a message to all nodes of the view, this one included. */
   record Broadcast(Message message) implements MemberOutput {}
 
-  /** Asks the witness at an address; {@link MemberInput.WitnessAnswered} may follow. */
+  /**
+   * Sends a vote request to the witness at an address; {@link MemberInput.WitnessAnswered} may
+   * follow.
+   */
   record AskWitness(String address, WitnessMessage.AskVote question) implements MemberOutput {}
 
-  /** Stores a document; answered by {@link MemberInput.Stored} with that ticket. */
+  /** Persists the CIB; the response is a {@link MemberInput.Stored} with the same ticket. */
   record Store(long ticket, MemberDocument document) implements MemberOutput {
     @Override
     public MemberInput undone(String why) {
@@ -45,12 +48,12 @@ public sealed interface MemberOutput {
   }
 
   /**
-   * Makes a decision for a snapshot; answered by {@link MemberInput.Decided} or {@link
-   * MemberInput.Undecided} with that number, within a time that the service sets. The member does
-   * not change the snapshot before. A later question replaces an earlier one.
+   * Requests a decision for a snapshot. The response is a {@link MemberInput.Decided} or {@link
+   * MemberInput.Undecided} with the same number, within a deadline set by the service. The member
+   * does not modify the snapshot until then. A later request supersedes an earlier one.
    *
-   * @param policies the operator's set to decide with, as {@link MemberInput.PoliciesLoaded} named
-   *     it; null for the built-in policies alone
+   * @param policies the user policy set to use, as named in {@link MemberInput.PoliciesLoaded};
+   *     null to use only the built-in policies
    */
   record Decide(long question, ClusterSnapshot snapshot, String policies) implements MemberOutput {
     @Override
@@ -60,10 +63,10 @@ public sealed interface MemberOutput {
   }
 
   /**
-   * Checks whether this program can use policies; answered by {@link MemberInput.PoliciesChecked}
-   * with that number.
+   * Checks whether this node can use the given policies; the response is a {@link
+   * MemberInput.PoliciesChecked} with the same number.
    *
-   * @param policies as they stand in a configuration
+   * @param policies the policies element from a configuration
    */
   record CheckPolicies(long question, Element policies) implements MemberOutput {
     @Override
@@ -72,10 +75,10 @@ public sealed interface MemberOutput {
     }
   }
 
-  /** Has the executor of this node refuse orders of earlier epochs, since this one is promised. */
+  /** Makes the local executor reject actions from epochs before this newly promised one. */
   record Obey(long epoch) implements MemberOutput {}
 
-  /** Gives an order to the executor of this node, which checks the epoch, too. */
+  /** Dispatches an action to the local executor, which also checks the epoch. */
   record Perform(Effect.PerformOperation order) implements MemberOutput {
     @Override
     public MemberInput undone(String why) {
@@ -86,7 +89,8 @@ public sealed interface MemberOutput {
   }
 
   /**
-   * Gives an order to the fencer of this node; answered by an event {@code FencingFinished}.
+   * Dispatches a fencing action to the local fencer; the response is a {@code FencingFinished}
+   * event.
    *
    * @param proposed the CIB whose devices to use; null for the stored one
    */
@@ -102,22 +106,26 @@ public sealed interface MemberOutput {
   /** Stops waiting for the watchdog of a node that has rejoined, so that its fencing fails now. */
   record EndWatchdogWait(String node) implements MemberOutput {}
 
-  /** Answers a client. */
+  /** Sends a response to a client. */
   record Answer(long request, Reply reply) implements MemberOutput {}
 
-  /** Sets a timer; {@link MemberInput.TimerFired} follows. Replaces an older one of that name. */
+  /**
+   * Sets a timer, replacing any with the same name. {@link MemberInput.TimerFired} follows on
+   * expiry.
+   */
   record SetTimer(String timer, long delayMs) implements MemberOutput {}
 
   /** Cancels a timer. */
   record CancelTimer(String timer) implements MemberOutput {}
 
   /**
-   * Ends this node: the executor refuses all orders, the link is closed, the service ends.
+   * Shuts down this node: the executor rejects all actions, the link is closed, and the service
+   * exits.
    *
-   * @param clean whether its resources have stopped; otherwise it has to go at once
+   * @param clean whether its resources have stopped; if not, the service must exit immediately
    */
   record Leave(boolean clean, String why) implements MemberOutput {
-    /** The reason of a node that was fenced. Its service must not be restarted automatically. */
+    /** The exit reason of a fenced node. Its service must not be restarted automatically. */
     public static final String FENCED =
         "this node was fenced, or confirmed to be down, and must not go on; reboot it";
 
@@ -128,38 +136,38 @@ public sealed interface MemberOutput {
   }
 
   /**
-   * Logs an internal error. The member goes on.
+   * Logs an internal error. The member keeps running.
    *
-   * @param id names the error in replies, too
-   * @param during the kind of input that failed
+   * @param id an error id that also appears in replies
+   * @param during the kind of input being processed when the error occurred
    */
   record Failed(String id, String during, Throwable cause) implements MemberOutput {}
 
-  /** Runs the alert agents of this node that are configured for such an event (L-36). */
+  /** Runs the local alert agents that are configured for this kind of event (L-36). */
   record Alert(AlertEvent event) implements MemberOutput {}
 
-  /** Passes on a decision, the end of one or a note, for the log and for {@code --watch}. */
+  /** Publishes a decision, its completion or a note to the log and to {@code --watch}. */
   record Tell(Effect effect) implements MemberOutput {}
 
   /**
    * Stores the input of a decision as a file (L-12).
    *
-   * @param decision its number
+   * @param decision the decision number
    * @param series {@code pe-input}, {@code pe-warn} or {@code pe-error}
-   * @param limit how many of the series are kept; 0 for none, -1 for all
-   * @param cib with the time of the decision as {@code execution-date}
+   * @param limit the number of files to keep in the series; 0 for none, -1 for all
+   * @param cib the input CIB, with the time of the decision as {@code execution-date}
    */
   record KeepInput(long decision, String series, int limit, Element cib) implements MemberOutput {}
 
   /**
-   * Looks for resources that were started here and not stopped, and reports those that run, because
-   * the cluster does not know of them any more.
+   * Probes the resources that were started on this node and not stopped, and reports those that are
+   * running. Used when the cluster has lost track of them.
    *
-   * @param instance of this node's service, in the keys of the reports
+   * @param instance this node's service instance, used in the keys of the reports
    */
   record LookForStarted(String instance) implements MemberOutput {}
 
-  /** Passes on that members, or their addresses, have changed, so that messages reach them. */
+  /** Publishes a change of the members or their addresses, so that messages can reach them. */
   record KnowMembers(Members members) implements MemberOutput {}
 
   /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */

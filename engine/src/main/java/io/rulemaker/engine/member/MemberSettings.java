@@ -9,14 +9,14 @@ import java.util.Map;
 /**
  * The settings of a member, which do not change while it runs.
  *
- * @param node its name
- * @param cluster the name of the cluster
- * @param quorum how votes are counted, and which nodes are members until a configuration says so
+ * @param node the node name
+ * @param cluster the cluster name
+ * @param quorum how votes are counted, and the initial members until a configuration defines them
  * @param addresses the addresses of these members, by name; empty if the bus needs none
  * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
  *     It applies only while the configuration sets none.
  * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
- * @param instance tells this run of the service from earlier ones; a UUID in a live cluster
+ * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
  */
 public record MemberSettings(
     String node,
@@ -34,7 +34,7 @@ public record MemberSettings(
     this(node, cluster, quorum, Map.of(), leaseMs, FailureTimeout.MIN_MS, instance);
   }
 
-  /** The members by the node's own file. */
+  /** Returns the initial members, as listed in the node's own file. */
   public Members members() {
     return Members.first(quorum.members(), addresses, quorum.twoNode());
   }

@@ -7,15 +7,16 @@ import java.util.List;
 public interface Participant {
 
   /**
-   * Takes an input.
+   * Processes an input.
    *
-   * @param nowMs monotonic time in ms; also the date, until {@link MemberInput.ClockStepped}
-   * @return the outputs, to be carried out in this order
+   * @param nowMs monotonic time in ms; also used as wall-clock time until a {@link
+   *     MemberInput.ClockStepped} arrives
+   * @return the outputs, to be executed in order
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
 
   /**
-   * Returns what the cluster expects of this machine's watchdog.
+   * Returns the behaviour that the cluster expects of this machine's watchdog.
    *
    * @param nowMs monotonic time, in ms
    */
@@ -28,7 +29,7 @@ public interface Participant {
     return FailureTimeout.DEFAULT;
   }
 
-  /** Whether this node leads the cluster; a member that is cut off leads only itself. */
+  /** Returns whether this node is the cluster leader. An isolated member leads only itself. */
   boolean leads();
 
   /**

@@ -17,14 +17,14 @@ import java.util.List;
 public sealed interface Reply extends Message {
 
   /**
-   * The command was carried out.
+   * The command succeeded.
    *
-   * @param text for people; may be empty
-   * @param warnings the consequences that people should know, a line for each
+   * @param text a human-readable message; may be empty
+   * @param warnings consequences that the operator should be aware of, one line each
    */
   record Done(String text, List<String> warnings) implements Reply {
     public Done {
-      warnings = Require.allOrNone(warnings, "warnings"); // an older service has none
+      warnings = Require.allOrNone(warnings, "warnings"); // not sent by older services
     }
 
     /** Creates a reply without warnings. */
@@ -34,42 +34,45 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * The command was refused.
+   * The command was rejected.
    *
-   * @param kind the reason, for programs
-   * @param text one line: what [value], where, what to do
+   * @param kind the machine-readable reason
+   * @param text a one-line message: the problem and [value], its location, and the remedy
    */
   record Refused(Kind kind, String text) implements Reply {}
 
-  /** Why a command was refused. */
+  /** The reason a command was rejected. */
   enum Kind {
-    /** The configuration changed meanwhile: read it and try again. */
+    /** The configuration was changed concurrently; read it again and retry. */
     CONFLICT,
-    /** The members in touch are not quorate. */
+    /** The connected members do not have quorum. */
     NO_QUORUM,
-    /** There is no leader yet, or it was lost, and the command may have been carried out. */
+    /**
+     * There is no leader yet, or the leader was lost; the command may or may not have been
+     * executed.
+     */
     NO_LEADER,
-    /** The request makes no sense, or failed by an internal error. */
+    /** The request is invalid, or failed with an internal error. */
     INVALID,
-    /** The user may not do that (L-37). */
+    /** The user lacks permission (L-37). */
     DENIED
   }
 
   /**
-   * The state of the cluster, as a member knows it.
+   * The cluster state as seen by a member.
    *
    * @param node this member
-   * @param leader the node that leads; null if none is known
-   * @param epoch of that leader
-   * @param quorate whether the members in touch have quorum
-   * @param members the members in touch, in order of seniority
-   * @param settled whether the leader has nothing under way and nothing to decide
-   * @param cib the whole CIB, status included
-   * @param notes the newest notes of the leader, oldest first
-   * @param fencings the newest fencings, oldest first
-   * @param links from this member to the others, where members have several addresses each
-   * @param policies the operator's, as they are in force at this member
-   * @param findings what was found out beside the decisions
+   * @param leader the leader; null if unknown
+   * @param epoch the leader's epoch
+   * @param quorate whether the connected members have quorum
+   * @param members the connected members, in order of seniority
+   * @param settled whether the leader has no pending actions or decisions
+   * @param cib the whole CIB, including status
+   * @param notes the leader's most recent notes, oldest first
+   * @param fencings the most recent fencings, oldest first
+   * @param links the links from this member to the others, if members have several addresses each
+   * @param policies the user policies that are active on this member
+   * @param findings the results of background analysis
    * @param voting the votes that this member cannot count on
    */
   record State(
@@ -91,13 +94,13 @@ public sealed interface Reply extends Message {
       members = Require.all(members, "members");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
-      links = Require.allOrNone(links, "links"); // an older service names none
+      links = Require.allOrNone(links, "links"); // not sent by older services
       policies = Require.allOrNone(policies, "policies");
       findings = findings == null ? Findings.NONE : findings;
       voting = voting == null ? Voting.NONE : voting;
     }
 
-    /** Creates the state as a member knows it, without what only its service knows. */
+    /** Creates a state without links, policies, findings or voting details. */
     public State(
         String node,
         String leader,
@@ -124,26 +127,26 @@ public sealed interface Reply extends Message {
           Voting.NONE);
     }
 
-    /** What is known of the cluster beside its document. */
+    /** Returns the runtime facts about the cluster that are not in the CIB. */
     public RuntimeFacts surroundings() {
       return findings.surroundings().with(Fencing.averageMs(fencings));
     }
 
-    /** The same as another node tells it. */
+    /** Returns a copy attributed to another node. */
     public State on(String other) {
       return new State(
           other, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
           findings, voting);
     }
 
-    /** The same with another document and other notes. */
+    /** Returns a copy with a different CIB and notes. */
     public State with(Element other, List<String> others) {
       return new State(
           node, leader, epoch, quorate, members, settled, other, others, fencings, links, policies,
           findings, voting);
     }
 
-    /** The same without what fence devices said, and without findings. */
+    /** Returns a copy without fence device output and without findings. */
     public State withoutDetails() {
       List<Fencing> bare = fencings.stream().map(Fencing::withoutDetail).toList();
       return new State(
@@ -162,21 +165,21 @@ public sealed interface Reply extends Message {
           voting);
     }
 
-    /** The same with what was found out beside the decisions. */
+    /** Returns a copy with the given findings. */
     public State with(Findings known) {
       return new State(
           node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
           known, voting);
     }
 
-    /** The same with the state of the votes. */
+    /** Returns a copy with the given voting state. */
     public State with(Voting votes) {
       return new State(
           node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
           findings, votes);
     }
 
-    /** The same with links, and with the operator's policies. */
+    /** Returns a copy with the given links and user policies. */
     public State with(List<PeerLink> known, List<PolicySource> inForce) {
       return new State(
           node, leader, epoch, quorate, members, settled, cib, notes, fencings, known, inForce,
@@ -185,15 +188,15 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * What the leader found out beside its decisions, in processor time that was left.
+   * The results of background analysis, which the leader runs in spare processor time.
    *
-   * @param shadow what policies in shadow mode would have done; null if nothing is known
-   * @param survival what would follow from each loss; null if nothing is known
+   * @param shadow what policies in shadow mode would have done; null if unknown
+   * @param survival the predicted impact of each failure; null if unknown
    */
   record Findings(Shadow shadow, Survival survival) {
     public static final Findings NONE = new Findings(null, null);
 
-    /** What the leader knew of the cluster beside its document. */
+    /** Returns the leader's runtime facts about the cluster that are not in the CIB. */
     public RuntimeFacts surroundings() {
       return survival == null ? RuntimeFacts.UNKNOWN : survival.surroundings();
     }
@@ -208,13 +211,14 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * The steps of the leader's controller since the client asked last.
+   * The steps of the leader's controller since the client's previous request.
    *
-   * @param leader the node that leads
-   * @param epoch of that leader; 0 if a recording cannot begin yet, because actions are under way
+   * @param leader the leader
+   * @param epoch the leader's epoch; 0 if recording cannot start yet because actions are in
+   *     progress
    * @param last the number of the last line
-   * @param lines in order; the first of an epoch is {@code SegmentBegun}
-   * @param settled whether these are all, and the leader has nothing under way
+   * @param lines the lines in order; the first of an epoch is {@code SegmentBegun}
+   * @param settled whether no lines remain and the leader has no actions in progress
    */
   record Recorded(String leader, long epoch, long last, List<Recording> lines, boolean settled)
       implements Reply {
@@ -224,11 +228,11 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * The history of the cluster, for people.
+   * The human-readable history of the cluster.
    *
-   * @param incidents those that are not over first, then the newest first
-   * @param sinceMs since when the member has followed the cluster, ms; what happened shortly before
-   *     it may not know; 0 if that does not matter
+   * @param incidents the incidents, ongoing ones first, then newest first
+   * @param sinceMs when the member began following the cluster, in ms; events shortly before that
+   *     may be missing. 0 if not relevant.
    */
   record Account(Timeline timeline, List<Incident> incidents, long sinceMs) implements Reply {
     public Account {
@@ -236,17 +240,17 @@ public sealed interface Reply extends Message {
       incidents = Require.all(incidents, "incidents");
     }
 
-    /** Creates one that is complete. */
+    /** Creates a history that is known to be complete. */
     public Account(Timeline timeline, List<Incident> incidents) {
       this(timeline, incidents, 0);
     }
   }
 
   /**
-   * A part of an archive.
+   * A chunk of an archive.
    *
-   * @param base64 the next bytes
-   * @param last whether these are the last ones
+   * @param base64 the bytes of this chunk
+   * @param last whether this is the last chunk
    */
   record Part(String base64, boolean last) implements Reply {
     public Part {
@@ -285,14 +289,14 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * A fencing that ended or is under way.
+   * A completed or pending fencing operation.
    *
-   * @param atMs when it ended, or began if it did not end yet; ms since the epoch
+   * @param atMs when it completed, or when it started if still pending; in ms since the Unix epoch
    * @param outcome {@code pending}, {@code done}, {@code failed} or {@code confirmed}
-   * @param tookMs how long it took, in ms; 0 if it did not end yet, or that is not known
-   * @param deviceDigest identifies the configuration of the devices that fenced the node; null if
+   * @param tookMs its duration in ms; 0 if pending or unknown
+   * @param deviceDigest a digest of the configuration of the devices that fenced the node; null if
    *     none did
-   * @param instance the instance of the service that devices fenced; null if unknown or none
+   * @param instance the service instance that the devices fenced; null if unknown or none
    */
   record Fencing(
       String target,
@@ -304,7 +308,7 @@ public sealed interface Reply extends Message {
       long tookMs,
       String deviceDigest,
       String instance) {
-    /** Creates an entry that no device completed. */
+    /** Creates an entry for a fencing that was not completed by a device. */
     public Fencing(
         String target,
         String action,
@@ -325,7 +329,10 @@ public sealed interface Reply extends Message {
       return new Fencing(target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance);
     }
 
-    /** How long fencings took on average that switched a node off, in ms; 0 if none is known. */
+    /**
+     * Returns the average duration of successful fencings, excluding unfencing, in ms; 0 if
+     * unknown.
+     */
     public static long averageMs(List<Fencing> fencings) {
       return (long)
           fencings.stream()
@@ -338,15 +345,15 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * What policies in shadow mode would have done.
+   * Statistics on what policies in shadow mode would have done.
    *
-   * @param policies the set, named by its content
-   * @param sinceMs when its first decision was made, ms since the epoch
-   * @param decisions how many it made beside the policies in force
-   * @param different how many of them would have been different
-   * @param missed how many it did not make, because decisions followed each other too fast or there
-   *     was no time
-   * @param last the newest differences, oldest first
+   * @param policies the content-derived name of the policy set
+   * @param sinceMs the time of its first decision, in ms since the Unix epoch
+   * @param decisions the number of decisions it made alongside the active policies
+   * @param different the number of those that differed
+   * @param missed the number of decisions skipped because they came too quickly or there was no
+   *     time
+   * @param last the most recent differences, oldest first
    */
   record Shadow(
       String policies,
@@ -363,9 +370,9 @@ public sealed interface Reply extends Message {
     }
 
     /**
-     * With one more decision.
+     * Returns the statistics updated with one more decision.
      *
-     * @param before what was known; null for nothing
+     * @param before the previous statistics; null if there are none
      */
     public static Shadow after(Shadow before, MemberInput.ShadowDecided news, long nowMs) {
       Shadow known =
@@ -397,12 +404,13 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * A decision that would have been different.
+   * A decision that would have been different under the shadow policies.
    *
-   * @param atMs when that was found out, ms since the epoch
-   * @param decision its number
-   * @param lines what only the policies in force did, after {@code "- "}, and what only those in
-   *     shadow mode would have done, after {@code "+ "}; or why they would have been set aside
+   * @param atMs when the difference was found, in ms since the Unix epoch
+   * @param decision the decision number
+   * @param lines the effects of only the active policies, prefixed with {@code "- "}, and of only
+   *     the shadow policies, prefixed with {@code "+ "}; or why the shadow policies would have been
+   *     disabled
    */
   record ShadowDifference(long atMs, long decision, List<String> lines) {
     public ShadowDifference {

@@ -3,32 +3,37 @@ package io.rulemaker.engine.member;
 import io.rulemaker.engine.config.FailureTimeout;
 
 /**
- * What the cluster currently expects of a node's watchdog, as far as the node knows (L-32).
+ * A node's current view of what the cluster expects of its watchdog (L-32).
  *
- * @param mode whether other nodes may rely on a reset
+ * @param mode whether other nodes may rely on a watchdog reset
  * @param standing whether this node may keep its resources
  * @param timeout the failure timeout that this node uses
  */
 public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) {
-  /** For a node that never promises to fence itself. */
+  /** The value for a node that never promises to self-fence. */
   public static final SelfFencing NEVER =
       new SelfFencing(Mode.OFF, Standing.ALONE, FailureTimeout.DEFAULT);
 
-  /** Whether other nodes may rely on a reset. */
+  /** Whether other nodes may rely on a watchdog reset of this node. */
   public enum Mode {
     /** The configuration requires self-fencing. */
     REQUIRED,
-    /** The configuration does not, but a quorum may not know that yet: an earlier promise holds. */
+    /**
+     * Self-fencing has been disabled, but a quorum may not have the change yet, so the earlier
+     * promise still applies.
+     */
     ENDING,
     /** No other node relies on a reset. */
     OFF
   }
 
-  /** The position of a node in the cluster. */
+  /** The status of a node relative to the leader. */
   public enum Standing {
-    /** A quorate leader counts on the node. */
+    /** A leader with quorum considers the node active. */
     COUNTED_ON,
-    /** No quorate leader counts on the node, so its resources may be started elsewhere. */
+    /**
+     * No leader with quorum considers the node active, so its resources may be started elsewhere.
+     */
     ALONE,
     /** The node is being fenced. */
     FENCED

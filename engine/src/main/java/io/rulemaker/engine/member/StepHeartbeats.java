@@ -4,50 +4,50 @@ import io.rulemaker.engine.member.voter.Member;
 import io.rulemaker.engine.port.Message;
 
 /**
- * Sends a leader's heartbeats while one of its steps lasts. A decision for a large cluster may take
- * longer than a lease, and another leader would need as long. After the step, the leader finds out
- * from the answers whether its members still followed. Heartbeats end if a step does not.
+ * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
+ * longer than a lease, and a new leader would be no faster. After the step, the responses show
+ * whether the members still follow this leader. Heartbeats stop if the step hangs.
  *
- * <p>The caller that runs a {@link Member} passes all outputs to this class, asks it for heartbeats
- * while a step lasts, and broadcasts them. Thread-safe: steps last on another thread.
+ * <p>The caller that runs a {@link Member} passes all outputs to this class, polls it for
+ * heartbeats during a step, and broadcasts them. Thread-safe, because steps run on another thread.
  */
 public final class StepHeartbeats {
-  /** How long a step may take before it counts as hanging, in ms. */
+  /** The maximum duration of a step before it is considered hung, in ms. */
   static final long LONGEST_STEP_MS = 20_000;
 
   private MemberMessage.Heartbeat last;
   private long beganMs;
   private boolean busy;
 
-  /** Notes that a step begins. */
+  /** Records the start of a step. */
   public synchronized void began(long nowMs) {
     beganMs = nowMs;
     busy = true;
   }
 
-  /** Takes an output of the member, which may show that it leads, or does no more. */
+  /** Observes a member output to track whether the member is the leader. */
   public synchronized void saw(MemberOutput output) {
     if (output instanceof MemberOutput.Broadcast cast
         && cast.message() instanceof MemberMessage.Heartbeat beat) {
       last = beat;
     } else if (output instanceof MemberOutput.Send send
         && send.message() instanceof MemberMessage.Heartbeat beat) {
-      last = beat; // the first one to a new follower, which it names
+      last = beat; // the first heartbeat to a new follower, which lists that follower
     } else if (output instanceof MemberOutput.CancelTimer timer
         && timer.timer().equals(Timers.HEARTBEAT)) {
       last = null;
     }
   }
 
-  /** Notes that the step has ended, after all its outputs were passed on. */
+  /** Records the end of a step; call after all its outputs have been passed on. */
   public synchronized void ended() {
     busy = false;
   }
 
   /**
-   * Returns the message to broadcast now; to be called a few times per lease.
+   * Returns the heartbeat to broadcast now; call a few times per lease.
    *
-   * @return null if no step lasts, or the member does not lead
+   * @return null if no step is running, the step hangs, or the member is not the leader
    */
   public synchronized Message due(long nowMs) {
     boolean hangs = nowMs - beganMs > LONGEST_STEP_MS;

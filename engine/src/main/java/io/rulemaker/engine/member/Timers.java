@@ -1,29 +1,29 @@
 package io.rulemaker.engine.member;
 
-/** Names of a member's timers; those of the controller have names of their own. */
+/** The names of a member's timers. The controller's timers are named separately. */
 public final class Timers {
-  /** A leader sends its next heartbeat. */
+  /** Triggers the leader's next heartbeat. */
   public static final String HEARTBEAT = "heartbeat";
 
-  /** The leader was silent for a lease. */
+  /** Fires when the leader has been silent for one lease period. */
   public static final String LEASE = "lease";
 
-  /** A member without a leader claims. */
+  /** Starts an election on a member that has no leader. */
   public static final String ELECTION = "election";
 
-  /** The time for answers to a claim is over. */
+  /** The timeout for responses to a vote request. */
   public static final String CLAIM = "claim";
 
-  /** The time is over in which a quorum had to answer a leader that was not sure to lead. */
+  /** The timeout for a quorum to confirm a leader whose lease is in doubt. */
   public static final String PROVE = "prove";
 
-  /** A node that leaves has waited too long for its resources to stop. */
+  /** The timeout for a node that is shutting down to stop its resources. */
   public static final String ESCALATION = "escalation";
 
-  /** The leader has not answered a farewell. */
+  /** The timeout for the leader to acknowledge a {@code Farewell}. */
   public static final String FAREWELL = "farewell";
 
-  /** A recovering member announces its state again. */
+  /** Triggers a recovering member's next announcement of its state. */
   public static final String RECOVERY = "recovery";
 
   private Timers() {}

@@ -3,19 +3,19 @@ package io.rulemaker.engine.member;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.Require;
 
-/** The messages between members and their witness, on connections of their own. */
+/** The messages between members and their witness, sent over dedicated connections. */
 public sealed interface WitnessMessage extends Message {
 
   /**
-   * Asks the witness for its vote, prolongs it, or gives it back.
+   * Requests, renews or releases the witness's vote.
    *
-   * @param node the member
-   * @param epoch the epoch in which it leads or claims, or {@link #POLL}
-   * @param leaseMs how long no other member gets the vote, in ms; 0 to give it back
+   * @param node the requesting member
+   * @param epoch the epoch in which it is leader or candidate, or {@link #POLL}
+   * @param leaseMs how long the vote is reserved for this member, in ms; 0 releases it
    * @param document the version of the member's configuration
-   * @param keep the oldest configuration with which a member may get the vote later; null for no
-   *     change
-   * @param sentMs by the member's clock; comes back in the answer
+   * @param keep the minimum configuration version required for future votes; null to leave it
+   *     unchanged
+   * @param sentMs the send time on the member's clock; echoed in the response
    */
   record AskVote(
       String node,
@@ -25,7 +25,7 @@ public sealed interface WitnessMessage extends Message {
       DocumentOrder keep,
       long sentMs)
       implements WitnessMessage {
-    /** In place of an epoch: the member only asks for the witness's state, and gets no vote. */
+    /** Special epoch value that queries the witness's state without requesting its vote. */
     public static final long POLL = 0;
 
     public AskVote {
@@ -37,16 +37,16 @@ public sealed interface WitnessMessage extends Message {
   }
 
   /**
-   * The answer of the witness.
+   * The witness's response.
    *
-   * @param witness the identity of the witness, which is lost with its disk
-   * @param asked the epoch that was asked for
-   * @param sentMs of the question
-   * @param refusal null if the vote is given, and that is on the witness's disk
-   * @param promised the highest epoch in which it was given
-   * @param holder the member that had it last; null for none
-   * @param heldMs how long the holder still has it, in ms; 0 if another member could get it
-   * @param kept the oldest configuration with which a member may get the vote
+   * @param witness the identity of the witness, which changes if its disk is lost
+   * @param asked the requested epoch
+   * @param sentMs the send time from the request
+   * @param refusal why the vote was refused; null if it was granted and persisted
+   * @param promised the highest epoch in which the vote was granted
+   * @param holder the member that last held the vote; null if none
+   * @param heldMs the holder's remaining lease, in ms; 0 if another member could get the vote
+   * @param kept the minimum configuration version required to get the vote
    */
   record VoteAnswer(
       String witness,
@@ -65,13 +65,13 @@ public sealed interface WitnessMessage extends Message {
     }
   }
 
-  /** Why a vote is not given. */
+  /** The reason the witness refused its vote. */
   enum Refusal {
-    /** Another member has it. */
+    /** Another member holds the vote. */
     HELD,
-    /** The member's configuration is older than one that came into force by this vote. */
+    /** The member's configuration is older than one that was committed with the witness's vote. */
     OUTDATED,
-    /** It was given in a higher epoch. */
+    /** The vote was already granted in a higher epoch. */
     OUTBID,
     /** The request contains an epoch that no cluster can have reached. */
     IMPLAUSIBLE

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Something to be done, or an anchor for orderings (chapter 06 §2). */
+/** An operation to execute, or an anchor for orderings (chapter 06 §2). */
 public final class Action {
-  /** Number in creation order, from 1. */
+  /** The sequence number in creation order, starting at 1. */
   public final int id;
 
   /** {@code <resource>_<task>_<interval>}, or the name of a pseudo-action (AC-1). */
@@ -38,14 +38,17 @@ public final class Action {
   /** Meta-attributes of the operation, printed as {@code CRM_meta_*}. */
   public final SharedTable meta = new SharedTable();
 
-  /** Links in which this is then, oldest first: the rules of chapter 07 walk them backwards. */
+  /**
+   * The links to this action's predecessors, oldest first. The rules of chapter 07 traverse them in
+   * reverse.
+   */
   public final List<Link> inputs = new ArrayList<>();
 
-  /** Links in which this is first, oldest first. */
+  /** The links to this action's successors, oldest first. */
   public final List<Link> outputs = new ArrayList<>();
 
   /**
-   * An action.
+   * Creates an action.
    *
    * @param operation the name of its task
    */
@@ -59,13 +62,17 @@ public final class Action {
     this.node = node;
   }
 
-  /** From how many outputs on they are indexed: fencing may precede every action of a cluster. */
+  /**
+   * The number of outputs at which they get indexed; a fencing may precede every action in a
+   * cluster.
+   */
   private static final int MANY_OUTPUTS = 16;
 
   private Map<Action, int[]> outputIndex;
 
   /**
-   * All kinds of the output copies that lead to an action; {@link Kind#NONE} without any (OG-3).
+   * Returns the union of the kinds of all output links to an action, or {@link Kind#NONE} if there
+   * are none (OG-3).
    */
   public int outputKinds(Action then) {
     if (outputIndex != null) {
@@ -81,7 +88,7 @@ public final class Action {
     return kinds;
   }
 
-  /** Appends an output copy. Output copies keep their kinds for good (OG-1). */
+  /** Appends an output link. The kinds of an output link never change (OG-1). */
   public void addOutput(Action then, int kinds) {
     Link link = new Link(then, kinds);
     outputs.add(link);
@@ -97,27 +104,27 @@ public final class Action {
     outputIndex.computeIfAbsent(link.other, key -> new int[1])[0] |= link.kinds();
   }
 
-  /** What is done; a recurring operation may become its own cancellation. */
+  /** Returns the task. A recurring operation may be turned into its own cancellation. */
   public Task task() {
     return task;
   }
 
-  /** Makes of a recurring operation its cancellation. */
+  /** Turns a recurring operation into its cancellation. */
   public void cancel() {
     task = Task.CANCEL;
   }
 
-  /** Where it runs; null if that is not known, or nowhere. */
+  /** Returns the node where the action runs, or null if it is unknown or there is none. */
   public Node node() {
     return node;
   }
 
-  /** Takes place on a node from now on, if it had none. */
+  /** Assigns the action to a node, unless it already has one. */
   public void adopt(Node where) {
     node = node == null ? where : node;
   }
 
-  /** Whether it must happen. One that is optional only anchors orderings. */
+  /** Returns whether the action must be executed. An optional action only anchors orderings. */
   public boolean required() {
     return required;
   }
@@ -126,17 +133,17 @@ public final class Action {
     required = true;
   }
 
-  /** Makes it happen, if a condition holds. */
+  /** Marks the action as required if the condition holds. */
   public void requireIf(boolean condition) {
     required |= condition;
   }
 
-  /** Lets it be left out. */
+  /** Marks the action as optional. */
   public void makeOptional() {
     required = false;
   }
 
-  /** Whether it can be carried out. */
+  /** Returns whether the action can be executed. */
   public boolean runnable() {
     return runnable;
   }
@@ -145,12 +152,12 @@ public final class Action {
     runnable = true;
   }
 
-  /** Keeps it from being carried out. */
+  /** Marks the action as unrunnable. */
   public void forbid() {
     runnable = false;
   }
 
-  /** Whether it is a mere event. */
+  /** Returns whether this is a pseudo-action, which executes nothing. */
   public boolean pseudo() {
     return pseudo;
   }
@@ -159,12 +166,12 @@ public final class Action {
     pseudo = true;
   }
 
-  /** Lets something be done for it after all. */
+  /** Turns a pseudo-action into one that is actually executed. */
   public void makeReal() {
     pseudo = false;
   }
 
-  /** Whether it may be part of a live migration. */
+  /** Returns whether the action may be part of a live migration. */
   public boolean migratable() {
     return migratable;
   }
@@ -177,7 +184,7 @@ public final class Action {
     migratable = false;
   }
 
-  /** Whether it is written even if it is optional. */
+  /** Returns whether the action is included in the graph even if it is optional. */
   public boolean alwaysInGraph() {
     return alwaysInGraph;
   }
@@ -190,68 +197,71 @@ public final class Action {
     return inGraph;
   }
 
-  /** Makes it part of the graph, when the plan is completed. */
+  /** Marks the action as part of the graph; called when the plan is finalized. */
   public void select() {
     inGraph = true;
   }
 
-  /** Whether a recurring operation that is active must be issued again. */
+  /** Returns whether an active recurring operation must be reissued. */
   public boolean reissued() {
     return reissued;
   }
 
-  /** Has a recurring operation issued again that is active. */
+  /** Marks an active recurring operation to be reissued. */
   public void reissue() {
     reissued = true;
   }
 
-  /** How many of the actions before it must be runnable (kind MIN); 0 if it does not count. */
+  /** Returns how many predecessors must be runnable (kind MIN); 0 if there is no minimum. */
   public int neededFirsts() {
     return neededFirsts;
   }
 
-  /** Makes it runnable by a number of actions before it (kind MIN). */
+  /** Sets how many predecessors must be runnable for this action to be runnable (kind MIN). */
   public void needFirsts(int minimum) {
     neededFirsts = minimum;
   }
 
-  /** What the cluster must provide first: only bringing something up can run it twice (CF-58). */
+  /**
+   * Returns the action's prerequisite. Only starts and promotions have one, because only they can
+   * make a resource active twice (CF-58).
+   */
   public Needs needs() {
     boolean up = task == Task.START || task == Task.PROMOTE;
     return up && resource instanceof Primitive ? resource.config.needs() : Needs.NOTHING;
   }
 
-  /** Why, as shown; null if nothing was recorded. */
+  /** Returns the reason shown to operators, or null if none was recorded. */
   public String reason() {
     return reason;
   }
 
-  /** Records a reason in place of the one before; null for none. */
+  /** Sets the reason, replacing any previous one; null clears it. */
   public void explain(String why) {
     reason = why;
   }
 
-  /** Records a reason, if there was none. */
+  /** Sets the reason, unless one is already recorded. */
   public void explainFirst(String why) {
     reason = reason == null ? why : reason;
   }
 
-  /** Operation-specific parameters (AC-13); none until they were evaluated. */
+  /** Returns the operation-specific parameters (AC-13); empty until they have been evaluated. */
   public Map<String, String> parameters() {
     return parameters == null ? Map.of() : parameters;
   }
 
-  /** Evaluates the parameters, unless that was done before. */
+  /** Evaluates the parameters, unless they have already been evaluated. */
   public void evaluate(Supplier<Map<String, String>> evaluation) {
     parameters = parameters == null ? evaluation.get() : parameters;
   }
 
-  /** Whether this is the given task. */
+  /** Returns whether the action has the given task. */
   public boolean is(Task wanted) {
     return task == wanted;
   }
 
-  /** The name of the task, as agents know it. */
+  /** Returns the name of the task as passed to agents. */
   public String operation() {
     return task == Task.OTHER ? name : task.toString();
   }

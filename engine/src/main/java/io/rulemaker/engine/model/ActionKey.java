@@ -5,8 +5,8 @@ import io.rulemaker.engine.value.Task;
 /**
  * The parts of a resource action's key {@code <resource>_<task>_<interval in ms>} (AC-1).
  *
- * @param resourceId the resource's id, which may hold underscores
- * @param task the task; for a notification with its type, as in {@code pre_notify_start}
+ * @param resourceId the resource id, which may contain underscores
+ * @param task the task; for a notification it includes the type, as in {@code pre_notify_start}
  * @param intervalMs the interval in ms
  */
 public record ActionKey(String resourceId, String task, long intervalMs) {
@@ -15,17 +15,17 @@ public record ActionKey(String resourceId, String task, long intervalMs) {
     "_confirmed-pre_notify_", "_confirmed-post_notify_", "_pre_notify_", "_post_notify_"
   };
 
-  /** The key of a resource action. */
+  /** Formats the key of a resource action. */
   public static String text(String resourceId, Task task, long intervalMs) {
     return text(resourceId, task.toString(), intervalMs);
   }
 
-  /** The key of a resource action, by the name of its operation. */
+  /** Formats the key of a resource action from the name of its operation. */
   public static String text(String resourceId, String task, long intervalMs) {
     return resourceId + "_" + task + "_" + intervalMs;
   }
 
-  /** Splits a key; null if it is not the key of a resource action. */
+  /** Parses a key; returns null if it is not the key of a resource action. */
   public static ActionKey parse(String key) {
     int end = key.lastIndexOf('_');
     if (end <= 0) {
@@ -38,7 +38,7 @@ public record ActionKey(String resourceId, String task, long intervalMs) {
         : new ActionKey(key.substring(0, task), key.substring(task + 1, end), interval);
   }
 
-  /** The position of the underscore before the task; -1 if there is none. */
+  /** Returns the position of the underscore before the task, or -1 if there is none. */
   private static int startOfTask(String rest) {
     for (String task : LONG_TASKS) {
       if (rest.endsWith(task)) {

@@ -1,29 +1,29 @@
 package io.rulemaker.engine.model;
 
 /**
- * The agent that a configuration or a history names; a part that is not written is null.
+ * An agent as named in a configuration or an operation history; omitted parts are null.
  *
- * @param agentClass such as {@code ocf}
- * @param provider such as {@code heartbeat}
- * @param type such as {@code Dummy}
+ * @param agentClass the class, such as {@code ocf}
+ * @param provider the provider, such as {@code heartbeat}
+ * @param type the type, such as {@code Dummy}
  */
 public record AgentName(String agentClass, String provider, String type) {
-  /** No agent: what collectives have. */
+  /** The empty agent name, used by collectives. */
   public static final AgentName NONE = new AgentName(null, null, null);
 
-  /** Whether it drives a fence device. */
+  /** Returns whether this is a fence agent. */
   public boolean isFenceDevice() {
     return "stonith".equalsIgnoreCase(agentClass);
   }
 
-  /** Whether it is {@code ocf:pacemaker:remote}, the connection to a remote node. */
+  /** Returns whether this is {@code ocf:pacemaker:remote}, the connection to a remote node. */
   public boolean isRemoteConnection() {
     return "remote".equalsIgnoreCase(type)
         && "pacemaker".equalsIgnoreCase(provider)
         && "ocf".equalsIgnoreCase(agentClass);
   }
 
-  /** {@code CLASS[:PROVIDER]:TYPE}; empty without an agent. */
+  /** Returns {@code CLASS[:PROVIDER]:TYPE}, or an empty string if there is no agent. */
   @Override
   public String toString() {
     if (agentClass == null) {

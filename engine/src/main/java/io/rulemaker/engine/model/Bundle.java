@@ -3,18 +3,18 @@ package io.rulemaker.engine.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replicas of a container with, in each, an instance of one primitive (chapter 05). */
+/** A set of container replicas, each running an instance of one primitive (chapter 05). */
 public final class Bundle extends Resource {
   /**
-   * One replica.
+   * One replica of a bundle.
    *
-   * @param number its offset, from 0
+   * @param number its zero-based index
    * @param container the container resource
    * @param address the IP address resource; null if no range is configured
-   * @param connection the connection to the node inside; null without inner primitive
-   * @param instance the inner instance; null without inner primitive
-   * @param node the bundle node; null without inner primitive
-   * @param ipAddress the address; null if no range is configured
+   * @param connection the connection to the bundle node; null without an inner primitive
+   * @param instance the inner instance; null without an inner primitive
+   * @param node the bundle node; null without an inner primitive
+   * @param ipAddress the IP address; null if no range is configured
    */
   public record Replica(
       int number,
@@ -30,30 +30,33 @@ public final class Bundle extends Resource {
   private Settings settings;
   private Clone inner;
 
-  /** The container's image, and how many instances there may be. */
+  /** The container image and the instance limits. */
   public record Settings(String image, int replicasPerHost, int promotedMax) {}
 
   public Bundle(String id, Resource parent, ResourceConfig config) {
     super(id, parent, config);
   }
 
-  /** The clone of the inner primitive; null if there is none. */
+  /** Returns the clone of the inner primitive, or null if there is none. */
   public Clone inner() {
     return inner;
   }
 
-  /** What is configured for a bundle; null until the definition was read. */
+  /** Returns the bundle's settings, or null until its definition has been read. */
   public Settings settings() {
     return settings;
   }
 
-  /** Takes what was read of its definition, and the clone of the inner primitive, or null. */
+  /** Sets the bundle's settings and the clone of its inner primitive, which may be null. */
   public void contain(Settings read, Clone clone) {
     settings = read;
     inner = clone;
   }
 
-  /** Containers, addresses and connections replica by replica, then the inner clone (BR-8). */
+  /**
+   * Returns the container, address and connection of each replica in turn, then the inner clone
+   * (BR-8).
+   */
   @Override
   public List<Resource> children() {
     List<Resource> list = new ArrayList<>();
@@ -75,7 +78,10 @@ public final class Bundle extends Resource {
   /** The containers in their current order; clone-like placement sorts this list. */
   public final List<Primitive> containers = new ArrayList<>();
 
-  /** The replica that a container, address, connection or inner instance belongs to, or null. */
+  /**
+   * Returns the replica that a container, address, connection or inner instance belongs to, or
+   * null.
+   */
   public Replica replicaOf(Resource part) {
     for (Replica replica : replicas) {
       if (replica.container() == part
@@ -88,14 +94,17 @@ public final class Bundle extends Resource {
     return null;
   }
 
-  /** The address that the instance in a container is given; null if it is none, or has none. */
+  /**
+   * Returns the IP address of a bundle's inner instance, or null if the primitive is not such an
+   * instance or has no address.
+   */
   public static String addressOf(Primitive instance) {
     Bundle bundle = instance.enclosingBundle();
     Replica replica = bundle == null ? null : bundle.replicaOf(instance);
     return replica == null || replica.instance() != instance ? null : replica.ipAddress();
   }
 
-  /** The replica whose bundle node this is, or null. */
+  /** Returns the replica that provides the given bundle node, or null. */
   public Replica replicaOn(Node node) {
     for (Replica replica : replicas) {
       if (replica.node() == node) {

@@ -6,18 +6,21 @@ import java.util.List;
 
 /** Several instances of one primitive or group (chapter 04). */
 public final class Clone extends Resource {
-  /** Instances in their current order, which is state: placement re-sorts them (CL trap 2). */
+  /**
+   * The instances in their current order. The order is significant, and placement re-sorts them (CL
+   * trap 2).
+   */
   public final List<Resource> instances = new ArrayList<>();
 
   public final Settings settings;
 
   /**
-   * Limits and modes of a clone.
+   * The limits and modes of a clone.
    *
-   * @param child the definition from which instances are made, templates merged in
-   * @param ordered its instances start one after the other
-   * @param interleave its instances wait for those of others on their own node only
-   * @param forcedAnonymous its agents do not allow unique instances, though it asks for them
+   * @param child the definition from which instances are created, with templates merged in
+   * @param ordered whether its instances start sequentially
+   * @param interleave whether its instances wait only for other clones' instances on the same node
+   * @param forcedAnonymous whether it requests unique instances but its agents do not support them
    *     (CF-44)
    */
   public record Settings(
@@ -43,7 +46,10 @@ public final class Clone extends Resource {
     return instances;
   }
 
-  /** The clone in a bundle notifies if what it holds asks for that. */
+  /**
+   * Returns whether notifications are enabled. The clone in a bundle inherits this from its inner
+   * primitive.
+   */
   @Override
   public boolean notifies() {
     return config.notifies()

@@ -21,45 +21,50 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The working set of one run: everything that was read and everything that is being decided. */
+/**
+ * The working set of one scheduler run: all inputs that were read and all results being computed.
+ */
 public final class Cluster {
-  /** The root element {@code <cib>}, upgraded. */
+  /** The {@code <cib>} root element, upgraded to the current schema. */
   public final Element cib;
 
-  /** Sections of the CIB and targets of its references. */
+  /** The sections of the CIB and the targets of its references. */
   public final CibDocument document;
 
-  /** Now, epoch seconds. */
+  /** The current time, in seconds since the Unix epoch. */
   public final long now;
 
   /**
-   * Where times without offset are meant (CF-9), and whose calendar {@code date_spec} and policies
-   * read: the option {@code time-zone}, or that of this host.
+   * The time zone for times without an offset (CF-9), and for the calendar used by {@code
+   * date_spec} and policies: the {@code time-zone} option, or else this host's zone.
    */
   public final ZoneId zone;
 
-  /** The policies in force. */
+  /** The active policies. */
   public final PolicySet policies;
 
-  /** What the user's policies concluded; empty without any. */
+  /** The conclusions of the user policies; empty if there are none. */
   public final Conclusions userConclusions = new Conclusions();
 
-  /** What the built-in rules about places concluded. */
+  /** The conclusions of the built-in placement rules. */
   public final Conclusions placeConclusions = new Conclusions();
 
-  /** What built-in rules that the user changed concluded, by the conclusion itself. */
+  /**
+   * The derivation of each conclusion drawn by a built-in rule that the user changed, keyed by
+   * identity.
+   */
   public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
 
-  /** {@code on-fail} as user policies demand it, by {@code resource/operation}. */
+  /** The {@code on-fail} values set by user policies, keyed by {@code resource/operation}. */
   public final Map<String, String> demandedOnFail = new HashMap<>();
 
-  /** {@code migration-threshold} as user policies demand it, by resource. */
+  /** The {@code migration-threshold} values set by user policies, by resource. */
   public final Map<Resource, Integer> demandedThresholds = new HashMap<>();
 
-  /** Takes the reasons of placement, of which the first arise while the status is read. */
+  /** Records placement reasons, the first of which arise while the status is being read. */
   public final PlacementRecorder placementRecorder;
 
-  /** Nodes whose fencing user policies hold back. */
+  /** The nodes whose fencing is blocked by user policies. */
   public final Set<Node> fencingHeld = new HashSet<>();
 
   public final boolean quorate;
@@ -69,13 +74,13 @@ public final class Cluster {
   /** Top-level resources in resource order (CF-2). */
   public final List<Resource> resources = new ArrayList<>();
 
-  /** Every resource by id; instances and members included. */
+  /** All resources by id, including clone instances and group members. */
   public final Map<String, Resource> resourcesById = new HashMap<>();
 
-  /** Tag → referenced ids, in order. */
+  /** Maps each tag to the ids that it references, in order. */
   public final Map<String, List<String>> tags = new LinkedHashMap<>();
 
-  /** Template → ids of the resources made from it, in order. */
+  /** Maps each template to the ids of the resources based on it, in order. */
   public final Map<String, List<String>> templates = new LinkedHashMap<>();
 
   public final Map<String, Ticket> tickets = new LinkedHashMap<>();
@@ -100,7 +105,7 @@ public final class Cluster {
   /** Parameter checks that must wait for assignment (BR-10.6), in the order found. */
   public final List<DeferredCheck> deferredChecks = new ArrayList<>();
 
-  /** Configuration errors and warnings met while reading, for the log and for verify. */
+  /** Configuration errors and warnings found while reading, for the log and for verify. */
   public final List<Problem> problems = new ArrayList<>();
 
   private final Set<Problem> knownProblems = new HashSet<>();
@@ -118,11 +123,11 @@ public final class Cluster {
   }
 
   /**
-   * An empty working set.
+   * Creates an empty working set.
    *
-   * @param cib configuration and status, upgraded
-   * @param now epoch seconds
-   * @param recorder takes the reasons of placement
+   * @param cib the configuration and status, upgraded to the current schema
+   * @param now the current time, in seconds since the Unix epoch
+   * @param recorder receives the placement reasons
    */
   public Cluster(Element cib, long now, PolicySet policies, PlacementRecorder recorder) {
     this.cib = cib;
@@ -138,14 +143,14 @@ public final class Cluster {
     return options;
   }
 
-  /** Takes the options that were read, and whether some resource asks for unfencing (CF-28). */
+  /** Sets the parsed options, and whether any resource requires unfencing (CF-28). */
   public void configure(Options read, boolean unfencing) {
     options = read;
     fencingAvailable = read.haveWatchdog;
     unfencingInUse = unfencing;
   }
 
-  /** What is done without quorum, as policies answer the option (CF-26). */
+  /** Returns the effective no-quorum policy, as derived from the option by the policies (CF-26). */
   public QuorumPolicy noQuorumPolicy() {
     return noQuorumPolicy;
   }
@@ -154,7 +159,7 @@ public final class Cluster {
     noQuorumPolicy = policy;
   }
 
-  /** Whether a fence device is configured, or a watchdog exists. */
+  /** Returns whether a fence device is configured or a watchdog exists. */
   public boolean fencingAvailable() {
     return fencingAvailable;
   }
@@ -163,17 +168,17 @@ public final class Cluster {
     fencingAvailable = true;
   }
 
-  /** Whether some resource asks for unfencing. */
+  /** Returns whether any resource requires unfencing. */
   public boolean unfencingInUse() {
     return unfencingInUse;
   }
 
-  /** The designated controller; null if it is not known. */
+  /** Returns the designated controller, or null if it is unknown. */
   public Node dc() {
     return nodes.withId(cib.get("dc-uuid"));
   }
 
-  /** What a part of the scheduler remembers during this run, made on first use. */
+  /** Returns the per-run state of a scheduler component, creating it on first use. */
   @SuppressWarnings("unchecked")
   public <T> T part(Class<T> type, Function<Cluster, T> factory) {
     T part = (T) parts.get(type);
@@ -184,15 +189,15 @@ public final class Cluster {
     return part;
   }
 
-  /** The resource with that id; null if there is none. */
+  /** Returns the resource with the given id, or null if there is none. */
   public Resource resource(String id) {
     return id == null ? null : resourcesById.get(id);
   }
 
   /**
-   * The resource that a constraint names (CL-13): the one with that id, else the whole clone of
-   * which an instance is recorded under that name. Null if there is none. Valid once history was
-   * read.
+   * Resolves a resource name in a constraint (CL-13): the resource with that id or, failing that,
+   * the clone with an instance recorded under that name. Returns null if there is none. Call only
+   * after the history has been read.
    */
   public Resource named(String id) {
     Resource exact = resource(id);
@@ -213,29 +218,34 @@ public final class Cluster {
     return clonesByHistoryName.get(id);
   }
 
-  /** How many failures ban a resource from a node; 0 never bans. */
+  /** Returns the number of failures that bans a resource from a node; 0 means never. */
   public int migrationThreshold(Resource resource) {
     return demandedThresholds.getOrDefault(resource, resource.config.migrationThreshold());
   }
 
-  /** Offers an instant (epoch seconds) at which the decision may change (CF-12). */
+  /**
+   * Registers a time, in seconds since the Unix epoch, at which the decision may change (CF-12).
+   */
   public void offerRecheck(long epochSeconds) {
     if (epochSeconds > now) {
       recheckAt = Math.min(recheckAt, epochSeconds);
     }
   }
 
-  /** The earliest instant offered, epoch seconds; 0 if there is none. */
+  /**
+   * Returns the earliest registered recheck time, in seconds since the Unix epoch; 0 if there is
+   * none.
+   */
   public long recheckAt() {
     return recheckAt == Long.MAX_VALUE ? 0 : recheckAt;
   }
 
-  /** Whether any node is of a remote type. */
+  /** Returns whether any node is of a remote type. */
   public boolean hasRemoteNodes() {
     return nodes.stream().anyMatch(node -> node.remote);
   }
 
-  /** Adds a preference for nodes. */
+  /** Adds a location preference. */
   public void prefer(LocationPreference location) {
     locationList.add(location);
   }
@@ -250,12 +260,15 @@ public final class Cluster {
     orderingList.add(ordering);
   }
 
-  /** Actions without resource that have this key, oldest first. */
+  /** Returns the actions with this key that belong to no resource, oldest first. */
   public List<Action> actionsWithoutResource(String key) {
     return nodeActions.getOrDefault(key, List.of());
   }
 
-  /** Makes an action and appends it to the lists (AC-2: "in front", read backwards). */
+  /**
+   * Creates an action and appends it to the lists. AC-2 inserts it "in front", so the lists are
+   * read in reverse.
+   */
   public Action newAction(String key, Resource resource, String operation, Node node) {
     if (resource != null) {
       return newAction(
@@ -266,7 +279,7 @@ public final class Cluster {
     return action;
   }
 
-  /** Makes a resource's action beside those that have its key. */
+  /** Creates a resource action and adds it to the actions that share its key. */
   public Action newAction(KeyedActions keyed, Resource resource, String operation, Node node) {
     Action action = append(keyed.key, resource, operation, keyed.intervalMs, node);
     resource.plan.add(action, keyed);
@@ -281,15 +294,15 @@ public final class Cluster {
   }
 
   /**
-   * Notes that something written is changed or void; once, however often it is met.
+   * Records that a configured value is overridden or ignored. Duplicates are recorded only once.
    *
-   * @param where the element concerned; null if it is the whole document
+   * @param where the affected element; null for the whole CIB
    */
   public void error(Element where, String message, String remedy) {
     problem(Severity.ERROR, where, message, remedy);
   }
 
-  /** Notes that something written is likely to be meant otherwise. */
+  /** Records that a configured value is probably not what the user intended. */
   public void warn(Element where, String message, String remedy) {
     problem(Severity.WARNING, where, message, remedy);
   }

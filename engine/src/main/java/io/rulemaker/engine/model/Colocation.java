@@ -6,13 +6,13 @@ package io.rulemaker.engine.model;
  * @param id the constraint's id, or a name such as {@code #group-members}
  * @param dependent the resource that is placed relative to the other
  * @param primary the resource that is placed first
- * @param score how strongly; negative keeps apart
- * @param attribute the node attribute compared, normally {@code #uname}
- * @param dependentRole only in this role; UNKNOWN for any
- * @param primaryRole only in this role; UNKNOWN for any
+ * @param score the strength; a negative score keeps the resources apart
+ * @param attribute the node attribute to compare, normally {@code #uname}
+ * @param dependentRole the role of the dependent that it applies to; UNKNOWN for any
+ * @param primaryRole the role of the primary that it applies to; UNKNOWN for any
  * @param influence whether the dependent influences the primary's placement
  * @param explicit true for configured constraints
- * @param sequence its creation number: of equal facts the newest stands first
+ * @param sequence its creation number; among otherwise equal colocations, the newest sorts first
  */
 public record Colocation(
     String id,
@@ -26,7 +26,7 @@ public record Colocation(
     boolean explicit,
     int sequence) {
 
-  /** Whether only together, or only apart, will do. */
+  /** Returns whether the score is INFINITY or -INFINITY. */
   public boolean mandatory() {
     return Math.abs(score) >= io.rulemaker.engine.value.Score.INFINITY;
   }

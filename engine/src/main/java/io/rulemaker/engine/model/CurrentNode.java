@@ -2,11 +2,11 @@ package io.rulemaker.engine.model;
 
 import java.util.List;
 
-/** Where a resource counts as running now, and where it is assigned (PL-4, PL-42). */
+/** Determines the node on which a resource is considered to be running (PL-4, PL-42). */
 public final class CurrentNode {
   private CurrentNode() {}
 
-  /** The current node (PL-4); null if the resource is not active. */
+  /** Returns the current node (PL-4), or null if the resource is not active. */
   public static Node of(Resource resource) {
     List<Node> active = resource.seen.activeOn;
     Node source = resource.migrationSource();

@@ -3,13 +3,13 @@ package io.rulemaker.engine.model;
 import io.rulemaker.engine.cib.Element;
 
 /**
- * A comparison of recorded and configured parameters of a bundle's connection whose address is not
- * known before assignment (BR-10.6).
+ * A deferred comparison of the recorded and configured parameters of a bundle's connection, whose
+ * address is not known until it is assigned (BR-10.6).
  *
  * @param resource the connection
- * @param node where the operation was recorded
+ * @param node the node where the operation was recorded
  * @param operation the history entry
- * @param lastFailure whether a change clears the fail count only, instead of a restart
+ * @param lastFailure whether a change only clears the fail count instead of causing a restart
  */
 public record DeferredCheck(
     Primitive resource, Node node, Element operation, boolean lastFailure) {}

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Fail counts and times of last failures on one node, from its attributes {@code
- * fail-count-NAME#TASK_INTERVAL} and {@code last-failure-NAME#…} (ST-40), summed by resource name.
+ * The fail counts and last failure times on one node, read from its {@code
+ * fail-count-NAME#TASK_INTERVAL} and {@code last-failure-NAME#…} attributes (ST-40) and aggregated
+ * by resource name.
  */
 public final class FailureAttributes {
   private static final String COUNT_PREFIX = "fail-count-";
@@ -18,14 +19,15 @@ public final class FailureAttributes {
   /**
    * The failures of one resource.
    *
-   * @param count fail count, 1000000 meaning infinite
-   * @param lastFailure epoch seconds; 0 if none is recorded
+   * @param count the fail count; 1000000 means infinity
+   * @param lastFailure the time of the last failure, in seconds since the Unix epoch; 0 if none is
+   *     recorded
    */
   public record Failures(int count, long lastFailure) {
     /** No failure. */
     public static final Failures NONE = new Failures(0, 0);
 
-    /** These failures and others. */
+    /** Returns the sum of both fail counts, with the later failure time. */
     public Failures and(Failures other) {
       return new Failures(Score.add(count, other.count), Math.max(lastFailure, other.lastFailure));
     }
@@ -34,22 +36,22 @@ public final class FailureAttributes {
   private final Map<String, Failures> byName = new HashMap<>();
   private final Map<String, Failures> byNameWithoutNumber = new HashMap<>();
 
-  /** Whether no failure of any resource is recorded. */
+  /** Returns whether no failure is recorded for any resource. */
   public boolean isEmpty() {
     return byName.isEmpty();
   }
 
-  /** The failures recorded under exactly this name. */
+  /** Returns the failures recorded under exactly this name. */
   public Failures of(String name) {
     return find(byName, name);
   }
 
-  /** The failures recorded under this name with any or no instance number. */
+  /** Returns the failures recorded under this name, with or without an instance number. */
   public Failures ofAnyNumber(String name) {
     return find(byNameWithoutNumber, InstanceIds.withoutNumber(name));
   }
 
-  /** Names serve as patterns, in which a dot stands for any character (ST-40). */
+  /** Looks up a name as a pattern in which a dot matches any character (ST-40). */
   private static Failures find(Map<String, Failures> map, String name) {
     if (map.isEmpty()) {
       return Failures.NONE;
@@ -78,7 +80,7 @@ public final class FailureAttributes {
     return true;
   }
 
-  /** What the attributes of a node say. */
+  /** Parses the failure attributes of a node. */
   static FailureAttributes of(Map<String, String> attributes) {
     FailureAttributes records = new FailureAttributes();
     attributes.forEach(
@@ -102,7 +104,7 @@ public final class FailureAttributes {
     return count.isPresent() ? Score.clamp(count.getAsLong()) : 0;
   }
 
-  /** Only attributes that name the operation count: {@code PREFIX}NAME{@code #}TASK_INTERVAL. */
+  /** Adds an attribute only if it names an operation: {@code PREFIX}NAME{@code #}TASK_INTERVAL. */
   private void add(String attribute, String prefix, Failures failures) {
     int hash = attribute.indexOf('#', prefix.length());
     int underscore = attribute.lastIndexOf('_');

@@ -4,14 +4,14 @@ import io.rulemaker.engine.value.Booleans;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Resources that run together in order. */
+/** Resources that run on the same node and start in order. */
 public final class Group extends Resource {
   public final List<Primitive> members = new ArrayList<>();
 
-  /** Members start one after the other (deprecated meta {@code ordered}). */
+  /** Whether members start sequentially (deprecated meta-attribute {@code ordered}). */
   public final boolean ordered;
 
-  /** Members run on one node (deprecated meta {@code collocated}). */
+  /** Whether members run on the same node (deprecated meta-attribute {@code collocated}). */
   public final boolean colocated;
 
   public Group(String id, Resource parent, ResourceConfig config) {

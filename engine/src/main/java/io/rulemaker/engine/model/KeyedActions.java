@@ -10,23 +10,23 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The actions of one resource that have one key, oldest first: what they share, and a lookup by
- * node. A resource probed on a thousand nodes has a thousand actions with the same key, so a lookup
- * with a node must not scan them.
+ * The actions of one resource that share a key, oldest first, with their common settings and an
+ * index by node. A resource probed on a thousand nodes has a thousand actions with the same key, so
+ * a lookup by node must not scan them.
  */
 public final class KeyedActions {
   private static final int FEW = 8;
 
   public final String key;
 
-  /** The task of the first of them; a later change to {@code cancel} is not followed. */
+  /** The task of the first action; not updated if that action later becomes a {@code cancel}. */
   public final Task task;
 
-  /** The interval in ms that the key states; 0 for pseudo-actions. */
+  /** The interval from the key, in ms; 0 for pseudo-actions. */
   public final long intervalMs;
 
   /**
-   * What the actions with one key have in common.
+   * The settings shared by all actions with the same key.
    *
    * @param definition the configured operation; null if there is none
    * @param meta the meta-attributes of every new action
@@ -48,13 +48,15 @@ public final class KeyedActions {
     this.intervalMs = parts == null ? 0 : parts.intervalMs();
   }
 
-  /** What the actions have in common, read when the first of them is needed. */
+  /** Returns the shared settings, reading them on first use. */
   public Settings settings(Supplier<Settings> reader) {
     settings = settings == null ? reader.get() : settings;
     return settings;
   }
 
-  /** Sets a meta-attribute of an action here. Those that are changed alike share a table. */
+  /**
+   * Sets a meta-attribute on one of these actions. Actions with the same change share one table.
+   */
   public void putMeta(Action action, String name, String value) {
     if (!action.meta.refersTo(settings.meta())) {
       action.meta.put(name, value);
@@ -71,7 +73,10 @@ public final class KeyedActions {
     all.add(action);
   }
 
-  /** All of them as of now: actions that are added later do not disturb a walk. */
+  /**
+   * Returns a fixed-size view of the current actions, so that adding actions does not affect
+   * iteration.
+   */
   public List<Action> list() {
     int size = all.size();
     return new AbstractList<>() {
@@ -87,17 +92,20 @@ public final class KeyedActions {
     };
   }
 
-  /** The oldest of all; null if there is none. */
+  /** Returns the oldest action, or null if there is none. */
   public Action oldest() {
     return all.isEmpty() ? null : all.get(0);
   }
 
-  /** The newest of all; null if there is none. */
+  /** Returns the newest action, or null if there is none. */
   public Action newest() {
     return all.isEmpty() ? null : all.get(all.size() - 1);
   }
 
-  /** The newest on a node, or of all if the node is null; adopts nothing. Null if there is none. */
+  /**
+   * Returns the newest action on a node, or on any node if the argument is null; null if there is
+   * none. Does not assign a node to any action.
+   */
   public Action newestOn(Node node) {
     if (node == null) {
       return newest();
@@ -116,7 +124,9 @@ public final class KeyedActions {
     return null;
   }
 
-  /** The actions on a node, oldest first. An action without node matches any (AC-2). */
+  /**
+   * Returns the actions on a node, oldest first. An action without a node matches any node (AC-2).
+   */
   public List<Action> matching(Node node) {
     if (all.size() <= FEW || sameNodeTwice) {
       return scan(node);
@@ -149,8 +159,9 @@ public final class KeyedActions {
   }
 
   /**
-   * The oldest action on a node; one without node matches and adopts the node (AC-2). Younger
-   * actions without node are left alone. Null if there is none.
+   * Returns the oldest action on a node, or null if there is none. An action without a node also
+   * matches and is then assigned to the node (AC-2); newer actions without a node are left
+   * unchanged.
    */
   public Action adoptOldest(Node node) {
     Action found = null;
@@ -174,7 +185,10 @@ public final class KeyedActions {
     return found;
   }
 
-  /** The oldest action that is on exactly this node, adopting none; null if there is none. */
+  /**
+   * Returns the oldest action on exactly this node, ignoring those without a node; null if there is
+   * none.
+   */
   public Action oldestExactlyOn(Node node) {
     if (all.size() > FEW && !sameNodeTwice) {
       updateIndex();

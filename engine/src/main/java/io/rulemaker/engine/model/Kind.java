@@ -1,67 +1,70 @@
 package io.rulemaker.engine.model;
 
-/** Kinds of an ordering or link, a set of bits (OG-2). */
+/**
+ * Bit flags for the kinds of an ordering or link between two actions, {@code first} and {@code
+ * then} (OG-2).
+ */
 public final class Kind {
   public static final int NONE = 0;
 
-  /** Plain order. */
+  /** Plain ordering: {@code first} runs before {@code then}. */
   public static final int ORDER = 1;
 
-  /** A required first makes then required. */
+  /** If {@code first} is required, {@code then} becomes required. */
   public static final int FORCE = 1 << 1;
 
-  /** Then needs first. */
+  /** {@code then} needs {@code first}. */
   public static final int NEED = 1 << 2;
 
   /** Like NEED, for a currently promoted resource. */
   public static final int NEED_PROMOTED = 1 << 3;
 
-  /** An unrunnable first makes then unrunnable. */
+  /** If {@code first} is unrunnable, {@code then} becomes unrunnable. */
   public static final int BLOCK = 1 << 4;
 
-  /** Restart coupling. */
+  /** Couples the two actions for restarts. */
   public static final int RESTART = 1 << 5;
 
-  /** A user's asymmetric mandatory ordering. */
+  /** A user-configured asymmetric mandatory ordering. */
   public static final int ASYM = 1 << 6;
 
-  /** Serialize. */
+  /** The two actions must not run concurrently. */
   public static final int SERIAL = 1 << 7;
 
-  /** Then is runnable once enough firsts are. */
+  /** {@code then} is runnable once enough of its predecessors are. */
   public static final int MIN = 1 << 8;
 
-  /** Void if both nodes are known and differ. */
+  /** Ignored if both nodes are known and differ. */
   public static final int SAME_NODE = 1 << 9;
 
-  /** Turns into FORCE limited to first's node. */
+  /** Becomes FORCE, limited to the node of {@code first}. */
   public static final int FORCE_SAME_NODE = 1 << 10;
 
-  /** Only on the same node, or on the migration target. */
+  /** Applies only on the same node or on the migration target. */
   public static final int LOAD = 1 << 11;
 
-  /** Only if first is required and on the same node. */
+  /** Applies only if {@code first} is required and on the same node. */
   public static final int ANTI = 1 << 12;
 
-  /** Only if first is not migratable. */
+  /** Applies only if {@code first} is not migratable. */
   public static final int IF_UNMIG = 1 << 13;
 
-  /** First is runnable only if then is runnable and migratable. */
+  /** {@code first} is runnable only if {@code then} is runnable and migratable. */
   public static final int MIG_GATE = 1 << 14;
 
-  /** If first is unrunnable, then becomes real. */
+  /** If {@code first} is unrunnable, {@code then} changes from a pseudo-action to a real one. */
   public static final int ELSE_REAL = 1 << 15;
 
-  /** Like BLOCK, but void if first is unrunnable and its resource active. */
+  /** Like BLOCK, but ignored if {@code first} is unrunnable and its resource is active. */
   public static final int REMOTE_PROBE = 1 << 16;
 
-  /** A required then puts first into the graph. */
+  /** If {@code then} is required, {@code first} is included in the graph. */
   public static final int GRAPH_FIRST = 1 << 17;
 
-  /** A required runnable first puts then into the graph. */
+  /** If {@code first} is required and runnable, {@code then} is included in the graph. */
   public static final int GRAPH_THEN = 1 << 18;
 
-  /** A required then makes first optional. */
+  /** If {@code then} is required, {@code first} becomes optional. */
   public static final int CANCEL_FIRST = 1 << 19;
 
   /** Exempt from the guest inversion check (OG-35). */

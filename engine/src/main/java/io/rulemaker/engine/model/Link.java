@@ -1,9 +1,9 @@
 package io.rulemaker.engine.model;
 
 /**
- * One copy of a link between two actions (OG-1): first keeps it among its outputs, then among its
- * inputs, each with kinds of its own. Disabling sets the kinds of the input copy to {@link
- * Kind#NONE}.
+ * One end of a link between two actions (OG-1). The {@code first} action holds one copy among its
+ * outputs and the {@code then} action holds another among its inputs, each with its own kinds.
+ * Disabling a link sets the kinds of the input copy to {@link Kind#NONE}.
  */
 public final class Link {
   /** The action at the other end. */
@@ -18,41 +18,41 @@ public final class Link {
     this.kinds = kinds;
   }
 
-  /** The kinds of this copy. */
+  /** Returns the kinds of this copy. */
   public int kinds() {
     return kinds;
   }
 
-  /** Whether it has one of some kinds. */
+  /** Returns whether this link has any of the given kinds. */
   public boolean has(int some) {
     return (kinds & some) != 0;
   }
 
-  /** Takes all kinds from it: then does not wait for first any more. */
+  /** Clears all kinds, so that {@code then} no longer waits for {@code first}. */
   public void disable() {
     kinds = Kind.NONE;
   }
 
-  /** Replaces some kinds by others. */
+  /** Removes the kinds in {@code some} and adds those in {@code others}. */
   public void replace(int some, int others) {
     kinds = (kinds & ~some) | others;
   }
 
-  /** Whether then waits for first in the graph. */
+  /** Returns whether {@code then} waits for {@code first} in the graph. */
   public boolean inGraph() {
     return inGraph;
   }
 
-  /** Has then wait for first in the graph, when the plan is completed. */
+  /** Marks this link as an edge of the graph; called when the plan is finalized. */
   public void select() {
     inGraph = true;
   }
 
   /**
-   * Whether it has to be applied, as an end changed since that was done last. It counts as applied
-   * now if so.
+   * Returns whether either action has changed since this link was last applied. If so, marks the
+   * link as applied now.
    *
-   * @param changedAt when an end changed last, in ticks of the fix-point's clock
+   * @param changedAt when either action last changed, in ticks of the fixed-point iteration
    */
   public boolean isDue(int changedAt, int now) {
     boolean due = changedAt > appliedAt;
@@ -60,7 +60,7 @@ public final class Link {
     return due;
   }
 
-  /** Has it applied again. */
+  /** Forces this link to be applied again. */
   public void reset() {
     appliedAt = -1;
   }

@@ -6,14 +6,22 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/** Whose local time date rules and policies mean (CF-9): that of the document, if it says so. */
+/**
+ * Determines the time zone for date rules and policies from the CIB, if it specifies one (CF-9).
+ */
 public final class LocalTime {
-  /** The option. A leader sets it if it is not set, so that every decision can be made again. */
+  /**
+   * The name of the option. A leader sets it if it is missing, so that every decision is
+   * reproducible.
+   */
   public static final String OPTION = "time-zone";
 
   private LocalTime() {}
 
-  /** The first valid {@code time-zone}, whatever the rule of its set says: rules may need it. */
+  /**
+   * Returns the first valid {@code time-zone}, ignoring the rule of its set, since rules may need
+   * the zone.
+   */
   static Optional<ZoneId> zone(CibDocument document) {
     Element section = document.section("crm_config");
     return section == null
@@ -25,7 +33,7 @@ public final class LocalTime {
             .findFirst();
   }
 
-  /** A time zone by its name or offset; empty if there is none of that name. */
+  /** Parses a time zone name or offset; empty if it is invalid. */
   public static Optional<ZoneId> parse(String text) {
     try {
       return Optional.of(ZoneId.of(text == null ? "" : text));

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.model;
 
-/** What the cluster must provide before an action may run (AC-6). */
+/** The prerequisite that the cluster must satisfy before an action may run (AC-6). */
 public enum Needs {
   NOTHING,
   QUORUM,

@@ -7,33 +7,37 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A place where resources can run: a cluster node, a remote node, a guest or a bundle node.
- * Configuration is set when the node is read, the rest by the status reader and by assignment.
+ * A place where resources can run: a cluster node, a remote node, a guest or a bundle node. Its
+ * configuration is set when the node is read; the remaining state is set by the status reader and
+ * during assignment.
  */
 public final class Node {
-  /** What was configured. */
+  /** The configured node id. */
   public final String id;
 
   public final String name;
 
-  /** Position of the node in creation order: its slot in every {@link NodeTable}. */
+  /** The node's position in creation order, used as its slot in every {@link NodeTable}. */
   public final int index;
 
   /** True for remote, guest and bundle nodes; false for members of the cluster. */
   public final boolean remote;
 
-  /** The list that holds it; null if it was made outside of a cluster. */
+  /** The list that contains this node; null if it was created outside a cluster. */
   NodeList list;
 
-  /** Static attributes, overridden by transient ones, and the built-ins such as {@code #uname}. */
+  /**
+   * The static attributes, overridden by transient ones, plus built-in attributes such as {@code
+   * #uname}.
+   */
   public final Map<String, String> attributes = new HashMap<>();
 
   public final Map<String, Integer> utilization = new HashMap<>();
 
-  /** Capacity left, by utilization attribute; starts as a copy of {@link #utilization}. */
+  /** The remaining capacity, by utilization attribute; initially a copy of {@link #utilization}. */
   public final Map<String, Integer> remaining = new HashMap<>();
 
-  /** Primitives active here, in the order in which history was read. */
+  /** The primitives active on this node, in the order in which their history was read. */
   public final List<Primitive> active = new ArrayList<>();
 
   Primitive connection;
@@ -64,49 +68,58 @@ public final class Node {
     this.remote = remote;
   }
 
-  /** Whether a resource brings this node up: a guest or bundle node (BR-26). */
+  /** Returns whether this is a guest or bundle node, which a resource brings up (BR-26). */
   public boolean isGuest() {
     return remote && connection != null && connection.launcher() != null;
   }
 
-  /** Whether this is a remote node without launcher (also one without any connection). */
+  /** Returns whether this is a remote node with no launcher, including one with no connection. */
   public boolean isRemoteNode() {
     return remote && !isGuest();
   }
 
-  /** Whether the node belongs to a bundle. */
+  /** Returns whether the node belongs to a bundle. */
   public boolean isBundleNode() {
     return isGuest() && connection.enclosingBundle() != null;
   }
 
-  /** Online, staying, clean and in service (PL-2). */
+  /**
+   * Returns whether the node is online and not shutting down, unclean, in standby or in maintenance
+   * (PL-2).
+   */
   public boolean available() {
     return online && !shuttingDown && !unclean && !standby && !maintenance;
   }
 
-  /** The value of an attribute here; null if it is unset. */
+  /** Returns the value of a node attribute, or null if it is not set. */
   public String attribute(String attribute) {
     return attributes.get(attribute);
   }
 
-  /** Lets attributes override those of equal names. */
+  /** Adds attributes, replacing existing ones with the same names. */
   public void override(Map<String, String> others) {
     attributes.putAll(others);
     failures = null;
   }
 
-  /** What the attributes say of failures (ST-40). */
+  /** Returns the failures recorded in the node's attributes (ST-40). */
   public FailureAttributes failures() {
     failures = failures == null ? FailureAttributes.of(attributes) : failures;
     return failures;
   }
 
-  /** The {@code ocf:pacemaker:remote} primitive of a remote-type node; null if there is none. */
+  /**
+   * Returns the {@code ocf:pacemaker:remote} primitive of a remote-type node, or null if there is
+   * none.
+   */
   public Primitive connection() {
     return connection;
   }
 
-  /** The score with which the node enters every table; -INFINITY while offline or leaving. */
+  /**
+   * Returns the node's initial score in every table; -INFINITY while it is offline or shutting
+   * down.
+   */
   public int baseScore() {
     return baseScore;
   }
@@ -115,12 +128,12 @@ public final class Node {
     baseScore = score;
   }
 
-  /** How resources are probed here unless a constraint says more. */
+  /** Returns the node's default probe mode, which a constraint may override. */
   public Discovery baseDiscovery() {
     return baseDiscovery;
   }
 
-  /** Keeps it for what is made for it, as it is a bundle's. */
+  /** Reserves this bundle node for the bundle's own resources. */
   public void reserve() {
     baseScore = -Score.INFINITY;
     baseDiscovery = Discovery.NEVER;
@@ -134,7 +147,7 @@ public final class Node {
     online = is;
   }
 
-  /** Whether it must be fenced before its resources may start elsewhere. */
+  /** Returns whether the node must be fenced before its resources may start elsewhere. */
   public boolean unclean() {
     return unclean;
   }
@@ -155,7 +168,7 @@ public final class Node {
     return standby;
   }
 
-  /** Whether a failure put it in standby. */
+  /** Returns whether a failure put the node in standby. */
   public boolean standbyOnFail() {
     return standbyOnFail;
   }
@@ -173,17 +186,20 @@ public final class Node {
     maintenance = true;
   }
 
-  /** Whether the executor of a remote-type node has yet to learn of its maintenance (M-7). */
+  /**
+   * Returns whether a remote-type node's executor has not been informed of a maintenance change
+   * (M-7).
+   */
   public boolean maintenanceChanged() {
     return remote && maintenance != recordedMaintenance;
   }
 
-  /** Notes what the executor of a remote-type node knows of its maintenance. */
+  /** Records the maintenance state last known to a remote-type node's executor. */
   public void recordMaintenance(boolean is) {
     recordedMaintenance = is;
   }
 
-  /** Whether it leaves, or its connection will be stopped. */
+  /** Returns whether the node is shutting down or its connection will be stopped. */
   public boolean shuttingDown() {
     return shuttingDown;
   }
@@ -192,7 +208,10 @@ public final class Node {
     shuttingDown = true;
   }
 
-  /** Whether no state of the node was read; an unseen remote node's fencing is revocable. */
+  /**
+   * Returns whether no state was read for the node. The fencing of an unseen remote node can be
+   * revoked.
+   */
   public boolean unseen() {
     return unseen;
   }
@@ -201,7 +220,7 @@ public final class Node {
     unseen = is;
   }
 
-  /** Whether it must be reset before actions behind its connection make sense. */
+  /** Returns whether the node must be reset before actions can run over its connection. */
   public boolean resetNeeded() {
     return resetNeeded;
   }
@@ -210,7 +229,7 @@ public final class Node {
     resetNeeded = is;
   }
 
-  /** Whether the state of a remote-type node records a completed fencing. */
+  /** Returns whether the state of a remote-type node records a completed fencing. */
   public boolean wasFenced() {
     return wasFenced;
   }
@@ -219,12 +238,15 @@ public final class Node {
     wasFenced = is;
   }
 
-  /** Epoch seconds; 0 if it is no member, -1 if that is not known. */
+  /**
+   * Returns when the node joined, in seconds since the Unix epoch; 0 if it is not a member, -1 if
+   * unknown.
+   */
   public long memberSince() {
     return memberSince;
   }
 
-  /** Whether it is expected to be a member. */
+  /** Returns whether the node is expected to be a member. */
   public boolean expectedUp() {
     return expectedUp;
   }
@@ -242,22 +264,25 @@ public final class Node {
     historyRead = true;
   }
 
-  /** Sum of the priorities of what is active here; decides priority-fencing-delay (F-24). */
+  /**
+   * Returns the total priority of the resources active here, used for priority-fencing-delay
+   * (F-24).
+   */
   public int prioritySum() {
     return prioritySum;
   }
 
-  /** Counts the priority of something active here. */
+  /** Adds the priority of a resource that is active on this node. */
   public void addPriority(int priority) {
     prioritySum = Score.add(prioritySum, priority);
   }
 
-  /** Primitives assigned here so far in this run (PL-39). */
+  /** Returns the number of primitives assigned to this node so far in this run (PL-39). */
   public int assignedCount() {
     return assignedCount;
   }
 
-  /** Counts primitives assigned here, or taken away if there are less than 0. */
+  /** Adjusts the number of assigned primitives; a negative value decreases it. */
   public void addAssigned(int more) {
     assignedCount += more;
   }

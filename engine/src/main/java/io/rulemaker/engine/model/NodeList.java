@@ -18,7 +18,7 @@ public final class NodeList extends AbstractList<Node> {
   private List<Node> hashed;
   private int created;
 
-  /** Makes a node and sorts it in. */
+  /** Creates a node and inserts it in sort order. */
   public Node create(String id, String name, boolean remote) {
     Node node = new Node(id, name, created++, remote);
     node.list = this;
@@ -29,7 +29,7 @@ public final class NodeList extends AbstractList<Node> {
     return node;
   }
 
-  /** The position behind all nodes whose names are not above a name. */
+  /** Returns the insertion point after all nodes whose names sort at or before the given name. */
   private int behind(String name) {
     int low = 0;
     int high = sorted.size();
@@ -44,19 +44,19 @@ public final class NodeList extends AbstractList<Node> {
     return low;
   }
 
-  /** The node of that name, in any case; null if there is none. */
+  /** Returns the node with the given name, ignoring case, or null if there is none. */
   public Node named(String name) {
     return name == null ? null : byName.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /** The node with that id, in any case; null if there is none. */
+  /** Returns the node with the given id, ignoring case, or null if there is none. */
   public Node withId(String id) {
     return id == null ? null : byId.get(id.toLowerCase(Locale.ROOT));
   }
 
   /**
-   * All nodes in the order in which the C scheduler walks its tables of them: it decides between
-   * nodes that are equally good.
+   * Returns all nodes in the iteration order of the C scheduler's hash tables, which breaks ties
+   * between equally good nodes.
    */
   public List<Node> hashed() {
     if (hashed == null) {
@@ -69,7 +69,10 @@ public final class NodeList extends AbstractList<Node> {
     return hashed;
   }
 
-  /** The number of nodes made so far: the size that a {@link NodeTable} needs. */
+  /**
+   * Returns the number of nodes created so far, which is the capacity that a {@link NodeTable}
+   * needs.
+   */
   int created() {
     return created;
   }

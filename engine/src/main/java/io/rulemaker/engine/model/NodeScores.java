@@ -2,15 +2,15 @@ package io.rulemaker.engine.model;
 
 import io.rulemaker.engine.value.Score;
 
-/** Changes the scores of nodes for resources, and tells the recorder. */
+/** Changes a resource's node scores and notifies the placement recorder. */
 public final class NodeScores {
   private NodeScores() {}
 
   /**
-   * Adds a score to a node of a resource and of all below it (PL-6).
+   * Adds to a node's score for a resource and all its descendants (PL-6).
    *
-   * @param node null for every known node
-   * @param source what changes them, for explanations, such as {@code __fail_limit__}
+   * @param node the node; null for all known nodes
+   * @param source the origin of the change, for explanations, such as {@code __fail_limit__}
    */
   public static void add(Cluster cluster, Resource resource, Node node, int score, String source) {
     for (Resource child : resource.children()) {
@@ -28,7 +28,7 @@ public final class NodeScores {
     }
   }
 
-  /** Replaces a resource's table by -INFINITY on every node (PL-6, last sentence). */
+  /** Resets a resource's score to -INFINITY on every node (PL-6, last sentence). */
   public static void banEverywhere(Cluster cluster, Resource resource, String source) {
     NodeTable table = resource.placement.allowed();
     table.clear();

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.Iterator;
 
 /**
- * A set of nodes of one cluster, one bit each: every resource has one for the nodes where its state
- * is known, which soon is all of them. Iterates in node list order.
+ * A set of nodes of one cluster, stored as a bit set. Every resource has one for the nodes where
+ * its state is known, which is usually all of them. Iterates in node list order.
  */
 final class NodeSet extends AbstractSet<Node> {
   private final BitSet members = new BitSet();

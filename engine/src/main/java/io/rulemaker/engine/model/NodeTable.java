@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A table node → (score, probe mode, instance counter), PL-3. Dense, because a run has one for
- * every resource and node; nodes iterate in node list order. A node absent from the table may not
- * be chosen and contributes nothing.
+ * Maps nodes to a score, a probe mode and an instance counter (PL-3). Array-based, because a run
+ * has an entry for every resource and node. Iterates in node list order. A node that is absent from
+ * the table cannot be chosen and contributes nothing.
  */
 public final class NodeTable {
   private static final byte ABSENT = 0;
@@ -33,7 +33,7 @@ public final class NodeTable {
     this.size = other.size;
   }
 
-  /** An independent copy. */
+  /** Returns an independent copy. */
   public NodeTable copy() {
     return new NodeTable(this);
   }
@@ -46,17 +46,17 @@ public final class NodeTable {
     return size == 0;
   }
 
-  /** The score of a node that is present. */
+  /** Returns the score of a node, which must be present. */
   public int score(Node node) {
     return score[node.index];
   }
 
-  /** The score of a node, or -INFINITY if it is absent. */
+  /** Returns the score of a node, or -INFINITY if it is absent. */
   public int scoreOrBanned(Node node) {
     return contains(node) ? score[node.index] : -Score.INFINITY;
   }
 
-  /** Enters a node, or overwrites its score; the probe mode of a new entry is the node's own. */
+  /** Inserts a node or overwrites its score. A new entry gets the node's default probe mode. */
   public void put(Node node, int value) {
     grow(node);
     if (mode[node.index] == ABSENT) {
@@ -66,7 +66,7 @@ public final class NodeTable {
     score[node.index] = value;
   }
 
-  /** Adds to the score of a node; an absent node first enters with its base score (PL-6). */
+  /** Adds to a node's score. An absent node is first inserted with its base score (PL-6). */
   public void add(Node node, int value) {
     if (!contains(node)) {
       put(node, node.baseScore());
@@ -74,7 +74,7 @@ public final class NodeTable {
     score[node.index] = Score.add(score[node.index], value);
   }
 
-  /** Takes a node out. */
+  /** Removes a node. */
   public void remove(Node node) {
     if (contains(node)) {
       mode[node.index] = ABSENT;
@@ -82,13 +82,13 @@ public final class NodeTable {
     }
   }
 
-  /** Takes all nodes out. */
+  /** Removes all nodes. */
   public void clear() {
     Arrays.fill(mode, ABSENT);
     size = 0;
   }
 
-  /** The probe mode of a node that is present. */
+  /** Returns the probe mode of a node, which must be present. */
   public Discovery discovery(Node node) {
     return Discovery.values()[mode[node.index] - 1];
   }
@@ -98,7 +98,7 @@ public final class NodeTable {
     mode[node.index] = (byte) (discovery.ordinal() + 1);
   }
 
-  /** The instance counter of a node (0 if absent). */
+  /** Returns the instance counter of a node, or 0 if it has none. */
   public int count(Node node) {
     return count == null || node.index >= count.length ? 0 : count[node.index];
   }
@@ -119,12 +119,12 @@ public final class NodeTable {
     count = null;
   }
 
-  /** All nodes of the cluster, present or not, in node list order. */
+  /** Returns all nodes of the cluster, present or not, in node list order. */
   public List<Node> nodes() {
     return nodes;
   }
 
-  /** The nodes present, in node list order. */
+  /** Returns the nodes present in the table, in node list order. */
   public List<Node> present() {
     List<Node> list = new ArrayList<>(size);
     for (Node node : nodes) {
@@ -135,7 +135,7 @@ public final class NodeTable {
     return list;
   }
 
-  /** Whether some node is available with a score of at least 0 (PL-2 "usable"). */
+  /** Returns whether any node is available with a score of at least 0 (PL-2 "usable"). */
   public boolean hasUsableNode() {
     for (int i = 0, n = nodes.size(); i < n; i++) {
       Node node = nodes.get(i);

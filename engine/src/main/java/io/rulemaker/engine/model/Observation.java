@@ -7,25 +7,28 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** What the status says of a resource (chapter 02). It changes only while the status is read. */
+/**
+ * The observed state of a resource, from the status section (chapter 02). It changes only while the
+ * status is being read.
+ */
 public final class Observation {
   private final List<Node> active = new ArrayList<>();
   private final Set<Node> known = new NodeSet();
   private final List<Node> dangling = new ArrayList<>();
   private final List<Element> expired = new ArrayList<>(0);
 
-  /** Where it is active, in the order in which history was read. */
+  /** The nodes where the resource is active, in the order in which their history was read. */
   public final List<Node> activeOn = Collections.unmodifiableList(active);
 
-  /** Nodes where its state is known (ST-48). */
+  /** The nodes where the resource's state is known (ST-48). */
   public final Set<Node> knownOn = Collections.unmodifiableSet(known);
 
-  /** Sources of finished migrations where a stop is still due (ST-37). */
+  /** The source nodes of completed migrations that still need a stop (ST-37). */
   public final List<Node> danglingSources = Collections.unmodifiableList(dangling);
 
   /**
-   * Expired results of recurring operations, which must be issued again (ST-47): their restart
-   * digest counts as different.
+   * The expired results of recurring operations, which must be reissued (ST-47); their restart
+   * digest is treated as changed.
    */
   public final List<Element> expiredResults = Collections.unmodifiableList(expired);
 
@@ -34,7 +37,7 @@ public final class Observation {
   boolean blocked;
   boolean failed;
 
-  /** Failed in a way that needs a stop; false for a failure recovered by demotion. */
+  /** Whether the failure requires a stop; false for a failure that is recovered by demotion. */
   boolean stopIfFailed;
 
   Node migrationSource;
@@ -56,32 +59,32 @@ public final class Observation {
     this.failureTimeoutMs = config.failureTimeoutMs();
   }
 
-  /** Whether it is active somewhere. */
+  /** Returns whether the resource is active on any node. */
   public boolean active() {
     return !active.isEmpty();
   }
 
-  /** Notes that it is active on a node. */
+  /** Records that the resource is active on a node. */
   public void addActive(Node node) {
     active.add(node);
   }
 
-  /** Notes that its state on a node is known. */
+  /** Records that the resource's state on a node is known. */
   public void addKnown(Node node) {
     known.add(node);
   }
 
-  /** Notes that a migration away from a node left a stop to do there. */
+  /** Records that a migration source still needs a stop. */
   public void addDanglingSource(Node node) {
     dangling.add(node);
   }
 
-  /** Notes that a result of a recurring operation expired. */
+  /** Records that a result of a recurring operation has expired. */
   public void addExpiredResult(Element result) {
     expired.add(result);
   }
 
-  /** Whether its state is known on a node. */
+  /** Returns whether the resource's state on a node is known. */
   public boolean knownOn(Node node) {
     return known.contains(node);
   }
@@ -90,22 +93,22 @@ public final class Observation {
     role = now;
   }
 
-  /** The name under which history recorded an instance; null if that is the id (ST-20). */
+  /** Returns the instance's name in the operation history, or null if that is its id (ST-20). */
   public String historyName() {
     return historyName;
   }
 
-  /** Notes under which name history recorded it; null for its id. */
+  /** Sets the instance's name in the operation history; null if that is its id. */
   public void recordedAs(String name) {
     historyName = name;
   }
 
-  /** Whether it was found only in the status. */
+  /** Returns whether the resource appears only in the status, not in the configuration. */
   public boolean removed() {
     return removed;
   }
 
-  /** Notes that it is not configured any more. */
+  /** Records that the resource is no longer configured. */
   public void remove() {
     removed = true;
   }
@@ -114,25 +117,25 @@ public final class Observation {
     return maintenance;
   }
 
-  /** Notes that its node is in maintenance. */
+  /** Records that the resource's node is in maintenance. */
   public void maintain() {
     managed = false;
     maintenance = true;
   }
 
-  /** Has the cluster leave it alone. */
+  /** Marks the resource as unmanaged. */
   public void leaveAlone() {
     managed = false;
   }
 
-  /** Has it stay as it is until an operator helps. */
+  /** Marks the resource as blocked until an operator intervenes. */
   public void block() {
     managed = false;
     blocked = true;
   }
 
   /**
-   * Notes a failure.
+   * Records a failure.
    *
    * @param needsStop false if a demotion is enough to recover
    */
@@ -141,7 +144,7 @@ public final class Observation {
     stopIfFailed |= needsStop;
   }
 
-  /** Whether something failed and does not matter. */
+  /** Returns whether a failure occurred and is being ignored. */
   public boolean failureIgnored() {
     return failureIgnored;
   }
@@ -150,7 +153,7 @@ public final class Observation {
     failureIgnored = true;
   }
 
-  /** Whether it is about to start. */
+  /** Returns whether a start is pending. */
   public boolean startPending() {
     return startPending;
   }
@@ -159,7 +162,7 @@ public final class Observation {
     startPending = true;
   }
 
-  /** The first pending non-probe operation found; null if none. */
+  /** Returns the first pending non-probe operation found, or null if there is none. */
   public Task pendingTask() {
     return pendingTask;
   }
@@ -168,7 +171,7 @@ public final class Observation {
     return pendingNode;
   }
 
-  /** Notes a pending operation, unless there was one. */
+  /** Records a pending operation, unless one is already recorded. */
   public void expect(Task task, Node node) {
     if (pendingTask == null) {
       pendingTask = task;
@@ -176,28 +179,28 @@ public final class Observation {
     }
   }
 
-  /** Notes a migration that goes on. */
+  /** Records a migration in progress. */
   public void migrate(Node source, Node target) {
     migrationSource = source;
     migrationTarget = target;
   }
 
-  /** Rules out that it migrates live, although configured so (ST-37). */
+  /** Disallows live migration even if it is configured (ST-37). */
   public void ruleOutMigration() {
     migrationRuledOut = true;
   }
 
-  /** The failure timeout in ms; 0 if failures do not expire. */
+  /** Returns the failure timeout in ms, or 0 if failures do not expire. */
   public long failureTimeoutMs() {
     return failureTimeoutMs;
   }
 
-  /** Keeps failures from expiring, as a blocked one does (ST-41). */
+  /** Prevents failures from expiring, as required for a blocking failure (ST-41). */
   public void keepFailures() {
     failureTimeoutMs = 0;
   }
 
-  /** The lock that history records; null if there is none. */
+  /** Returns the shutdown lock recorded in the history, or null if there is none. */
   public Lock lock() {
     return lock;
   }

@@ -12,11 +12,10 @@ import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 
 /**
- * Cluster options as they are written, read by type. An invalid value counts as absent, and is
- * reported.
+ * Typed access to raw cluster option values. An invalid value is reported and treated as absent.
  *
- * @param texts by the name written
- * @param problems takes what is wrong, and what to do
+ * @param texts the raw values, by option name as written
+ * @param problems receives a description of each problem and its remedy
  */
 record OptionTexts(Map<String, String> texts, BiConsumer<String, String> problems) {
   String text(String name, String olderName) {
@@ -36,13 +35,13 @@ record OptionTexts(Map<String, String> texts, BiConsumer<String, String> problem
     return Booleans.parse(text).orElse(otherwise);
   }
 
-  /** One of some words, in any case; else the first of them. */
+  /** Returns one of the allowed words, ignoring case; defaults to the first. */
   String word(String name, List<String> allowed) {
     String text = text(name, null);
     return word(name, text, text == null ? null : text.toLowerCase(Locale.ROOT), allowed);
   }
 
-  /** One of some words, exactly as they are; else the first of them. */
+  /** Returns one of the allowed words, matching case; defaults to the first. */
   String exactWord(String name, String olderName, List<String> allowed) {
     String text = text(name, olderName);
     return word(written(name, olderName), text, text, allowed);
@@ -91,7 +90,7 @@ record OptionTexts(Map<String, String> texts, BiConsumer<String, String> problem
     return text == null ? otherwise : text;
   }
 
-  /** The name under which the user wrote an option. */
+  /** Returns the name, current or legacy, under which the user configured an option. */
   private String written(String name, String olderName) {
     return texts.containsKey(name) ? name : olderName;
   }

@@ -10,14 +10,14 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 
 /**
- * Cluster options in effect (CF-25): validated values, and all texts as configured. What the
- * cluster does without quorum depends on more ({@link Cluster#noQuorumPolicy}).
+ * The effective cluster options (CF-25): the validated values and all raw values. The behaviour
+ * without quorum depends on additional factors; see {@link Cluster#noQuorumPolicy}.
  */
 public final class Options {
-  /** Every option at its default. */
+  /** The default values of all options. */
   public static final Options DEFAULT = new Options(Map.of(), (problem, remedy) -> {});
 
-  /** Every configured property, by the name written. */
+  /** All configured properties, by name as written. */
   public final Map<String, String> texts;
 
   public final boolean symmetric;
@@ -30,13 +30,13 @@ public final class Options {
   public final boolean fencingEnabled;
   public final String fencingAction;
 
-  /** As written: it is copied to the graph. */
+  /** The raw value, which is copied to the graph unchanged. */
   public final String fencingTimeout;
 
   public final boolean haveWatchdog;
   public final boolean concurrentFencing;
 
-  /** Only in force with fencing enabled. */
+  /** True only if fencing is also enabled. */
   public final boolean startupFencing;
 
   public final long priorityFencingDelayMs;
@@ -46,7 +46,7 @@ public final class Options {
   public final long shutdownLockLimitMs;
   public final Placement placementStrategy;
 
-  /** {@code none migrate-on-red only-green progressive custom}. */
+  /** One of {@code none migrate-on-red only-green progressive custom}. */
   public final String healthStrategy;
 
   public final int healthBase;
@@ -54,20 +54,20 @@ public final class Options {
   /** The scores of the words {@code red}, {@code yellow} and {@code green} (CF-27). */
   public final HealthColours healthColours;
 
-  /** As written: it is copied to the graph. */
+  /** The raw value, which is copied to the graph unchanged. */
   public final String clusterDelay;
 
   public final String batchLimit;
   public final int migrationLimit;
 
-  /** Null if it has none. */
+  /** The cluster name; null if it is not set. */
   public final String clusterName;
 
   /**
-   * Reads the options.
+   * Parses the options. An invalid value is replaced by its default.
    *
-   * @param texts what is configured, by name
-   * @param problems takes what is wrong with a value, for which the default applies, and what to do
+   * @param texts the configured values, by name
+   * @param problems receives a description of each invalid value and its remedy
    */
   public Options(Map<String, String> texts, BiConsumer<String, String> problems) {
     this.texts = texts;
@@ -108,7 +108,7 @@ public final class Options {
     migrationLimit = Integers.parse(given.integer("migration-limit", "-1"), -1);
   }
 
-  /** What the words red, yellow and green count is the choice of a strategy (CF-27). */
+  /** Returns the scores of red, yellow and green under a health strategy (CF-27). */
   private static HealthColours colours(String strategy, OptionTexts given) {
     HealthColours chosen =
         new HealthColours(
@@ -123,12 +123,12 @@ public final class Options {
     };
   }
 
-  /** A score text, health words included; empty if it is none (CF-6). */
+  /** Parses a score, including the health colours; empty if the text is invalid (CF-6). */
   public OptionalInt score(String text) {
     return Score.parse(text, healthColours);
   }
 
-  /** {@code no-quorum-policy}, with {@code suicide} read as FENCE. */
+  /** The values of {@code no-quorum-policy}; {@code suicide} maps to FENCE. */
   public enum QuorumPolicy {
     STOP,
     FREEZE,
@@ -137,7 +137,7 @@ public final class Options {
     FENCE
   }
 
-  /** {@code placement-strategy}. */
+  /** The values of {@code placement-strategy}. */
   public enum Placement {
     DEFAULT,
     UTILIZATION,

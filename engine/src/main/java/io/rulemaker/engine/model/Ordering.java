@@ -3,14 +3,14 @@ package io.rulemaker.engine.model;
 import io.rulemaker.engine.value.Task;
 
 /**
- * A stored ordering, applied to actions once all exist (OG-1). Each side is one action, or all
- * actions of a resource for a task that is done once.
+ * A stored ordering, applied once all actions have been created (OG-1). Each side is either a
+ * single action or all of a resource's actions for a non-recurring task.
  *
- * @param firstResource null if first is an action without resource
- * @param first the action itself; null if it is to be found by its task
- * @param thenResource null if then is an action without resource
- * @param then the action itself; null if it is to be found by its task
- * @param kinds bits of {@link Kind}
+ * @param firstResource the resource of the first action; null if it has none
+ * @param first the first action; null to look it up by its task
+ * @param thenResource the resource of the second action; null if it has none
+ * @param then the second action; null to look it up by its task
+ * @param kinds the {@link Kind} flags
  */
 public record Ordering(
     Resource firstResource,

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where a resource is to run, and in which role. It begins with what configuration and status say,
- * and is finished when all resources are assigned.
+ * The node and role chosen for a resource. Initialized from the configuration and status, and final
+ * once all resources have been assigned.
  */
 public final class Placement {
   private Role nextRole;
@@ -19,13 +19,19 @@ public final class Placement {
   private boolean exclusiveDiscovery;
   private String promotionVeto;
 
-  /** Nothing is done to it, though its configuration and its state would allow that. */
+  /**
+   * Whether placement made the resource unmanaged, although its configuration and state would allow
+   * actions.
+   */
   boolean leftAlone;
 
-  /** It stays as it is until an operator or a ticket says otherwise (T-4). */
+  /** Whether the resource is blocked until an operator intervenes or a ticket changes (T-4). */
   boolean blocked;
 
-  /** Being started means being unpromoted, as there are promoted instances beside it (CL-30). */
+  /**
+   * Whether the Started role is treated as Unpromoted, because the clone has promoted instances
+   * (CL-30).
+   */
   boolean countsAsUnpromoted;
 
   /** Colocations in which this resource is the dependent, most important first (PL-27). */
@@ -42,17 +48,17 @@ public final class Placement {
     nextRole = config.disabled() ? config.requestedRole() : Role.UNKNOWN;
   }
 
-  /** The role that it is to have. */
+  /** Returns the role that the resource should have after the transition. */
   public Role nextRole() {
     return nextRole;
   }
 
-  /** Gives it another role to have. */
+  /** Sets the role that the resource should have after the transition. */
   public void become(Role role) {
     nextRole = role;
   }
 
-  /** Scores by node. */
+  /** Returns the resource's scores by node. */
   public NodeTable allowed() {
     return allowed;
   }
@@ -61,22 +67,22 @@ public final class Placement {
     allowed = scores;
   }
 
-  /** The assigned node; null if none, or if it is not decided yet. */
+  /** Returns the assigned node, or null if there is none or assignment has not happened yet. */
   public Node assigned() {
     return assigned;
   }
 
-  /** The score that the resource had on its node when it was assigned there. */
+  /** Returns the resource's score on its node at the time of assignment. */
   public int assignedScore() {
     return assignedScore;
   }
 
-  /** Whether its assignment is finished, possibly without a node. */
+  /** Returns whether assignment is finished, possibly without a node. */
   public boolean decided() {
     return decided;
   }
 
-  /** Assigns it to a node. */
+  /** Assigns the resource to a node. */
   public void assign(Node node, int score) {
     assigned = node;
     assignedScore = score;
@@ -92,17 +98,19 @@ public final class Placement {
     decided = false;
   }
 
-  /** The node that orderings took it off after assignment (CL-40); null if they did not. */
+  /**
+   * Returns the node from which orderings removed the resource after assignment (CL-40), or null.
+   */
   public Node takenOff() {
     return takenOff;
   }
 
-  /** Notes that orderings take it off its node. */
+  /** Records that orderings removed the resource from its assigned node. */
   public void takeOff() {
     takenOff = assigned;
   }
 
-  /** The lock in force; null if there is none. */
+  /** Returns the active shutdown lock, or null if there is none. */
   public Lock lock() {
     return lock;
   }
@@ -111,27 +119,36 @@ public final class Placement {
     lock = to;
   }
 
-  /** The configured priority, later the promotion priority (CL-29 to CL-36). */
+  /**
+   * Returns the configured priority or, once it has been computed, the promotion priority (CL-29 to
+   * CL-36).
+   */
   public int priority() {
     return priority;
   }
 
-  /** Gives it another priority. */
+  /** Sets the priority. */
   public void rank(int by) {
     priority = by;
   }
 
-  /** Whether it is probed only where a location constraint says {@code exclusive}. */
+  /**
+   * Returns whether the resource is probed only where a location constraint specifies {@code
+   * exclusive}.
+   */
   public boolean exclusiveDiscovery() {
     return exclusiveDiscovery;
   }
 
-  /** Has it probed only where a location constraint says so. */
+  /** Restricts probes to the nodes where a location constraint specifies exclusive discovery. */
   public void discoverExclusively() {
     exclusiveDiscovery = true;
   }
 
-  /** What forbids promotion everywhere, such as a ticket (CL-33 step 3); null if nothing does. */
+  /**
+   * Returns the source that forbids promotion on all nodes, such as a ticket (CL-33 step 3), or
+   * null.
+   */
   public String promotionVeto() {
     return promotionVeto;
   }
@@ -144,7 +161,7 @@ public final class Placement {
     leftAlone = true;
   }
 
-  /** Has it stay as it is until an operator or a ticket says otherwise. */
+  /** Blocks the resource until an operator intervenes or a ticket changes. */
   public void block() {
     blocked = true;
   }

@@ -1,79 +1,82 @@
 package io.rulemaker.engine.model;
 
 /**
- * Takes the reasons of placement as they arise: what contributed to the score of a resource on a
- * node, what was set aside, and which comparison decided. Trials of clone instances are told too,
- * between {@link #trial} and {@link #trialEnded}.
+ * Receives placement reasons as they arise: what contributed to a resource's score on a node, which
+ * colocations were ignored, and which criterion decided. Tentative assignments of clone instances
+ * are also reported, between {@link #trial} and {@link #trialEnded}.
  */
 public interface PlacementRecorder {
-  /** Records nothing, so that nothing is computed for it. */
+  /** A no-op recorder; when it is used, no reasons are computed. */
   PlacementRecorder NONE = new PlacementRecorder() {};
 
-  /** Which criterion put the chosen node before the next one (PL-39, PL-40). */
+  /** The criterion that ranked the chosen node above the next best (PL-39, PL-40). */
   enum Criterion {
     /** There was no other node. */
     ONLY_NODE,
-    /** It has the higher score, or the other is not available. */
+    /** The node has the higher score, or the other node is unavailable. */
     SCORE,
-    /** It has more spare capacity. */
+    /** The node has more spare capacity. */
     SPARE_CAPACITY,
-    /** Fewer resources were assigned to it. */
+    /** Fewer resources were assigned to the node. */
     FEWER_RESOURCES,
-    /** The resource runs there now. */
+    /** The resource currently runs on the node. */
     CURRENT_NODE,
-    /** Its name comes first. */
+    /** The node's name sorts first. */
     NAME,
-    /** It was preferred, and no node is better. */
+    /** The node was preferred, and no other is better. */
     PREFERRED,
     /** The resource is unmanaged and stays where it is. */
     UNMANAGED,
     /** No node is available with a score of at least 0. */
     NONE_USABLE,
-    /** Not managed and not active, or all resources are to stop. */
+    /** The resource is unmanaged and inactive, or all resources are being stopped. */
     NOT_WANTED
   }
 
   /**
-   * A score was added to a node of a resource.
+   * Called when a score is added to a resource's score on a node.
    *
-   * @param score what was added; -INFINITY is a veto
+   * @param score the added score; -INFINITY is a veto
    * @param source a constraint's id, or a name such as {@code stickiness} or {@code __fail_limit__}
    */
   default void contributed(Resource resource, Node node, int score, String source) {}
 
-  /** A score was set, whatever it was before: bans by structure, exclusive discovery, limits. */
+  /** Called when a score is overwritten, as for structural bans, exclusive discovery and limits. */
   default void replaced(Resource resource, Node node, int score, String source) {}
 
   /**
-   * A colocation changed the score of a node.
+   * Called when a colocation changes the score of a node.
    *
-   * @param wish by what the dependent prefers, and what depends on it in turn (PL-35); false if it
-   *     is by the place of the primary (PL-33)
+   * @param wish true if the change comes from the preferences of the dependent and of its own
+   *     dependents (PL-35); false if it comes from the primary's location (PL-33)
    */
   default void colocated(
       Resource resource, Colocation by, Node node, int before, int after, boolean wish) {}
 
-  /** A colocation had no effect, because it would have left no usable node. */
+  /** Called when a colocation is ignored because it would have left no usable node. */
   default void setAside(Resource resource, Colocation by) {}
 
-  /** A colocation changed the priority of an instance for promotion (CL-31, CL-32). */
+  /** Called when a colocation changes the promotion priority of an instance (CL-31, CL-32). */
   default void promotionChanged(Resource instance, Colocation by, int score) {}
 
   /**
-   * A node was chosen for a primitive, or none.
+   * Called when node selection for a primitive is finished.
    *
-   * @param node null if it gets no node
+   * @param node the chosen node; null if there is none
    * @param over the next best node; null if there is none
-   * @param by what decided between them
+   * @param by the deciding criterion
    */
   default void chosen(Resource resource, Node node, Node over, Criterion by) {}
 
-  /** An attempt to keep an instance on its node begins; it may be undone (CL-19). */
+  /**
+   * Called when a tentative assignment of an instance to its current node begins; it may be undone
+   * (CL-19).
+   */
   default void trial(Resource instance, Node node) {}
 
-  /** The attempt ended. */
+  /** Called when the tentative assignment is kept or undone. */
   default void trialEnded(Resource instance, boolean kept) {}
 
-  /** An instance is promoted, or not (CL-35). */
+  /** Called when an instance is chosen or rejected for promotion (CL-35). */
   default void promotion(Resource instance, boolean promoted, int score, String why) {}
 }

@@ -8,22 +8,25 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What is done to a resource, so that it gets from where it was seen to its {@link Placement}. It
- * is finished when all orderings are applied.
+ * The actions that take a resource from its observed state to its {@link Placement}. Final once all
+ * orderings have been applied.
  */
 public final class Plan {
   private boolean stopsUnexpected;
 
-  /** It stops and starts again to reset the node that it brings up (F-8). */
+  /** Whether the resource is restarted to reset the node that it brings up (F-8). */
   boolean resetsNode;
 
-  /** A migration that was under way is not gone on with (AC-14). */
+  /** Whether a migration in progress is abandoned (AC-14). */
   boolean migrationForgotten;
 
-  /** It is not promoted, whatever its placement, as there is no quorum for that. */
+  /** Whether promotion is denied for lack of quorum, regardless of placement. */
   boolean notPromoted;
 
-  /** Nodes where it is not even probed, as a constraint says {@code exclusive} of others. */
+  /**
+   * The nodes where the resource is not probed, because a constraint marks other nodes as {@code
+   * exclusive}.
+   */
   final Set<Node> unprobed = new HashSet<>();
 
   /** The actions of this resource, oldest first; appended to by {@link Cluster#newAction} only. */
@@ -31,7 +34,7 @@ public final class Plan {
 
   private final List<KeyedActions> byKey = new ArrayList<>();
 
-  /** The actions with this key in any case; null if there are none. */
+  /** Returns the actions with this key, ignoring case, or null if there are none. */
   public KeyedActions keyed(String key) {
     for (int i = 0, n = byKey.size(); i < n; i++) {
       KeyedActions keyed = byKey.get(i);
@@ -42,7 +45,7 @@ public final class Plan {
     return null;
   }
 
-  /** The actions for a task that is done once; null if none was ever asked for. */
+  /** Returns the actions for a non-recurring task, or null if none was ever requested. */
   public KeyedActions oneTime(Task task) {
     for (int i = 0, n = byKey.size(); i < n; i++) {
       KeyedActions keyed = byKey.get(i);
@@ -53,7 +56,7 @@ public final class Plan {
     return null;
   }
 
-  /** The actions with this key in any case, which need not exist yet. */
+  /** Returns the actions with this key, ignoring case, creating an empty group if necessary. */
   public KeyedActions keyedOrNew(String key, Task task) {
     KeyedActions known = keyed(key);
     if (known != null) {
@@ -65,8 +68,8 @@ public final class Plan {
   }
 
   /**
-   * The actions created for this task, all intervals, oldest first; not to be changed by the
-   * caller. A later change of {@link Action#task} (to {@code cancel}) is not followed.
+   * Returns the actions created for a task, with any interval, oldest first; callers must not
+   * modify the list. A later change of {@link Action#task} (to {@code cancel}) is not reflected.
    */
   public List<Action> actionsCreatedFor(Task task) {
     List<Action> found = List.of();
@@ -91,7 +94,7 @@ public final class Plan {
     keyed.add(action);
   }
 
-  /** Whether only unexpected instances are stopped (AC-14). */
+  /** Returns whether only unexpected instances are stopped (AC-14). */
   public boolean hasUnexpectedStop() {
     return stopsUnexpected;
   }
@@ -100,22 +103,22 @@ public final class Plan {
     stopsUnexpected = true;
   }
 
-  /** Has it stop and start again, to reset the node that it brings up. */
+  /** Marks the resource for a restart that resets the node that it brings up. */
   public void resetNode() {
     resetsNode = true;
   }
 
-  /** Gives up a migration that was under way. */
+  /** Abandons a migration in progress. */
   public void forgetMigration() {
     migrationForgotten = true;
   }
 
-  /** Leaves it unpromoted, as there is no quorum for more. */
+  /** Keeps the resource unpromoted because there is no quorum. */
   public void denyPromotion() {
     notPromoted = true;
   }
 
-  /** Leaves a node out: it may not even be probed there. */
+  /** Excludes a node, so that the resource is not even probed there. */
   public void leaveUnprobed(Node node) {
     unprobed.add(node);
   }

@@ -3,7 +3,7 @@ package io.rulemaker.engine.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A resource that an agent runs. */
+/** A resource that is managed by a single resource agent. */
 public final class Primitive extends Resource {
   /** Configured operations in order, templates merged (CF-35, CF-53). */
   public final List<OperationDefinition> operations = new ArrayList<>();
@@ -14,12 +14,14 @@ public final class Primitive extends Resource {
     super(id, parent, config);
   }
 
-  /** The remote-type node that this connection leads to; null if it is no connection. */
+  /**
+   * Returns the remote-type node that this resource connects to, or null if it is not a connection.
+   */
   public Node connectsTo() {
     return connectsTo;
   }
 
-  /** Makes this the connection to a node. */
+  /** Makes this resource the connection to a node. */
   public void connectTo(Node node) {
     connectsTo = node;
     node.connection = this;
@@ -30,7 +32,7 @@ public final class Primitive extends Resource {
     return List.of();
   }
 
-  /** Whether this is a connection to a remote node without launcher. */
+  /** Returns whether this is a connection to a remote node that has no launcher. */
   public boolean isRemoteNodeConnection() {
     return connectsTo != null && launcher() == null && config.remoteConnection();
   }

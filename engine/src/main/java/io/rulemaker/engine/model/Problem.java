@@ -1,20 +1,23 @@
 package io.rulemaker.engine.model;
 
 /**
- * Something wrong with a configuration.
+ * A problem found in a configuration.
  *
- * @param severity an error changes or voids what was written, a warning does not
- * @param where the element concerned, with its id; null if it is the whole document
- * @param message what is wrong, values in [brackets]
- * @param remedy what to do
+ * @param severity an error overrides or invalidates the configured value; a warning does not
+ * @param where the affected element, with its id; null for the whole CIB
+ * @param message a description of the problem, with values in [brackets]
+ * @param remedy how to fix it
  */
 public record Problem(Severity severity, String where, String message, String remedy) {
-  /** Whether a rule of the user's caused it; such a message begins with the rule and its file. */
+  /**
+   * Returns whether a user-defined rule caused the problem; such a message starts with the rule and
+   * its file.
+   */
   public boolean ofPolicy() {
     return message.startsWith("rule \"");
   }
 
-  /** How bad it is. */
+  /** The severity of a problem. */
   public enum Severity {
     WARNING,
     ERROR

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A resource: a primitive or a collective of resources. Its state is kept apart by the phases that
- * make it: what is configured, what was seen, where it is placed, and which actions are planned.
+ * A primitive or a collective of resources. Its state is split by the phase that produces it:
+ * configuration, observed status, placement, and planned actions.
  */
 public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
-  /** The id; instances carry their number ({@code X:1}). */
+  /** The id; that of a clone instance includes its number ({@code X:1}). */
   public final String id;
 
   /** The collective this belongs to; null at the top level. */
@@ -16,7 +16,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   private Resource launcher;
 
-  /** Resources that this one brings up. */
+  /** The resources that this one launches. */
   public final List<Resource> launched = new ArrayList<>();
 
   public final ResourceConfig config;
@@ -35,65 +35,78 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     this.plan = new Plan();
   }
 
-  /** Whether it is told from other instances by its number (CF-43). */
+  /**
+   * Returns whether the resource is globally unique, so that instances are distinguished by number
+   * (CF-43).
+   */
   public boolean isUnique() {
     return config.unique() && !anonymous;
   }
 
-  /** Its instances are alike, though it asks for unique ones (CF-44). */
+  /** Makes the instances anonymous even though unique ones are configured (CF-44). */
   public void makeAnonymous() {
     anonymous = true;
   }
 
-  /** Whether it is not configured any more, and was once launched by a container (ST-21). */
+  /**
+   * Returns whether the resource is no longer configured and was launched by a container (ST-21).
+   */
   public boolean isRemovedLaunched() {
     return seen.removed() && config.meta("container") != null;
   }
 
-  /** Whether its agents are told of what happens to other instances. */
+  /** Returns whether the resource's agents are notified of actions on other instances. */
   public boolean notifies() {
     return config.notifies();
   }
 
-  /** Whether the cluster may do anything to it. */
+  /** Returns whether the cluster may act on the resource. */
   public boolean isManaged() {
     return seen.managed && !placement.leftAlone;
   }
 
-  /** Whether it stays as it is until an operator helps. */
+  /** Returns whether the resource is blocked until an operator intervenes. */
   public boolean isBlocked() {
     return seen.blocked || placement.blocked;
   }
 
-  /** Whether it must recover. */
+  /** Returns whether the resource needs recovery. */
   public boolean hasFailed() {
     return seen.failed || plan.resetsNode;
   }
 
-  /** Whether its recovery begins with a stop, and not with a demotion. */
+  /** Returns whether recovery begins with a stop rather than a demotion. */
   public boolean stopsToRecover() {
     return seen.stopIfFailed || plan.resetsNode;
   }
 
-  /** The role that it has. */
+  /** Returns the current role. */
   public Role role() {
     return placement.countsAsUnpromoted && seen.role == Role.STARTED ? Role.UNPROMOTED : seen.role;
   }
 
-  /** The role that it is to have: that of its placement, but for what needs quorum. */
+  /**
+   * Returns the role after the transition: the placement's role, limited to Unpromoted if promotion
+   * lacks quorum.
+   */
   public Role nextRole() {
     Role placed = placement.nextRole();
     return plan.notPromoted && placed.above(Role.UNPROMOTED) ? Role.UNPROMOTED : placed;
   }
 
-  /** What it is worth, as the graph says: role selection has its own use for instances (CL-36). */
+  /**
+   * Returns the priority written to the graph. Instances of a promotable clone use the clone's
+   * priority, because role selection reuses their own (CL-36).
+   */
   public int priority() {
     return parent instanceof Clone clone && clone.config.promotable()
         ? clone.config.priority()
         : placement.priority();
   }
 
-  /** The nodes where it may run, whatever their scores, but for those where it is not probed. */
+  /**
+   * Returns the allowed nodes, regardless of score, except those where the resource is not probed.
+   */
   public List<Node> eligibleNodes() {
     NodeTable allowed = placement.allowed();
     List<Node> nodes = allowed == null ? new ArrayList<>() : allowed.present();
@@ -101,31 +114,34 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return nodes;
   }
 
-  /** Where a migration that goes on began; null without one. */
+  /** Returns the source node of a migration in progress, or null if there is none. */
   public Node migrationSource() {
     return plan.migrationForgotten ? null : seen.migrationSource;
   }
 
-  /** Where a migration that goes on leads; null without one. */
+  /** Returns the target node of a migration in progress, or null if there is none. */
   public Node migrationTarget() {
     return plan.migrationForgotten ? null : seen.migrationTarget;
   }
 
-  /** The resource that brings this one up (meta {@code container}); null if none. */
+  /** Returns the resource that launches this one (meta-attribute {@code container}), or null. */
   public Resource launcher() {
     return launcher;
   }
 
-  /** Notes that this one brings another one up. */
+  /** Records that this resource launches another one. */
   public void launch(Resource other) {
     other.launcher = this;
     launched.add(other);
   }
 
-  /** The resources directly below, in their current order; none for a primitive. */
+  /** Returns the direct children in their current order; empty for a primitive. */
   public abstract List<? extends Resource> children();
 
-  /** The outermost ancestor, a bundle not counting (so an instance's clone); itself if none. */
+  /**
+   * Returns the outermost ancestor other than a bundle, such as an instance's clone, or this
+   * resource if there is none.
+   */
   public Resource top() {
     Resource top = this;
     while (top.parent != null && !(top.parent instanceof Bundle)) {
@@ -134,7 +150,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return top;
   }
 
-  /** The outermost ancestor, bundles included; itself if none. */
+  /** Returns the outermost ancestor, including bundles, or this resource if there is none. */
   public Resource topWithBundle() {
     Resource top = this;
     while (top.parent != null) {
@@ -143,13 +159,13 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return top;
   }
 
-  /** The bundle that this is part of; null if none. */
+  /** Returns the bundle that contains this resource, or null. */
   public Bundle enclosingBundle() {
     Resource top = topWithBundle();
     return top instanceof Bundle bundle && bundle != this ? bundle : null;
   }
 
-  /** The clone that this is an instance of, or below; null if none. */
+  /** Returns the nearest clone that contains this resource, or null. */
   public Clone enclosingClone() {
     for (Resource r = parent; r != null; r = r.parent) {
       if (r instanceof Clone clone) {
@@ -159,7 +175,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return null;
   }
 
-  /** Whether this is an ancestor of another resource. */
+  /** Returns whether this is an ancestor of another resource. */
   public boolean isAncestorOf(Resource other) {
     for (Resource r = other == null ? null : other.parent; r != null; r = r.parent) {
       if (r == this) {
@@ -169,7 +185,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return false;
   }
 
-  /** All primitives here and below, in order. */
+  /** Returns all primitives in this resource's subtree, in order. */
   public List<Primitive> primitives() {
     List<Primitive> list = new ArrayList<>();
     collect(this, list);
@@ -184,17 +200,17 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     }
   }
 
-  /** The name in history: the recorded one, or else the id. */
+  /** Returns the name used in the operation history: the recorded name, or else the id. */
   public String historyId() {
     return seen.historyName() == null ? id : seen.historyName();
   }
 
-  /** Whether live migration is still possible by configuration and history. */
+  /** Returns whether both configuration and history allow live migration. */
   public boolean mayMigrate() {
     return config.migratable() && !seen.migrationRuledOut;
   }
 
-  /** Whether a pseudo-collective: anything but a primitive. */
+  /** Returns whether this is a collective, i.e. anything other than a primitive. */
   public boolean isCollective() {
     return !(this instanceof Primitive);
   }

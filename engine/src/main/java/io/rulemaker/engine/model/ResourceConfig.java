@@ -5,24 +5,26 @@ import io.rulemaker.engine.value.Booleans;
 import java.util.Map;
 
 /**
- * What is configured for a resource, after templates, defaults and inheritance (chapter 01 §8).
+ * The effective configuration of a resource, after templates, defaults and inheritance (chapter 01
+ * §8).
  *
- * @param definition XML attributes and nvset blocks after templates were merged in
- * @param agent its parts are null for collectives
- * @param meta effective meta-attributes (CF-36)
- * @param utilization what it takes of a node's capacity, by attribute
- * @param migrationThreshold failures that ban it from a node; 0 never bans
- * @param failureTimeoutMs 0 never expires
- * @param reconnectIntervalMs of a remote connection; 0 if unset
- * @param notifies its agents are told of what happens to other instances
- * @param migratable moves live
- * @param promotable below (or being) a clone with {@code promotable=true}
- * @param unique globally unique, as everything outside clones is (CF-43); see {@link
- *     Resource#isUnique}
- * @param managed {@code is-managed} and {@code maintenance-mode} as configured (CF-40)
- * @param needs what its start needs (CF-41)
- * @param needsUnfencing its nodes must be unfenced
- * @param requestedRole the target role as a request: STOPPED, UNPROMOTED, or null for none (CF-42)
+ * @param definition the XML attributes and nvset blocks, with templates merged in
+ * @param agent the agent; its parts are null for collectives
+ * @param meta the effective meta-attributes (CF-36)
+ * @param utilization the node capacity that it uses, by attribute
+ * @param migrationThreshold the number of failures that bans it from a node; 0 means never
+ * @param failureTimeoutMs the time after which failures expire; 0 means never
+ * @param reconnectIntervalMs the reconnect interval of a remote connection; 0 if unset
+ * @param notifies whether its agents are notified of actions on other instances
+ * @param migratable whether it supports live migration
+ * @param promotable whether it is, or is inside, a clone with {@code promotable=true}
+ * @param unique whether it is globally unique, like all resources outside clones (CF-43); see
+ *     {@link Resource#isUnique}
+ * @param managed whether it is managed, according to {@code is-managed} and {@code
+ *     maintenance-mode} (CF-40)
+ * @param needs the prerequisite for starting it (CF-41)
+ * @param needsUnfencing whether its nodes must be unfenced
+ * @param requestedRole the requested target role: STOPPED, UNPROMOTED, or null for none (CF-42)
  */
 public record ResourceConfig(
     Element definition,
@@ -46,32 +48,32 @@ public record ResourceConfig(
     boolean needsUnfencing,
     Role requestedRole) {
 
-  /** A meta-attribute; null if it is unset. */
+  /** Returns a meta-attribute, or null if it is not set. */
   public String meta(String name) {
     return meta.get(name);
   }
 
-  /** Whether it drives a fence device. */
+  /** Returns whether the resource is a fence device. */
   public boolean fenceDevice() {
     return agent.isFenceDevice();
   }
 
-  /** Whether it is the connection to a remote or guest node. */
+  /** Returns whether the resource is the connection to a remote or guest node. */
   public boolean remoteConnection() {
     return agent.isRemoteConnection();
   }
 
-  /** Whether it starts only where lost nodes were fenced. */
+  /** Returns whether the resource may start only after lost nodes have been fenced. */
   public boolean needsFencing() {
     return needs == Needs.FENCING;
   }
 
-  /** Whether it is counted and shown as disabled. */
+  /** Returns whether the resource is counted and shown as disabled. */
   public boolean disabled() {
     return requestedRole != null;
   }
 
-  /** Whether it is an implicit guest or bundle connection, which is not shown. */
+  /** Returns whether the resource is an implicit guest or bundle connection, which is not shown. */
   public boolean internal() {
     return Booleans.isTrue(meta("internal_rsc"));
   }

@@ -3,7 +3,7 @@ package io.rulemaker.engine.model;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a resource is on a node; the order of the constants is the order of roles (CF, PL-4). */
+/** The role of a resource on a node. The constants are declared in ascending rank (CF, PL-4). */
 public enum Role {
   UNKNOWN("UNKNOWN"),
   STOPPED("Stopped"),
@@ -17,12 +17,14 @@ public enum Role {
     this.text = text;
   }
 
-  /** The role as it is shown. */
+  /** Returns the display name. */
   public String text() {
     return text;
   }
 
-  /** A role name in any case, older names included (CF-10); empty if it is none. */
+  /**
+   * Parses a role name, ignoring case and accepting legacy names (CF-10); empty if it is invalid.
+   */
   public static Optional<Role> parse(String text) {
     return switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
       case "stopped" -> Optional.of(STOPPED);
@@ -34,12 +36,12 @@ public enum Role {
     };
   }
 
-  /** Whether this role ranks above another. */
+  /** Returns whether this role ranks above another. */
   public boolean above(Role other) {
     return compareTo(other) > 0;
   }
 
-  /** Whether this role ranks below another. */
+  /** Returns whether this role ranks below another. */
   public boolean below(Role other) {
     return compareTo(other) < 0;
   }

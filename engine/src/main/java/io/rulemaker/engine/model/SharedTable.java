@@ -6,21 +6,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A sorted table that is shared until it is changed. A resource probed on a thousand nodes has a
- * thousand actions with the same meta-attributes: they refer to one table, and an action that
- * differs gets its own copy with the first change.
+ * A sorted copy-on-write map. A resource probed on a thousand nodes has a thousand actions with the
+ * same meta-attributes: they share one table, and an action gets its own copy on its first change.
  */
 public final class SharedTable extends AbstractMap<String, String> {
   private Map<String, String> current = Map.of();
   private boolean own;
 
-  /** Refers to a table, which must not change from now on; replaces the content so far. */
+  /** Replaces the content with a reference to a shared table, which must not change afterwards. */
   public void share(Map<String, String> table) {
     current = table;
     own = false;
   }
 
-  /** Whether the content is that of a shared table, unchanged. */
+  /** Returns whether this map still refers to the given shared table. */
   public boolean refersTo(Map<String, String> table) {
     return !own && current == table;
   }
@@ -55,7 +54,10 @@ public final class SharedTable extends AbstractMap<String, String> {
     share(Map.of());
   }
 
-  /** The entries by name, if the table was changed or a sorted one was shared; for reading only. */
+  /**
+   * Returns the entries, which must not be modified. They are sorted by name if this map was
+   * changed or the shared table is sorted.
+   */
   @Override
   public Set<Entry<String, String>> entrySet() {
     return current.entrySet();

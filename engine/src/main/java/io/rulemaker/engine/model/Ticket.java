@@ -3,11 +3,11 @@ package io.rulemaker.engine.model;
 /**
  * A ticket and its state (T-1).
  *
- * @param granted whether this cluster has it
- * @param standby whether what depends on it is to stop in good order
+ * @param granted whether the ticket is granted to this cluster
+ * @param standby whether the resources that depend on it must stop gracefully
  */
 public record Ticket(String id, boolean granted, boolean standby) {
-  /** A ticket of which no state is recorded. */
+  /** Creates a ticket with no recorded state. */
   public Ticket(String id) {
     this(id, false, false);
   }

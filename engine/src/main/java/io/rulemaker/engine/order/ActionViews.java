@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Views of actions: their flags for ordering purposes (OG-24). The view of a collective's action
- * follows from the actions of what it contains, and looking at it also updates the collective's own
- * action. Views without node are remembered until something below the collective changes.
+ * Computes the effective flags ("views") of actions for ordering purposes (OG-24). The view of a
+ * collective's action is derived from the actions of its children, and computing it also updates
+ * the collective's own action. Node-independent views are cached until something in the collective
+ * changes.
  */
 public final class ActionViews {
-  /** The action may be left out. */
+  /** The action is optional. */
   public static final int OPTIONAL = 1;
 
   /** The action can be executed. */
@@ -36,7 +37,7 @@ public final class ActionViews {
   private final Map<Action, MemberActions> memberActions = new IdentityHashMap<>();
   private final Map<Action, InstanceActions> instanceActions = new IdentityHashMap<>();
 
-  /** Views of the actions that exist now. */
+  /** Creates views for the actions that currently exist. */
   public ActionViews(Cluster cluster) {
     this(cluster, new Changes());
   }
@@ -48,11 +49,11 @@ public final class ActionViews {
   }
 
   /**
-   * The view of an action.
+   * Returns the view of an action.
    *
-   * @param node where the other action of an ordering takes place: of a clone, only what happens
-   *     there makes the action required; null if that is not known
-   * @return a set of {@link #OPTIONAL}, {@link #RUNNABLE} and {@link #MIGRATABLE}
+   * @param node the node of the ordering's other action, or null if unknown; for a clone, only
+   *     instances on that node make the action required
+   * @return a combination of {@link #OPTIONAL}, {@link #RUNNABLE} and {@link #MIGRATABLE}
    */
   public int of(Action action, Node node) {
     Resource resource = action.resource;
@@ -65,7 +66,10 @@ public final class ActionViews {
         : anywhere;
   }
 
-  /** The view of an instance's action as the instance's clone sees it, on a node unless null. */
+  /**
+   * Returns the view of an instance's action as seen by its clone, restricted to a node unless that
+   * is null.
+   */
   int ofInstance(Action action, Node node) {
     if (action.resource instanceof Group group) {
       return node == null ? remembered(action) : ofGroup(action, group, node);
@@ -128,7 +132,8 @@ public final class ActionViews {
     List<Action> counted = node == null ? below.all : below.on(node);
     for (int i = 0, n = counted.size(); i < n; i++) {
       if (required && runnable && !below.ofGroups) {
-        // Nothing that follows makes a difference; looking at groups would also update them.
+        // The remaining actions cannot change the result. Groups are not skipped, because viewing
+        // also updates them.
         break;
       }
       int view = ofInstance(counted.get(i), node);
@@ -144,7 +149,7 @@ public final class ActionViews {
     return (required ? 0 : OPTIONAL) | (runnable ? RUNNABLE : 0);
   }
 
-  /** The actions of the members of a group that correspond to one of its own. */
+  /** The actions of a group's members that correspond to one action of the group. */
   private static final class MemberActions {
     private final Group group;
     private final Task task;
@@ -175,7 +180,9 @@ public final class ActionViews {
     }
   }
 
-  /** The actions of the instances of a clone or bundle that correspond to one of its own. */
+  /**
+   * The actions of a clone's or bundle's instances that correspond to one action of the collective.
+   */
   private static final class InstanceActions {
     private final List<Action> all = new ArrayList<>();
     private final Map<Node, List<Action>> byNode = new HashMap<>();
@@ -215,7 +222,7 @@ public final class ActionViews {
         for (Action action : instance.plan.actionsCreatedFor(task)) {
           if (action.node() != null && action.intervalMs == 0) {
             List<Action> there = byNode.computeIfAbsent(action.node(), n -> new ArrayList<>(1));
-            // Only the newest of an instance counts; the oldest comes first.
+            // Keep only the newest action of each instance; the list is oldest first.
             there.removeIf(other -> other.resource == instance);
             there.add(action);
           }
@@ -245,8 +252,8 @@ public final class ActionViews {
     }
 
     /**
-     * Whether some group instance has nothing to stop on a node: such a group can stop there, since
-     * members without the action do not hold up what goes down.
+     * Returns whether some group instance has nothing to stop or demote on a node. Such a group
+     * counts as runnable there, since members without the action do not block a stop or demotion.
      */
     boolean leavesOtherNodesAlone(Node node) {
       return groupsGoDown && groups > on(node).size();

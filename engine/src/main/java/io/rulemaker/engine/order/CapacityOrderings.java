@@ -10,11 +10,16 @@ import io.rulemaker.engine.request.ActionFactory;
 import io.rulemaker.engine.request.Orderings;
 import io.rulemaker.engine.value.Task;
 
-/** What leaves a node frees its capacity before anything that needs it may come (OG-13.5). */
+/**
+ * Orders stops on a node before the starts and migrations that need the freed capacity (OG-13.5).
+ */
 final class CapacityOrderings {
   private CapacityOrderings() {}
 
-  /** Adds those of a managed primitive, if it takes capacity and that counts. */
+  /**
+   * Adds the orderings for a managed primitive, if it has utilization and the placement strategy
+   * considers it.
+   */
   static void add(Cluster cluster, Primitive primitive) {
     if (primitive.config.utilization().isEmpty()
         || cluster.options().placementStrategy == Placement.DEFAULT) {

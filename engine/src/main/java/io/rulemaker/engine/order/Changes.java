@@ -8,27 +8,27 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Changes flags of actions, records the reasons (AC-55), and keeps a clock of changes. A link whose
- * two ends did not change since it was last applied has nothing to say: this spares the fix-point
- * most of its work. The view of a collective's action depends on everything below the collective,
- * so a change is noted all the way up.
+ * Changes action flags, records the reasons (AC-55), and maintains a logical clock of changes. A
+ * link need not be applied again if neither of its actions has changed since, which saves the
+ * fixed-point iteration most of its work. The view of a collective's action depends on all its
+ * descendants, so each change is also recorded on all ancestors.
  */
 final class Changes {
   private int clock;
   private int everythingAt;
 
-  /** By number of the action. */
+  /** The time of each action's last change, indexed by action id. */
   private int[] changedAt = new int[64];
 
-  /** By collective, when an action there or below changed. */
+  /** The time of the last change to an action of each collective or its descendants. */
   private final Map<Resource, Integer> belowChangedAt = new IdentityHashMap<>();
 
-  /** The time now, in changes. */
+  /** Returns the current logical time, counted in changes. */
   int now() {
     return clock;
   }
 
-  /** When the flags of an action, or anything that its view depends on, last changed. */
+  /** Returns when the flags of an action, or anything that its view depends on, last changed. */
   int last(Action action) {
     Resource resource = action.resource;
     int changed;
@@ -40,7 +40,7 @@ final class Changes {
     return Math.max(changed, everythingAt);
   }
 
-  /** Notes that flags of an action changed. */
+  /** Records that the flags of an action changed. */
   void changed(Action action) {
     if (action.id >= changedAt.length) {
       changedAt = Arrays.copyOf(changedAt, 2 * action.id);
@@ -53,7 +53,7 @@ final class Changes {
     }
   }
 
-  /** Notes a change whose reach is unknown, such as that of an assignment. */
+  /** Records a change that may affect any action, such as a changed assignment. */
   void everythingChanged() {
     everythingAt = ++clock;
   }
@@ -65,7 +65,7 @@ final class Changes {
     }
   }
 
-  /** Requires an action without giving a reason. */
+  /** Marks an action as required without recording a reason. */
   void require(Action action) {
     if (!action.required()) {
       action.require();
@@ -80,7 +80,7 @@ final class Changes {
     }
   }
 
-  /** Forbids an action without giving a reason. */
+  /** Marks an action as unrunnable without recording a reason. */
   void forbid(Action action) {
     if (action.runnable()) {
       action.forbid();
@@ -117,7 +117,7 @@ final class Changes {
     }
   }
 
-  /** The flags that orderings change, for comparison. */
+  /** Returns the flags that orderings can change, as a bit mask for comparison. */
   static int flags(Action action) {
     return (action.required() ? 1 : 0)
         | (action.runnable() ? 2 : 0)
@@ -125,7 +125,7 @@ final class Changes {
         | (action.pseudo() ? 8 : 0);
   }
 
-  /** Whether two known nodes differ. */
+  /** Returns whether both nodes are known and differ. */
   static boolean differ(Node a, Node b) {
     return a != null && b != null && a != b;
   }

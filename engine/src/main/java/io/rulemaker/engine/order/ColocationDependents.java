@@ -9,7 +9,7 @@ import io.rulemaker.engine.value.Score;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** What must run with a resource cannot run if the resource cannot (OG-19, CL-27). */
+/** Blocks the mandatory colocation dependents of a resource that cannot run (OG-19, CL-27). */
 final class ColocationDependents {
   private final Propagation propagation;
   private final Changes changes;
@@ -19,7 +19,7 @@ final class ColocationDependents {
     this.changes = changes;
   }
 
-  /** Blocks the mandatory dependents of an action, if it is a start or promotion that cannot be. */
+  /** Blocks the mandatory dependents of an action if it is an unrunnable start or promotion. */
   void blockBehind(Action action) {
     if (action.runnable()
         || action.resource == null
@@ -27,7 +27,8 @@ final class ColocationDependents {
       return;
     }
     Resource top = action.resource.topWithBundle();
-    // Of a group also those with a member: no member runs where another one cannot.
+    // For a group this includes colocations with its members, since no member runs where another
+    // cannot.
     List<Colocation> colocations = ColocationLists.withThis(top);
     if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
       return;

@@ -10,8 +10,9 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Task;
 
 /**
- * What waits for a collective's task waits for its completion: for {@code running} instead of
- * {@code start} (OG-23, CL-39). Remembered for every action, since no action is created meanwhile.
+ * Maps a collective's action to its completion event, such as {@code start} to {@code running},
+ * which is what other resources wait for (OG-23, CL-39). Results are cached, since no actions are
+ * created in this phase.
  */
 final class Completion {
   private final Action[] known;
@@ -20,7 +21,10 @@ final class Completion {
     known = new Action[cluster.actions.size() + 1];
   }
 
-  /** The action that stands for this one towards other resources; itself if there is none. */
+  /**
+   * Returns the action that other resources wait for instead of this one, or the action itself if
+   * there is none.
+   */
   Action of(Action action) {
     if (action.resource == null || !action.resource.isCollective()) {
       return action;

@@ -2,7 +2,10 @@ package io.rulemaker.engine.order;
 
 import io.rulemaker.engine.model.Cluster;
 
-/** Phase 16 (D to H of chapter 07): stored orderings become links, flags spread until stable. */
+/**
+ * Phase 16 (D to H of chapter 07): turns stored orderings into links and propagates flags until
+ * they are stable.
+ */
 public final class FixPoint {
   private FixPoint() {}
 

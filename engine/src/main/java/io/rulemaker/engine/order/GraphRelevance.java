@@ -7,14 +7,14 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Task;
 
-/** Which actions are carried out, and which of their inputs they wait for (OG-39, OG-40). */
+/** Determines which actions are executed and which of their inputs they wait for (OG-39, OG-40). */
 final class GraphRelevance {
   private static final int ONLY_SORTS =
       Kind.ORDER | Kind.GRAPH_FIRST | Kind.GRAPH_THEN | Kind.GUEST_OK;
 
   private GraphRelevance() {}
 
-  /** Whether an action belongs into the graph (OG-40). */
+  /** Returns whether an action belongs in the graph (OG-40). */
   static boolean includes(Action action) {
     if (!action.runnable() || (!action.required() && !action.alwaysInGraph())) {
       return false;
@@ -38,8 +38,8 @@ final class GraphRelevance {
   }
 
   /**
-   * Whether an action waits for an input (OG-39). A link that turns out to be void because of where
-   * its actions run is disabled.
+   * Returns whether an action waits for an input (OG-39). Disables the link if it does not apply
+   * because of where its actions run.
    */
   static boolean includes(Link link, Action then) {
     Action first = link.other;
@@ -81,7 +81,10 @@ final class GraphRelevance {
     return !Changes.differ(first.node(), then.node()) && first.required();
   }
 
-  /** The stop of something failed that the cluster may not manage does not hold up a clone. */
+  /**
+   * Returns whether {@code first} stops a failed, unmanaged resource; such a stop does not block a
+   * clone.
+   */
   private static boolean isStopGivenUp(Action first, Action then) {
     Resource stopped = first.resource;
     return first.is(Task.STOP)

@@ -28,10 +28,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Phase 10 (B of chapter 07): what the structure of resources implies, resource by resource in
- * resource order. A collective begins to start before its parts and {@code runs} once they do, so
- * that what waits for the collective waits for all of them. The order in which orderings are stored
- * can be observed (OG-18): it is that of the specification.
+ * Phase 10 (B of chapter 07): adds the orderings implied by resource structure, in resource order.
+ * A collective's start precedes those of its children, and its {@code running} event follows them,
+ * so that anything waiting for the collective waits for all of them. The sequence in which
+ * orderings are stored affects the result (OG-18) and follows the specification.
  */
 public final class ImplicitOrderings {
   private final Cluster cluster;
@@ -63,7 +63,7 @@ public final class ImplicitOrderings {
     Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
   }
 
-  /** OG-13. */
+  /** Adds the orderings of a primitive (OG-13). */
   private void addPrimitive(Primitive x) {
     if (!x.isManaged()) {
       return;
@@ -73,7 +73,7 @@ public final class ImplicitOrderings {
       order(x, Task.DEMOTE, x, Task.STOP, NEED_PROMOTED);
       order(x, Task.START, x, Task.PROMOTE, BLOCK);
     }
-    // A probe makes the cleaning of the history on its node superfluous.
+    // A probe makes clearing the history on its node unnecessary.
     order(x, Task.LRM_DELETE, x, Task.MONITOR, SAME_NODE | CANCEL_FIRST);
     Unfencing.addImplicit(cluster, x);
     CapacityOrderings.add(cluster, x);
@@ -83,8 +83,8 @@ public final class ImplicitOrderings {
   }
 
   /**
-   * What another resource brings up lives within the life of that resource; on a guest node it
-   * follows the connection instead (OG-13.6, BR-28, BR-29).
+   * Orders a launched resource to start after its launcher and stop before it. On a guest node, it
+   * is ordered relative to the connection instead (OG-13.6, BR-28, BR-29).
    */
   private void addLaunched(Primitive x, Resource launcher) {
     if (x.config.remoteConnection()) {
@@ -106,7 +106,7 @@ public final class ImplicitOrderings {
     Primitive earlierActive = null;
     for (Primitive m : g.members) {
       addAll(m);
-      // The first member of an ordered group goes down last, and completes that.
+      // The first member of an ordered group stops last, which completes the group's stop.
       boolean last = g.ordered && previous == null;
       int down = last ? GRAPH_FIRST | ORDER : GRAPH_FIRST;
       int isDown = last ? FORCE : GRAPH_THEN;
@@ -133,7 +133,7 @@ public final class ImplicitOrderings {
     }
   }
 
-  /** A member of an ordered group after the one before it, p. */
+  /** Orders member {@code m} of an ordered group relative to its predecessor {@code p}. */
   private void addSuccessor(Primitive p, Primitive m, Primitive earlierActive, boolean promotable) {
     boolean alone = m.seen.active() && !p.seen.active();
     order(p, Task.START, m, Task.START, FORCE | BLOCK);
@@ -150,7 +150,10 @@ public final class ImplicitOrderings {
     }
   }
 
-  /** OG-15, CL-38. The instances of an ordered clone are sorted by number for good. */
+  /**
+   * Adds the orderings of a clone (OG-15, CL-38). Permanently sorts an ordered clone's instances by
+   * number.
+   */
   private void addClone(Clone c) {
     order(c, Task.STOPPED, c, Task.START, ORDER);
     order(c, Task.START, c, Task.RUNNING, BLOCK);
@@ -182,10 +185,10 @@ public final class ImplicitOrderings {
   }
 
   /**
-   * No instance is promoted while another one is still to be demoted or stopped: two promoted
-   * instances would both accept writes.
+   * Orders promotions after all demotions and stops, because two promoted instances would both
+   * accept writes.
    *
-   * @param c a promotable clone, or a bundle with one inside
+   * @param c a promotable clone, or a bundle that contains one
    */
   private void addPromotion(Resource c) {
     order(c, Task.STOPPED, c, Task.START, ORDER);
@@ -215,7 +218,7 @@ public final class ImplicitOrderings {
     }
   }
 
-  /** OG-16, BR-20. */
+  /** Adds the orderings of a bundle (OG-16, BR-20). */
   private void addBundle(Bundle b) {
     for (Replica replica : b.replicas) {
       addReplica(b, replica);
@@ -251,7 +254,7 @@ public final class ImplicitOrderings {
     Primitive address = replica.address();
     if (address != null) {
       addAll(address);
-      // An address is up before its container and outlives it.
+      // The address starts before its container and stops after it.
       order(address, Task.START, container, Task.START, BLOCK | GUEST_OK);
       order(container, Task.STOP, address, Task.STOP, NEED | GUEST_OK);
     }
@@ -268,7 +271,7 @@ public final class ImplicitOrderings {
     return resource instanceof Primitive primitive && primitive.config.remoteConnection();
   }
 
-  /** Whether a resource, or one below it, brings up a guest node. */
+  /** Returns whether a resource or one of its descendants launches a guest node. */
   private static boolean hasGuest(Resource resource) {
     return resource.launched.stream().anyMatch(ImplicitOrderings::isConnection)
         || resource.children().stream().anyMatch(ImplicitOrderings::hasGuest);

@@ -14,17 +14,20 @@ import io.rulemaker.engine.value.Task;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Orders the instances of two interleaved clones or bundles pair by pair (OG-30, CL-40). */
+/** Orders the instances of two interleaved clones or bundles pairwise (OG-30, CL-40). */
 final class InterleavedPush {
   private final Cluster cluster;
   private final LinkPush links;
   private final Changes changes;
   private final ActionViews views;
 
-  /** As found so far; valid until an instance loses its node. */
+  /** Cache of partner instances; cleared when an instance is unassigned. */
   private final Map<Pairing, Resource> partners = new HashMap<>();
 
-  /** Asks for the partner of an instance in another collective, by current or by assigned nodes. */
+  /**
+   * The key for looking up an instance's partner in another collective, by current or by assigned
+   * node.
+   */
   private record Pairing(Resource instance, Resource collective, boolean current) {}
 
   InterleavedPush(Cluster cluster, LinkPush links, Changes changes, ActionViews views) {
@@ -34,7 +37,7 @@ final class InterleavedPush {
     this.views = views;
   }
 
-  /** Pushes one kind; the result is that of {@link LinkPush#push}. */
+  /** Applies one link kind; the result is as for {@link LinkPush#push}. */
   int push(Action first, Action then, Node node, int kind) {
     boolean current = first.key.endsWith("_stopped_0") || first.key.endsWith("_demoted_0");
     int changed = 0;
@@ -63,7 +66,7 @@ final class InterleavedPush {
     return known;
   }
 
-  /** What depends on an instance beside it cannot run where there is none. */
+  /** Unassigns an instance that depends on a partner instance on its node and has none. */
   private int pushWithoutPartner(Resource instance, boolean current, int kind) {
     if (current || (kind != Kind.BLOCK && kind != Kind.FORCE)) {
       return 0;
@@ -94,7 +97,10 @@ final class InterleavedPush {
     return changed | links.push(instance, firstBelow, thenBelow, node, view, kind);
   }
 
-  /** The newest action of an instance, or of what is inside a container. */
+  /**
+   * Returns the newest action of an instance or, if requested, of the resource inside its
+   * container.
+   */
   private static Action below(
       Resource collective, Resource instance, Task task, Node node, boolean inside) {
     if (inside && collective instanceof Bundle bundle) {
@@ -106,7 +112,10 @@ final class InterleavedPush {
     return Tasks.newest(instance, task, node);
   }
 
-  /** Before others come up, what is inside the container must be up, not only the container. */
+  /**
+   * Returns whether to wait for the resource inside the container rather than the container; true
+   * except for stops.
+   */
   private static boolean firstIsInside(Action first) {
     return Tasks.atomic(Tasks.subject(first)) != Task.STOP;
   }

@@ -8,7 +8,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** Disables links that would turn the world upside down or into a circle (OG-35, OG-36). */
+/** Disables links that would invert a guest's dependencies or form a cycle (OG-35, OG-36). */
 final class InvalidLinks {
   private final int[] visited;
   private int visit;
@@ -17,7 +17,7 @@ final class InvalidLinks {
     visited = new int[cluster.actions.size() + 1];
   }
 
-  /** Phase H. */
+  /** Runs phase H. */
   static void disable(Cluster cluster) {
     List<Action> actions = cluster.actions;
     if (cluster.hasRemoteNodes()) {
@@ -31,7 +31,10 @@ final class InvalidLinks {
     }
   }
 
-  /** OG-35: what brings a guest node up does not wait for what runs there; its fencing does not. */
+  /**
+   * OG-35: a guest's launcher does not wait for actions on that guest node. Links marked GUEST_OK,
+   * such as those of its fencing, are exempt.
+   */
   private static void disableGuestInversions(Action then) {
     if (then.resource == null || then.resource.launched.isEmpty()) {
       return;
@@ -48,7 +51,7 @@ final class InvalidLinks {
     }
   }
 
-  /** OG-36: two migrations that wait for each other's capacity would wait forever. */
+  /** OG-36: two migrations that wait for each other's capacity would deadlock. */
   private void disableLoadLoops(Action migration) {
     List<Link> inputs = migration.inputs;
     for (int i = inputs.size() - 1; i >= 0; i--) {
@@ -61,7 +64,7 @@ final class InvalidLinks {
     }
   }
 
-  /** Whether an action waits, directly or not, for another. */
+  /** Returns whether an action waits, directly or indirectly, for another. */
   private boolean leadsTo(Action from, Action target) {
     visit++;
     ArrayDeque<Action> toVisit = new ArrayDeque<>();

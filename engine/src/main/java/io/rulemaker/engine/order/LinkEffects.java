@@ -9,9 +9,9 @@ import io.rulemaker.engine.value.Task;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Applies a link: what each of its kinds does, in a fixed order (OG-26). */
+/** Applies a link by applying each of its kinds in a fixed order (OG-26). */
 final class LinkEffects {
-  /** Kinds that touch no action when nothing below a collective is to be looked at. */
+  /** The kinds that have no effect on flags when neither action belongs to a collective. */
   private static final int INERT =
       Kind.ORDER | Kind.SERIAL | Kind.LOAD | Kind.ANTI | Kind.IF_UNMIG | Kind.GUEST_OK;
 
@@ -23,7 +23,9 @@ final class LinkEffects {
   private final ActionViews views;
   private final LinkPush links;
 
-  /** Firsts found runnable, of actions that need a number of them. */
+  /**
+   * The number of runnable predecessors found for each action that needs a minimum number of them.
+   */
   private final Map<Action, Integer> runnableFirsts = new HashMap<>();
 
   LinkEffects(Changes changes, ActionViews views, LinkPush links) {
@@ -35,10 +37,11 @@ final class LinkEffects {
   /**
    * Applies a link.
    *
-   * @param link then's input copy
-   * @param firstNode the node of first, for the view of then
-   * @param thenNode the node of then, for the view of first
-   * @return {@link PairRule#FIRST} and {@link PairRule#THEN} as far as flags changed
+   * @param link the input copy held by {@code then}
+   * @param firstNode the node of {@code first}, used for the view of {@code then}
+   * @param thenNode the node of {@code then}, used for the view of {@code first}
+   * @return a combination of {@link PairRule#FIRST} and {@link PairRule#THEN} that indicates whose
+   *     flags changed
    */
   int apply(Link link, Action then, Node firstNode, Node thenNode) {
     Action first = link.other;
@@ -119,7 +122,7 @@ final class LinkEffects {
     }
   }
 
-  /** Has the firsts of an action counted anew. */
+  /** Resets the count of an action's runnable predecessors. */
   void recount(Action then) {
     runnableFirsts.remove(then);
   }
@@ -134,9 +137,9 @@ final class LinkEffects {
   }
 
   /**
-   * A blocked resource is left as it is, so nothing may happen that needs its stop (OG-26.15). That
-   * is no reason of its own: the blocked resource is shown as such, and an earlier or later reason
-   * of the action says more.
+   * Blocks actions that depend on the stop of a blocked resource, which is left untouched
+   * (OG-26.15). No reason is recorded: the resource is already shown as blocked, and any other
+   * reason for the action is more informative.
    */
   private int blockBehindBlocked(Link link, Action first, Action then) {
     boolean stuck =

@@ -7,7 +7,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 
-/** Applies one kind of a link to a resource and to what it contains (OG-27). */
+/** Applies one kind of a link to a resource and its descendants (OG-27). */
 final class LinkPush {
   private final Propagation propagation;
   private final ActionViews views;
@@ -23,13 +23,14 @@ final class LinkPush {
   }
 
   /**
-   * Pushes.
+   * Applies one link kind to a pair of actions.
    *
-   * @param resource the resource that is named: it decides how far the effect reaches
-   * @param node limits the actions below collectives; null for any node
-   * @param view the view of first
+   * @param resource the resource that determines how far the effect reaches
+   * @param node restricts the actions of a collective's children to this node; null for any node
+   * @param view the view of {@code first}
    * @param kind one bit of {@link Kind}
-   * @return {@link PairRule#FIRST} and {@link PairRule#THEN} as far as flags changed
+   * @return a combination of {@link PairRule#FIRST} and {@link PairRule#THEN} that indicates whose
+   *     flags changed
    */
   int push(Resource resource, Action first, Action then, Node node, int view, int kind) {
     if (resource instanceof Primitive) {
@@ -40,7 +41,7 @@ final class LinkPush {
       return interleaved.push(first, then, node, kind);
     }
     if (kind == Kind.ORDER || kind == Kind.SERIAL) {
-      // Order alone touches no flags, however many parts there are.
+      // A plain ordering changes no flags, so the children need not be visited.
       return 0;
     }
     return pair(resource, first, then, view, kind)

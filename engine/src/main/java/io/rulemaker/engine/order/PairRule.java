@@ -9,14 +9,14 @@ import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Task;
 
 /**
- * What one kind of an ordering does to the flags of its two actions (OG-28, OG-32, OG-33). Flags
- * only ever tighten here: optional becomes required, runnable becomes unrunnable.
+ * Applies one ordering kind to the flags of its two actions (OG-28, OG-32, OG-33). Flags change in
+ * only one direction here: optional becomes required, and runnable becomes unrunnable.
  */
 final class PairRule {
-  /** Flags of the first action changed. */
+  /** Result bit: the flags of {@code first} changed. */
   static final int FIRST = 1;
 
-  /** Flags of the then action changed. */
+  /** Result bit: the flags of {@code then} changed. */
   static final int THEN = 2;
 
   private final Changes changes;
@@ -26,12 +26,12 @@ final class PairRule {
   }
 
   /**
-   * Applies one kind to a pair.
+   * Applies one kind to a pair of actions.
    *
-   * @param resource the resource for which this is evaluated
-   * @param view the view of first
+   * @param resource the resource for which the kind is evaluated
+   * @param view the view of {@code first}
    * @param kind one of the bits of {@link Kind}
-   * @return {@link #FIRST} and {@link #THEN} as far as flags changed
+   * @return a combination of {@link #FIRST} and {@link #THEN} that indicates whose flags changed
    */
   int apply(Resource resource, Action first, Action then, int view, int kind) {
     int firstBefore = Changes.flags(first);
@@ -50,14 +50,14 @@ final class PairRule {
         }
       }
       default -> {
-        // The other kinds do not touch flags.
+        // The other kinds do not change flags.
       }
     }
     return (Changes.flags(first) == firstBefore ? 0 : FIRST)
         | (Changes.flags(then) == thenBefore ? 0 : THEN);
   }
 
-  /** OG-33: with an unrunnable first, what is asymmetrically ordered after it may not begin. */
+  /** OG-33: blocks an action that is asymmetrically ordered after an unrunnable one. */
   private void holdBack(Action first, Action then) {
     if (first.runnable() || then.resource == null || isAlreadySo(then)) {
       return;
@@ -66,7 +66,10 @@ final class PairRule {
     changes.forbid(then, first);
   }
 
-  /** A stop of what is stopped, or a start of what runs there, changes nothing. */
+  /**
+   * Returns whether the action is a no-op: an optional stop of a stopped resource, or an optional
+   * start on the node where it already runs.
+   */
   private static boolean isAlreadySo(Action then) {
     Resource resource = then.resource;
     return !then.required()
@@ -122,7 +125,7 @@ final class PairRule {
     }
   }
 
-  /** OG-32: what must start again, or cannot start at all, has to stop first. */
+  /** OG-32: a resource that must restart, or cannot start at all, must stop first. */
   private void coupleRestart(Action first, Action then) {
     boolean cannotRun =
         !then.runnable() && then.resource.isManaged() && then.resource == first.resource;

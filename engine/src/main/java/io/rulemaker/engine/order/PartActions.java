@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The newest actions of a collective's parts that have the same task as one of its own. They are
- * looked up once for each action of a collective: while flags spread, no action comes into being.
+ * Finds the newest actions of a collective's children that have the same task as an action of the
+ * collective. Results are cached per action, since no actions are created while flags propagate.
  */
 final class PartActions {
   private final Map<Action, List<Action>> known = new IdentityHashMap<>();
 
   /**
-   * The actions, in the order of the parts; none where a part has no such action.
+   * Returns the children's actions in child order, skipping children that have no such action.
    *
-   * @param node only actions there, or without node; null for any
+   * @param node restricts the result to actions on this node or without a node; null for any node
    */
   List<Action> of(Action action, Node node) {
     if (action.resource == null) {
@@ -34,7 +34,7 @@ final class PartActions {
     List<? extends Resource> parts = Tasks.parts(action.resource);
     boolean primitives = !parts.isEmpty() && parts.get(0) instanceof Primitive;
     if (primitives && Tasks.atomic(action.task()) != action.task()) {
-      // Only collectives have completed tasks.
+      // Only collectives have completion events.
       return List.of();
     }
     List<Action> found = new ArrayList<>(parts.size());

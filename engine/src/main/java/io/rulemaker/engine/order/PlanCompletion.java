@@ -15,8 +15,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The end of planning: the notifications, which depend on what is carried out at all, and then
- * which actions the graph holds and what each waits for. Nothing changes the plan afterwards.
+ * The final planning step. Creates the notifications, which depend on which actions will run, and
+ * then selects the actions and links of the graph. The plan does not change afterwards.
  */
 public final class PlanCompletion {
   private static final Comparator<Link> BY_NUMBER =
@@ -30,7 +30,7 @@ public final class PlanCompletion {
     this.views = new ActionViews(cluster);
   }
 
-  /** Completes a plan to which all orderings were applied. */
+  /** Finalizes a plan after all orderings have been applied. */
   public static void apply(Cluster cluster) {
     PlanCompletion completion = new PlanCompletion(cluster);
     cluster.resources.forEach(completion::notifyInstances);
@@ -50,7 +50,7 @@ public final class PlanCompletion {
     }
   }
 
-  /** M-7: executors of remote nodes learn of maintenance through the graph. */
+  /** M-7: adds the action that informs the executors of remote nodes about maintenance changes. */
   private void noteMaintenance() {
     for (Node node : cluster.nodes) {
       if (node.maintenanceChanged()) {
@@ -74,7 +74,7 @@ public final class PlanCompletion {
     }
   }
 
-  /** Sorts inputs by number and unites links from the same action (OG-38). */
+  /** Sorts inputs by action id and merges links from the same action (OG-38). */
   static void mergeInputs(List<Link> inputs) {
     if (inputs.size() < 2) {
       return;

@@ -13,8 +13,8 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 
 /**
- * Orders probes before what their result may change: instances that were not started yet (OG-20.1),
- * and whatever waits for a stop (OG-21). For restarts see {@link RestartProbes}.
+ * Orders probes before the actions that their results may affect: starts of inactive instances
+ * (OG-20.1), and actions that wait for a stop (OG-21). For restarts, see {@link RestartProbes}.
  */
 final class ProbeOrderings {
   private ProbeOrderings() {}
@@ -42,12 +42,12 @@ final class ProbeOrderings {
     }
   }
 
-  /** The probes of a resource, oldest first. */
+  /** Returns the probes of a resource, oldest first. */
   static List<Action> probes(Resource resource) {
     return Actions.withTask(resource, Task.MONITOR, null);
   }
 
-  /** OG-20.1: a probe that cannot run holds up the instances that are not active. */
+  /** OG-20.1: an unrunnable probe blocks the starts of inactive instances. */
   private static void orderBeforeInstances(Action probe, Link link) {
     Resource collective = link.other.resource;
     if ((link.kinds() & Kind.BLOCK) != 0
@@ -68,7 +68,10 @@ final class ProbeOrderings {
     }
   }
 
-  /** OG-21: what waits for a stop waits for the probes that may find something to stop. */
+  /**
+   * OG-21: an action that waits for a stop also waits for the probes that may find something to
+   * stop.
+   */
   private static void addForStop(Ordering ordering) {
     Resource first = ordering.firstResource();
     if (ordering.kinds() == Kind.NONE
@@ -102,7 +105,10 @@ final class ProbeOrderings {
         && ordering.thenTask() == Task.STOP;
   }
 
-  /** The unfencing of the probe's own node, and the shutdown of another, do not wait for it. */
+  /**
+   * Returns whether an action need not wait for a probe: it unfences the probe's node or shuts down
+   * another node.
+   */
   private static boolean isBeyond(Action probe, Action then) {
     if (then.is(Task.DO_SHUTDOWN)) {
       return then.node() != probe.node();

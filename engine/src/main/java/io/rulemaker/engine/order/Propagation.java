@@ -11,16 +11,17 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Spreads flags along links (OG-22, OG-25): an update looks at all inputs of an action, and each
- * change leads to further updates at once. The order is observable, because the first reason stays.
+ * Propagates flags along links (OG-22, OG-25). An update examines all inputs of an action, and each
+ * change immediately triggers further updates. The update order affects the result, because the
+ * first recorded reason is kept.
  *
- * <p>Two measures keep this fast and safe without changing what it computes. An input is skipped if
- * nothing that its effect depends on changed since it was applied last, since it would have no
- * effect. And the recursion is bounded: beyond a depth that only long chains of changes reach, an
- * update is put off until the stack has unwound.
+ * <p>Two measures keep this fast and safe without changing the result. An input is skipped if
+ * nothing that it depends on has changed since it was last applied. And the recursion is bounded:
+ * beyond a depth that only long chains of changes reach, an update is deferred until the stack has
+ * unwound.
  */
 final class Propagation {
-  /** Of nested updates; each takes about six frames. */
+  /** The maximum depth of nested updates; each uses about six stack frames. */
   private static final int MAX_DEPTH = 250;
 
   private final Changes changes = new Changes();
@@ -37,7 +38,7 @@ final class Propagation {
     dependents = new ColocationDependents(this, changes);
   }
 
-  /** Phase E: unrunnable starts and promotions block what must be with them (OG-19). */
+  /** Phase E: unrunnable starts and promotions block their colocation dependents (OG-19). */
   void blockDependents(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       blockBehind(actions.get(i));
@@ -45,7 +46,7 @@ final class Propagation {
     }
   }
 
-  /** Phase G: updates every action once, the newest first (OG-22). */
+  /** Phase G: updates every action once, newest first (OG-22). */
   void updateAll(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       update(actions.get(i));
@@ -59,7 +60,7 @@ final class Propagation {
     }
   }
 
-  /** Updates an action and, as far as changes reach, others (OG-25). */
+  /** Updates an action and, transitively, all actions affected by its changes (OG-25). */
   void update(Action then) {
     if (depth == MAX_DEPTH) {
       putOff.add(() -> update(then));
@@ -78,7 +79,7 @@ final class Propagation {
     depth--;
   }
 
-  /** Blocks what must be with the resource of an action that cannot run (OG-19). */
+  /** Blocks the colocation dependents of an unrunnable action's resource (OG-19). */
   void blockBehind(Action action) {
     if (depth == MAX_DEPTH) {
       putOff.add(() -> blockBehind(action));
@@ -89,7 +90,7 @@ final class Propagation {
     depth--;
   }
 
-  /** Updates whatever waits for an action, the newest link first. */
+  /** Updates all actions that wait for an action, newest link first. */
   void updateOutputs(Action first) {
     List<Link> outputs = first.outputs;
     for (int i = outputs.size() - 1; i >= 0; i--) {
@@ -97,10 +98,13 @@ final class Propagation {
     }
   }
 
-  /** An action that counts its firsts starts anew each time, as unrunnable (kind MIN). */
+  /**
+   * Re-evaluates an action that needs a minimum number of runnable predecessors, starting from
+   * unrunnable (kind MIN).
+   */
   private boolean countInputs(Action then, int before) {
     if (count(then)) {
-      // Completions that took the place of starts were not counted yet.
+      // Count again to include the completion events that have just replaced starts.
       count(then);
     }
     if (Changes.flags(then) == before) {
@@ -132,7 +136,7 @@ final class Propagation {
     return changed;
   }
 
-  /** Applies one input; returns whether then changed. */
+  /** Applies one input; returns whether {@code then} changed. */
   private boolean applyInput(Link link, Action then) {
     Action first = link.other;
     Node firstNode = Tasks.node(first);

@@ -17,13 +17,13 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Orders the probes of a resource before the stops of what would have to restart if the probe finds
- * something (OG-20.2).
+ * Orders a resource's probes before the stops of the resources that would have to restart if a
+ * probe finds it active (OG-20.2).
  *
- * <p>Such links only sort. So they are made after the flags have spread, and only towards stops and
- * demotions that will happen: in a long chain of orderings everything else would be a link from
- * each probe to each later resource. They follow the links, and the assignment, as they were before
- * flags spread.
+ * <p>These links affect only execution order, so they are added after flag propagation, and only
+ * for stops and demotions that will actually happen. Otherwise a long chain of orderings would get
+ * a link from every probe to every later resource. The search uses the links and assignments as
+ * they were before propagation.
  */
 final class RestartProbes {
   private final Cluster cluster;
@@ -33,7 +33,7 @@ final class RestartProbes {
   private int visit;
   private BitSet worthVisiting;
 
-  /** Takes note of the links as they are now. */
+  /** Records the current links, before flag propagation. */
   RestartProbes(Cluster cluster) {
     this.cluster = cluster;
     List<Action> actions = cluster.actions;
@@ -44,7 +44,7 @@ final class RestartProbes {
     }
   }
 
-  /** Adds the links, now that it is known what will stop. */
+  /** Adds the links; call once it is known which resources will stop. */
   void add() {
     worthVisiting = leadingToRestarts();
     if (!worthVisiting.isEmpty()) {
@@ -52,7 +52,10 @@ final class RestartProbes {
     }
   }
 
-  /** The actions from which links lead to the start or promotion of something that goes down. */
+  /**
+   * Returns the actions from which links lead to the start or promotion of a resource that is being
+   * stopped or demoted.
+   */
   private BitSet leadingToRestarts() {
     BitSet leading = new BitSet();
     for (Action action : cluster.actions) {
@@ -97,7 +100,10 @@ final class RestartProbes {
     }
   }
 
-  /** What goes down because it restarts after an action that waits for a probe. */
+  /**
+   * Returns the stops and demotions of the resources that restart after an action that waits for a
+   * probe.
+   */
   private List<Action> downAfter(Action probe, Action start) {
     List<Action> downs = new ArrayList<>();
     visit++;

@@ -13,8 +13,8 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 
 /**
- * Turns stored orderings into links, in creation order, and makes first actions that do not exist
- * (OG-18): a start that will never happen thereby blocks what waits for it.
+ * Turns stored orderings into links, in creation order, and creates any missing {@code first}
+ * actions (OG-18). A start that will never happen thereby blocks the actions that wait for it.
  */
 final class StoredOrderings {
   private final Cluster cluster;
@@ -49,7 +49,10 @@ final class StoredOrderings {
     return action.is(Task.STOP) && action.resource.seen.danglingSources.contains(action.node());
   }
 
-  /** Such an ordering could never be satisfied; a typing error must not stop the cluster. */
+  /**
+   * Reports an action ordered before itself. It could never be satisfied, and a typo must not stall
+   * the cluster.
+   */
   private void reportSelf(Action action) {
     cluster.error(
         null,
@@ -70,7 +73,10 @@ final class StoredOrderings {
     return List.of(ActionFactory.request(cluster, resource, task, null, true));
   }
 
-  /** A stop of what is stopped, or a demotion of what is not promoted, delays no other action. */
+  /**
+   * Returns whether the task stops a stopped resource or demotes an unpromoted one, which blocks
+   * nothing.
+   */
   private static boolean neverHappens(Resource resource, Task task) {
     return switch (task) {
       case STOP -> currentRole(resource) == Role.STOPPED;
@@ -79,7 +85,7 @@ final class StoredOrderings {
     };
   }
 
-  /** The role now; of a collective the highest below it. */
+  /** Returns the current role; for a collective, the highest role among its descendants. */
   private static Role currentRole(Resource resource) {
     if (!resource.isCollective()) {
       return resource.role();
@@ -92,7 +98,7 @@ final class StoredOrderings {
     return highest;
   }
 
-  /** What comes then. */
+  /** Returns the actions on the {@code then} side of an ordering. */
   static List<Action> thens(Ordering ordering) {
     return ordering.then() != null
         ? List.of(ordering.then())

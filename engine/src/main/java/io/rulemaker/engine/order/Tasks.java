@@ -12,12 +12,13 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 
 /**
- * Atomic and completed tasks, and which actions below a collective correspond to one of its own.
+ * Helpers that map between atomic tasks and their completion events, and between a collective's
+ * actions and those of its children.
  */
 final class Tasks {
   private Tasks() {}
 
-  /** The atomic task that a completed one stands for: {@code start} for {@code running}. */
+  /** Returns the atomic task for a completion event, such as {@code start} for {@code running}. */
   static Task atomic(Task task) {
     return switch (task) {
       case RUNNING -> Task.START;
@@ -28,7 +29,7 @@ final class Tasks {
     };
   }
 
-  /** The completed task of an atomic one; null if there is none. */
+  /** Returns the completion event of a task, or null if it has none. */
   static Task completed(Task task) {
     return switch (task) {
       case START, RUNNING -> Task.RUNNING;
@@ -43,33 +44,40 @@ final class Tasks {
     return task == Task.NOTIFY || task == Task.NOTIFIED;
   }
 
-  /** The task that an action is about: that of a notification is what it tells of. */
+  /** Returns an action's task or, for a notification, the task that it announces. */
   static Task subject(Action action) {
     String about = isNotification(action.task()) ? action.meta.get("notify_key_operation") : null;
     return about == null ? action.task() : Task.of(about);
   }
 
   /**
-   * Whether this is about promotion or demotion, for which a bundle looks inside its containers.
+   * Returns whether a task is a promotion or demotion, which a bundle applies to the resources
+   * inside its containers.
    */
   static boolean isAboutPromotion(Task task) {
     Task atomic = atomic(task);
     return atomic == Task.PROMOTE || atomic == Task.DEMOTE;
   }
 
-  /** The newest one-time action with a task, on a node unless that is null; null if none. */
+  /**
+   * Returns the newest non-recurring action for a task, on the given node unless that is null; null
+   * if there is none.
+   */
   static Action newest(Resource resource, Task task, Node node) {
     KeyedActions keyed = resource.plan.oneTime(task);
     return keyed == null ? null : keyed.newestOn(node);
   }
 
-  /** Group members, clone instances, or the containers of a bundle; none for a primitive. */
+  /**
+   * Returns a group's members, a clone's instances or a bundle's containers; empty for a primitive.
+   */
   static List<? extends Resource> parts(Resource resource) {
     return resource instanceof Bundle bundle ? bundle.containers : resource.children();
   }
 
   /**
-   * Whether two resources are distinct clones or bundles whose instances are to be paired (OG-29).
+   * Returns whether two actions belong to distinct clones or bundles whose instances are paired
+   * (OG-29).
    */
   static boolean isInterleaved(Action first, Action then) {
     if (first.resource == then.resource
@@ -81,12 +89,12 @@ final class Tasks {
     return interleaves(down ? first.resource : then.resource);
   }
 
-  /** Whether this is a clone or a bundle. */
+  /** Returns whether a resource is a clone or a bundle. */
   static boolean isMultiple(Resource resource) {
     return resource instanceof Clone || resource instanceof Bundle;
   }
 
-  /** Whether the instances of a clone or bundle are paired with those of others. */
+  /** Returns whether the instances of a clone or bundle are paired with those of others. */
   static boolean interleaves(Resource resource) {
     if (resource instanceof Clone clone) {
       return clone.settings.interleave();
@@ -96,7 +104,8 @@ final class Tasks {
   }
 
   /**
-   * The node of an action for orderings: of a group's start the one its members go to (OG-25.1).
+   * Returns an action's node for ordering purposes. For a group's start, this is the node to which
+   * all its members are assigned (OG-25.1).
    */
   static Node node(Action action) {
     if (action.resource instanceof Group group && action.is(Task.START)) {

@@ -1,2 +1,2 @@
-/** Which action waits for which, and what that does to them (chapter 07). */
+/** Orders actions and propagates the effects of orderings to their flags (chapter 07). */
 package io.rulemaker.engine.order;

@@ -10,21 +10,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A line that pcs printed, with the lines that are indented below it.
+ * A line of pcs output, with the lines indented below it.
  *
- * @param number of the line, from 1
- * @param indent blanks before its text
- * @param text without blanks around it
+ * @param number the 1-based line number
+ * @param indent the number of leading blanks
+ * @param text the text, without surrounding whitespace
  */
 record IndentedLine(int number, int indent, String text, List<IndentedLine> below) {
   private static final Pattern PAIR = Pattern.compile("([^\\s=\"']+)=(?:\"([^\"]*)\"|(\\S*))");
 
-  /** Remarks in brackets at the end of a line: {@code (score:50) (id:x)}. */
+  /** Matches parenthesized annotations at the end of a line, such as {@code (score:50) (id:x)}. */
   private static final Pattern REMARK =
       Pattern.compile(
           "\\((?:([\\w-]+)[:=]\\s*([^()]*)|(non-symmetrical)|(Mandatory|Optional|Serialize))\\)");
 
-  /** All lines that are below no other. */
+  /** Parses a text into a tree by indentation and returns the top-level lines. */
   static List<IndentedLine> of(String text) {
     IndentedLine all = new IndentedLine(0, -1, "", new ArrayList<>());
     Deque<IndentedLine> open = new ArrayDeque<>(List.of(all));
@@ -46,7 +46,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     return all.below();
   }
 
-  /** The words before the first colon; all of the text if there is none. */
+  /** Returns the text before the first colon, or the whole text if there is none. */
   String heading() {
     return text.split(":", 2)[0];
   }
@@ -57,7 +57,9 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     return parts.length < 2 ? "" : parts[1].strip();
   }
 
-  /** The line below with a heading, as in {@code Meta Attrs: …}; null if there is none. */
+  /**
+   * Returns the child line with one of the given headings, as in {@code Meta Attrs: …}, or null.
+   */
   IndentedLine child(String... headings) {
     return below.stream()
         .filter(line -> List.of(headings).contains(line.heading()))
@@ -65,14 +67,17 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
         .orElse(null);
   }
 
-  /** All {@code NAME=VALUE} behind the heading and in the lines below. */
+  /** Returns all {@code NAME=VALUE} pairs after the heading and in the child lines. */
   Map<String, String> pairs() {
     Map<String, String> pairs = pairs(rest());
     below.forEach(line -> pairs.putAll(pairs(line.text())));
     return pairs;
   }
 
-  /** All {@code NAME=VALUE} of a text; words between them belong to the value before. */
+  /**
+   * Parses all {@code NAME=VALUE} pairs in a text. Words between pairs are appended to the
+   * preceding value.
+   */
   static Map<String, String> pairs(String text) {
     Map<String, String> pairs = new LinkedHashMap<>();
     Matcher matcher = PAIR.matcher(text);
@@ -94,7 +99,9 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     }
   }
 
-  /** Returns the remarks in brackets by name; a newer pcs prints them in lines below. */
+  /**
+   * Returns the parenthesized annotations by name. Newer pcs versions print them as child lines.
+   */
   Map<String, String> remarks() {
     Map<String, String> remarks = new LinkedHashMap<>();
     Matcher matcher = REMARK.matcher(text);
@@ -113,7 +120,10 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     return remarks;
   }
 
-  /** Returns the text without remarks in brackets, and without the quotes of a newer pcs. */
+  /**
+   * Returns the text without parenthesized annotations and without the quotes that newer pcs
+   * versions add.
+   */
   String plain() {
     return REMARK
         .matcher(text)

@@ -5,7 +5,9 @@ import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
-/** {@code pcs acl …}: roles with permissions, and the users and groups that have them. */
+/**
+ * Implements {@code pcs acl …}: roles with permissions, and the users and groups assigned to them.
+ */
 final class PcsAcls {
   private static final List<String> RIGHTS = List.of("read", "write", "deny");
 
@@ -53,7 +55,7 @@ final class PcsAcls {
     return "created role " + id;
   }
 
-  /** {@code read xpath PATH write id ID …}. */
+  /** Parses permissions such as {@code read xpath PATH write id ID …} and adds them to a role. */
   private void permissions(Element role) throws EditException {
     while (words.has()) {
       String right = words.next("read, write or deny");
@@ -137,7 +139,9 @@ final class PcsAcls {
     }
   }
 
-  /** A user may have the same id as another element. */
+  /**
+   * Looks up an ACL element by tag and id, since a user may have the same id as another element.
+   */
   private Element holder(String tag, String id) {
     return acls.children(tag).stream()
         .filter(known -> id.equals(known.id()))

@@ -7,7 +7,7 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 import java.util.Map;
 
-/** {@code pcs alert …}: programs that run for events, and their recipients. */
+/** Implements {@code pcs alert …}: programs that run on events, and their recipients. */
 final class PcsAlerts {
   private final ConfigurationEdit edit;
   private final PcsWords words;
@@ -18,8 +18,8 @@ final class PcsAlerts {
   }
 
   /**
-   * {@code create path=P [id=ID] [options K=V…] [meta K=V…]}, {@code update ID …}, {@code remove
-   * ID…}, {@code recipient add ALERT value=V …}.
+   * Executes {@code create path=P [id=ID] [options K=V…] [meta K=V…]}, {@code update ID …}, {@code
+   * remove ID…} or {@code recipient add ALERT value=V …}.
    */
   String carryOut() throws EditException {
     if (words.take("recipient")) {

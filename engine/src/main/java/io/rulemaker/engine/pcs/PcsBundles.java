@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code pcs resource bundle …}: resources that run in containers. */
+/** Implements {@code pcs resource bundle …}: resources that run in containers. */
 final class PcsBundles {
   private static final Set<String> ENGINES = Set.of("docker", "podman", "rkt");
 
@@ -20,8 +20,9 @@ final class PcsBundles {
   }
 
   /**
-   * {@code create ID container docker image=… [network K=V…] [port-map K=V…]… [storage-map K=V…]…
-   * [meta K=V…]}, {@code update ID …} with the same words, {@code reset ID …} to have these only.
+   * Executes {@code create ID container docker image=… [network K=V…] [port-map K=V…]… [storage-map
+   * K=V…]… [meta K=V…]}, {@code update ID …} with the same arguments, or {@code reset ID …}, which
+   * replaces all settings with the given ones.
    */
   String carryOut() throws EditException {
     String verb = words.next("create or update");
@@ -57,7 +58,7 @@ final class PcsBundles {
     return "updated " + id;
   }
 
-  /** All but meta-attributes, which come last. */
+  /** Parses all parts of a bundle except the meta-attributes, which come last. */
   private void parts(Element bundle) throws EditException {
     while (words.has() && !words.peek().equals("meta")) {
       String part = words.next("container, network, port-map, storage-map or meta");
@@ -89,7 +90,10 @@ final class PcsBundles {
     set(container, words.pairs());
   }
 
-  /** The network and the storage of a bundle stand behind its container, in this order. */
+  /**
+   * Returns a bundle's network or storage element, creating it if necessary. They follow the
+   * container, in that order.
+   */
   private static Element part(Element bundle, String name) {
     Element part = bundle.child(name);
     if (part != null) {
@@ -135,7 +139,7 @@ final class PcsBundles {
     }
   }
 
-  /** Puts a resource, which is one of its own now, into a bundle. */
+  /** Moves a standalone resource into a bundle. */
   static void fill(ConfigurationEdit edit, String id, String resource) throws EditException {
     Element bundle = edit.tree().resource(id);
     if (!bundle.is("bundle") || bundle.child("primitive") != null) {

@@ -5,8 +5,8 @@ import io.rulemaker.engine.admin.EditException;
 import java.util.List;
 
 /**
- * Applies changes of the configuration that are written as commands of pcs, by means of the
- * existing edits and statements. New elements get the ids that pcs gives.
+ * Applies configuration changes written as pcs commands, using the existing edit operations and
+ * statements. New elements get the same ids that pcs would assign.
  */
 public final class PcsChange {
   private PcsChange() {}
@@ -14,10 +14,10 @@ public final class PcsChange {
   /**
    * Applies a command.
    *
-   * @param words without {@code pcs}: {@code resource create …}, {@code constraint order …}, {@code
-   *     stonith create …}
+   * @param words the arguments after {@code pcs}, such as {@code resource create …}, {@code
+   *     constraint order …} or {@code stonith create …}
    * @return a description of the change, for operators
-   * @throws EditException if the command is invalid; one line for the operator
+   * @throws EditException if the command is invalid; the message is one line for the operator
    */
   public static String apply(ConfigurationEdit edit, List<String> words) throws EditException {
     PcsWords left = new PcsWords(words);

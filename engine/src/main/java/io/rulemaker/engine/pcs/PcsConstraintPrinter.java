@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Shows constraints as {@code pcs constraint config} does. */
+/** Prints constraints in the format of {@code pcs constraint config}. */
 final class PcsConstraintPrinter {
   private final List<Element> constraints;
   private final PcsLines out;
@@ -30,7 +30,7 @@ final class PcsConstraintPrinter {
         .toList();
   }
 
-  /** By resource; patterns first. */
+  /** Prints location constraints grouped by resource, patterns first. */
   void locations() {
     out.add(0, "Location Constraints:");
     Map<String, List<Element>> resources = new TreeMap<>();

@@ -9,9 +9,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Constraints as {@code pcs constraint config} prints them. */
+/** Parses constraints from the output of {@code pcs constraint config}. */
 final class PcsConstraintText {
-  /** {@code resource 'web' prefers node 'n1' with score 50}. */
+  /** Matches lines such as {@code resource 'web' prefers node 'n1' with score 50}. */
   private static final Pattern PLACE =
       Pattern.compile(
           "resource (pattern )?'([^']+)' (prefers|avoids) node '([^']+)' with score (\\S+).*");
@@ -40,7 +40,7 @@ final class PcsConstraintText {
     }
   }
 
-  /** {@code Resource: web}, below it where it may run, and rules. */
+  /** Parses a {@code Resource: web} line and the node preferences and rules below it. */
   private void ofResource(IndentedLine resource) throws EditException {
     String name =
         (resource.heading().equals("Resource pattern") ? "regexp%" : "") + resource.rest();
@@ -87,7 +87,7 @@ final class PcsConstraintText {
   private void rules(String resource, String id, IndentedLine constraint) throws EditException {
     for (IndentedLine rule : constraint.below()) {
       if (!rule.heading().equals("Rule")) {
-        rules(resource, id, rule); // "Rules:"
+        rules(resource, id, rule); // a "Rules:" heading
         continue;
       }
       Map<String, String> options = IndentedLine.pairs(rule.plain());
@@ -102,7 +102,7 @@ final class PcsConstraintText {
     }
   }
 
-  /** Returns the expressions below {@code Rule: …} as pcs reads them. */
+  /** Returns the expressions below {@code Rule: …} in pcs command syntax. */
   static String ofRule(IndentedLine rule) {
     String operator = IndentedLine.pairs(rule.plain()).getOrDefault("boolean-op", "and");
     return rule.below().stream()
@@ -131,7 +131,7 @@ final class PcsConstraintText {
     each(section, List.of("constraint", "ticket", "add"));
   }
 
-  /** pcs prints these constraints as it reads them, with options in brackets. */
+  /** Parses constraints that pcs prints in its own command syntax, with options in parentheses. */
   private void each(IndentedLine section, List<String> command) throws EditException {
     for (IndentedLine line : section.below()) {
       if (line.heading().equals("Resource Sets")) {
@@ -150,7 +150,7 @@ final class PcsConstraintText {
       }
       List<String> words = new ArrayList<>(command);
       List<String> said = new ArrayList<>(List.of(line.plain().split("\\s+")));
-      if (command.contains("ticket")) { // web loss-policy=stop ticket=T
+      if (command.contains("ticket")) { // e.g. web loss-policy=stop ticket=T
         String ticket =
             said.stream().filter(word -> word.startsWith("ticket=")).findFirst().orElse("ticket=");
         said.remove(ticket);

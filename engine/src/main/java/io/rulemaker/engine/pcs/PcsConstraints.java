@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** {@code pcs constraint …}, old and new forms, as far as they change the configuration. */
+/**
+ * Implements the {@code pcs constraint …} commands that change the configuration, in old and new
+ * syntax.
+ */
 final class PcsConstraints {
   private static final Set<String> ACTIONS = Set.of("start", "stop", "promote", "demote");
 
@@ -98,7 +101,10 @@ final class PcsConstraints {
     return first + " " + verb + " " + String.join(", ", made);
   }
 
-  /** A pattern is written between slashes in the language of crmsh. */
+  /**
+   * Converts a pcs resource reference to crmsh syntax, in which a pattern is written between
+   * slashes.
+   */
   private String resource(String text) throws EditException {
     if (text.startsWith("regexp%")) {
       return "/" + text.substring("regexp%".length()) + "/";
@@ -167,7 +173,8 @@ final class PcsConstraints {
   }
 
   /**
-   * A resource with the word before it, {@code promote db}, as the language says it: db:promote.
+   * Parses a resource with an optional action or role prefix into crmsh syntax: {@code promote db}
+   * becomes db:promote.
    */
   private String name(Set<String> prefixes) throws EditException {
     String word = words.next("the resource");
@@ -232,7 +239,9 @@ final class PcsConstraints {
     return dependent + " runs with " + primary + " (" + score + ")";
   }
 
-  /** Removes constraints between two resources, or all of this kind that name one. */
+  /**
+   * Removes the constraints of this kind between two resources, or all that refer to a given name.
+   */
   private String forget(String tag, String one, String other) throws EditException {
     List<String> named = words.rest();
     Element constraints = edit.result().childOrNew("constraints");
@@ -253,7 +262,10 @@ final class PcsConstraints {
     return "deleted what was between " + String.join(" and ", named);
   }
 
-  /** {@code set R… [K=V…] [set R… [K=V…]]… [setoptions K=V…]}; the first word was taken. */
+  /**
+   * Parses {@code set R… [K=V…] [set R… [K=V…]]… [setoptions K=V…]}; the first word has already
+   * been consumed.
+   */
   private String sets(String tag, String prefix, String suffix) throws EditException {
     Element constraint = new Element(tag);
     List<String> names = new ArrayList<>();

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code pcs resource [op] defaults …}: defaults of all resources or operations. */
+/**
+ * Implements {@code pcs resource [op] defaults …}: the defaults for all resources or operations.
+ */
 final class PcsDefaults {
   private static final String BLOCK = "meta_attributes";
 
@@ -18,7 +20,7 @@ final class PcsDefaults {
   private final String section;
 
   /**
-   * Prepares.
+   * Creates a handler for one defaults section.
    *
    * @param section {@code rsc_defaults} or {@code op_defaults}
    */
@@ -28,7 +30,7 @@ final class PcsDefaults {
     this.section = section;
   }
 
-  /** {@code [update] K=V…}, {@code set create|update|delete …}. */
+  /** Executes {@code [update] K=V…} or {@code set create|update|delete …}. */
   String carryOut() throws EditException {
     if (words.take("set")) {
       return set();
@@ -48,7 +50,7 @@ final class PcsDefaults {
     return "the defaults have " + NameValueBlocks.all(owner, BLOCK);
   }
 
-  /** {@code create …}, {@code update ID [meta] K=V…}, {@code delete ID…}. */
+  /** Executes {@code create …}, {@code update ID [meta] K=V…} or {@code delete ID…}. */
   private String set() throws EditException {
     if (words.take("delete", "remove")) {
       List<String> ids = words.rest();
@@ -72,7 +74,7 @@ final class PcsDefaults {
     return create();
   }
 
-  /** Returns a set of these defaults. */
+  /** Returns the defaults set with the given id; fails if there is none. */
   private Element find(String id) throws EditException {
     return edit.result().childOrNew(section).children(BLOCK).stream()
         .filter(set -> id.equals(set.id()))
@@ -88,7 +90,7 @@ final class PcsDefaults {
                         + " defaults; 'rulemaker config defaults' shows what there is"));
   }
 
-  /** {@code [id=ID] [score=N] [meta K=V…] [rule EXPRESSION]}. */
+  /** Creates a set from {@code [id=ID] [score=N] [meta K=V…] [rule EXPRESSION]}. */
   private String create() throws EditException {
     Map<String, String> values = words.pairs();
     String given = values.remove("id");

@@ -8,16 +8,17 @@ import io.rulemaker.engine.crmsh.CrmshLoader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts resources into groups, and takes them out. */
+/** Adds resources to groups and removes them. */
 final class PcsGroups {
   private final ConfigurationEdit edit;
   private String before;
   private String after;
 
   /**
-   * Prepares.
+   * Creates a group editor.
    *
-   * @param words whose options {@code --before} and {@code --after} name a place in the group
+   * @param words the command, whose {@code --before} and {@code --after} options specify a position
+   *     in the group
    */
   PcsGroups(ConfigurationEdit edit, PcsWords words) {
     this.edit = edit;
@@ -25,7 +26,7 @@ final class PcsGroups {
     after = words.option("--after");
   }
 
-  /** Takes the place in the group that is named without dashes, if one is. */
+  /** Parses an optional position given as {@code before} or {@code after} without dashes. */
   void readPlace(PcsWords words) throws EditException {
     if (words.take("before")) {
       before = words.next("a member of the group");
@@ -34,7 +35,7 @@ final class PcsGroups {
     }
   }
 
-  /** Puts resources into a group, which is made if there is none of that name. */
+  /** Adds resources to a group, creating the group if it does not exist. */
   String putInto(String id, List<String> members) throws EditException {
     Element group = edit.tree().findResource(id);
     if (group == null) {
@@ -75,7 +76,10 @@ final class PcsGroups {
     return before == null ? position + 1 : position;
   }
 
-  /** Makes members resources of their own, behind the group; without names the whole group ends. */
+  /**
+   * Removes members from a group and places them after it as standalone resources. If no members or
+   * all of them are given, the group is dissolved.
+   */
   String takeOut(String id, List<String> members) throws EditException {
     Element group = edit.tree().resource(id);
     long all = group.children().stream().filter(ConfigurationTree::isResource).count();

@@ -5,7 +5,7 @@ import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
-/** {@code pcs stonith level …}: which devices fence a node, one level after the other. */
+/** Implements {@code pcs stonith level …}: the devices that fence a node, level by level. */
 final class PcsLevels {
   private final ConfigurationEdit edit;
   private final PcsWords words;
@@ -15,7 +15,10 @@ final class PcsLevels {
     this.words = words;
   }
 
-  /** {@code stonith level add N NODE DEVICE…}, {@code level remove N [NODE]}, {@code clear}. */
+  /**
+   * Executes {@code stonith level add N NODE DEVICE…}, {@code level remove N [NODE]} or {@code
+   * clear}.
+   */
   String carryOut() throws EditException {
     String verb = words.next("add, remove or clear");
     Element topology = edit.result().childOrNew("fencing-topology");

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Lines of text as pcs prints them, two blanks a level. */
+/** Builds text in the pcs output format, indented by two spaces per level. */
 final class PcsLines {
   private final StringBuilder text = new StringBuilder();
   private final boolean ids;
 
   /**
-   * Begins.
+   * Creates an empty buffer.
    *
    * @param ids whether to print ids
    */
@@ -25,12 +25,12 @@ final class PcsLines {
     text.append("  ".repeat(level)).append(line.stripTrailing()).append('\n');
   }
 
-  /** A line with the id of what it shows. */
+  /** Adds a line, followed by the element's id if ids are enabled. */
   void add(int level, String line, Element shown) {
     add(level, line + id(shown));
   }
 
-  /** An empty line between sections. */
+  /** Adds an empty line between sections. */
   void space() {
     if (!text.isEmpty()) {
       text.append('\n');
@@ -41,7 +41,7 @@ final class PcsLines {
     return ids && shown.id() != null ? " (id:" + shown.id() + ")" : "";
   }
 
-  /** {@code NAME=VALUE} of a block, by name. */
+  /** Returns the {@code NAME=VALUE} pairs of a block, sorted by name. */
   static Map<String, String> pairs(Element block) {
     Map<String, String> pairs = new TreeMap<>();
     for (Element pair : block.children("nvpair")) {
@@ -60,7 +60,10 @@ final class PcsLines {
         .collect(Collectors.joining(" "));
   }
 
-  /** Attributes of an element by name, but for some; roles have today's names. */
+  /**
+   * Returns an element's attributes sorted by name, except the given ones, with legacy role names
+   * replaced.
+   */
   static Map<String, String> attributes(Element element, String... without) {
     Map<String, String> pairs = new TreeMap<>();
     element.forEachAttribute((name, value) -> pairs.put(name, role(name, value)));
@@ -68,7 +71,7 @@ final class PcsLines {
     return pairs;
   }
 
-  /** The value of an attribute; that of a role by its name of today. */
+  /** Returns an attribute value, replacing a legacy role name with the current one. */
   static String role(String attribute, String value) {
     boolean named = attribute.endsWith("role");
     return named && value.equals("Master")
@@ -76,7 +79,7 @@ final class PcsLines {
         : named && value.equals("Slave") ? "Unpromoted" : value;
   }
 
-  /** Attributes of an element in the order in which they are written, but for the id. */
+  /** Formats an element's attributes on one line, in their original order and without the id. */
   static String written(Element element) {
     Map<String, String> pairs = new LinkedHashMap<>();
     element.forEachAttribute(pairs::put);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Shows alerts, permissions, tags, and values of nodes and resources, as pcs lists them. */
+/** Prints alerts, permissions, tags, and node and resource attributes in the format of pcs. */
 final class PcsListings {
   private final Element configuration;
   private final PcsLines out;
@@ -52,7 +52,7 @@ final class PcsListings {
     }
   }
 
-  /** Users, groups and roles. */
+  /** Prints ACL users, groups and roles. */
   void permissions(boolean enabled) {
     out.add(0, enabled ? "ACLs are enabled" : "ACLs are disabled, run 'pcs acl enable' to enable");
     out.space();
@@ -86,9 +86,9 @@ final class PcsListings {
   }
 
   /**
-   * Tags with what they name.
+   * Prints tags with the ids that they reference.
    *
-   * @param level of the names
+   * @param level the indentation of the tag names, in spaces
    */
   void tags(int level) {
     String indent = " ".repeat(level);
@@ -102,11 +102,11 @@ final class PcsListings {
   }
 
   /**
-   * Values in a block of nodes or resources, each owner in a line.
+   * Prints the values in a block of each node or resource, one line per owner.
    *
    * @param kind {@code node} or {@code resource}
-   * @param block such as {@code utilization}
-   * @param names of the owners to show; empty for all
+   * @param block the block's XML tag, such as {@code utilization}
+   * @param names the nodes or resources to show; empty for all
    */
   void values(String kind, String block, List<String> names) {
     String what = block.equals("utilization") ? "Utilization" : "Attributes";
@@ -128,7 +128,7 @@ final class PcsListings {
         : within(configuration.childOrNew("resources"), ConfigurationTree::isResource);
   }
 
-  /** The constraints that name resources. */
+  /** Prints the constraints that refer to each of the given resources. */
   void references(List<String> resources) {
     for (String resource : resources) {
       out.add(0, "Resource: " + resource);

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Shows a configuration as {@code pcs config} does, whole or a section of it (pcs 0.11). */
+/** Prints a configuration, or one section of it, in the format of {@code pcs config} (pcs 0.11). */
 public final class PcsPrinter {
   /** The order in which pcs shows top-level resources. */
   private static final List<String> ORDER = List.of("primitive", "group", "clone", "bundle");
@@ -19,15 +19,15 @@ public final class PcsPrinter {
   private final Element configuration;
 
   /**
-   * Prepares.
+   * Creates a printer.
    *
-   * @param configuration the element {@code <configuration>}
+   * @param configuration the {@code <configuration>} element
    */
   public PcsPrinter(Element configuration) {
     this.configuration = configuration.copy();
   }
 
-  /** All that {@code pcs config} shows of it. */
+  /** Returns the whole configuration as {@code pcs config} prints it. */
   public String all() {
     PcsLines out = new PcsLines(true);
     Map<String, String> options = properties();
@@ -65,12 +65,12 @@ public final class PcsPrinter {
   }
 
   /**
-   * Returns a section, as the command of pcs for that section shows it.
+   * Returns one section as the corresponding pcs command prints it.
    *
-   * @param name such as {@code constraint} or {@code property}
-   * @param words the parts to show, such as ids; empty for all
+   * @param name the section, such as {@code constraint} or {@code property}
+   * @param words the items to show, such as ids; empty for all
    * @param ids whether constraints are shown with their ids
-   * @return null if there is no such section
+   * @return the text; null if there is no such section
    */
   public String section(String name, List<String> words, boolean ids) {
     PcsLines out = new PcsLines(ids);
@@ -214,7 +214,7 @@ public final class PcsPrinter {
           mappings("Port Mapping:", part, level, out);
         }
         case "storage" -> mappings("Storage Mapping:", part, level, out);
-        default -> {} // a resource, or a block
+        default -> {} // resources and attribute blocks are printed by the caller
       }
     }
   }

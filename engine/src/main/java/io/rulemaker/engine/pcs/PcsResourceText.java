@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Resources as {@code pcs resource config} prints them. */
+/** Parses resources from the output of {@code pcs resource config}. */
 final class PcsResourceText {
   private final ConfigurationEdit edit;
 
@@ -15,9 +15,9 @@ final class PcsResourceText {
   }
 
   /**
-   * Makes a resource with all that it holds.
+   * Creates a resource and all its children.
    *
-   * @return its id
+   * @return the resource id
    */
   String read(IndentedLine line) throws EditException {
     String id = line.plain().replaceFirst("^[^:]*:\\s*", "").split("\\s", 2)[0];
@@ -95,8 +95,8 @@ final class PcsResourceText {
   }
 
   /**
-   * {@code Operations: monitor interval=30s (ID)} with others in lines below, or {@code monitor:
-   * ID} with values in lines below it.
+   * Parses operations in either format: {@code Operations: monitor interval=30s (ID)} with further
+   * operations on the following lines, or {@code monitor: ID} with its values on the lines below.
    */
   private static List<String> operations(IndentedLine block) {
     List<String> words = new ArrayList<>();

@@ -9,14 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** {@code pcs resource …} and {@code pcs stonith …}, as far as they change the configuration. */
+/**
+ * Implements the {@code pcs resource …} and {@code pcs stonith …} commands that change the
+ * configuration.
+ */
 final class PcsResources {
-  /** The interval of the monitor that pcs adds to a new resource, if its agent names none. */
+  /** The interval of the default monitor added to a new resource that does not specify one. */
   private static final String MONITOR = "10s";
 
   private static final String DEVICE_MONITOR = "60s";
 
-  /** Names of before Pacemaker 2.1. */
+  /** Maps names used before Pacemaker 2.1 to their current names. */
   private static final Map<String, String> NEWER =
       Map.of("master-max", "promoted-max", "master-node-max", "promoted-node-max");
 
@@ -81,7 +84,7 @@ final class PcsResources {
     String agent = words.next("the agent, such as ocf:heartbeat:IPaddr2,");
     List<String> primitive = new ArrayList<>(List.of("primitive", id));
     primitive.add(devices && !agent.contains(":") ? "stonith:" + agent : agent);
-    words.take("params"); // as crmsh has it, and old texts on pcs
+    words.take("params"); // crmsh syntax, also found in old pcs documentation
     addPairs(primitive, "params", words.pairs());
     List<String> copies = List.of();
     boolean monitored = words.option("--no-default-ops") != null;
@@ -149,7 +152,7 @@ final class PcsResources {
     }
   }
 
-  /** The statement that makes a clone of a resource, from the words that follow. */
+  /** Builds the statement that clones a resource from the remaining arguments. */
   private List<String> copying(String verb, String resource) throws EditException {
     boolean promotable = !verb.equals("clone");
     String id = resource + (verb.equals("master") ? "-master" : "-clone");
@@ -169,7 +172,10 @@ final class PcsResources {
     return statement;
   }
 
-  /** {@code clone R [ID] [meta] [K=V…]}, {@code promotable R …}, {@code master [ID] R [K=V…]}. */
+  /**
+   * Executes {@code clone R [ID] [meta] [K=V…]}, {@code promotable R …} or {@code master [ID] R
+   * [K=V…]}.
+   */
   private String copies(String verb) throws EditException {
     String first = words.next("the resource");
     List<String> statement;
@@ -227,7 +233,7 @@ final class PcsResources {
     return value.isEmpty() ? null : value;
   }
 
-  /** Changes the first operation of a name; adds one if there is none. */
+  /** Updates the first operation with the given name, or adds one if there is none. */
   private void setOperation(Element resource, String name, Map<String, String> pairs)
       throws EditException {
     for (Element op : resource.childOrNew("operations").children("op")) {
@@ -289,14 +295,14 @@ final class PcsResources {
     return resource.id() + " has no " + name + " any more";
   }
 
-  /** Deletes resources with all that they hold. */
+  /** Deletes resources and all their children. */
   private String delete(List<String> ids) throws EditException {
     if (ids.isEmpty()) {
       throw new EditException("the id of what is to be deleted is missing");
     }
     for (String id : ids) {
       for (String inner : primitives(edit.tree().resource(id))) {
-        edit.delete(inner); // collectives go with their last member
+        edit.delete(inner); // a collective is deleted with its last member
       }
     }
     return "deleted " + String.join(", ", ids);

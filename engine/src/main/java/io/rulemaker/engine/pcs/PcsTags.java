@@ -5,7 +5,7 @@ import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
-/** {@code pcs tag …}: names for several resources. */
+/** Implements {@code pcs tag …}. A tag is a name for a set of resources. */
 final class PcsTags {
   private final ConfigurationEdit edit;
   private final PcsWords words;
@@ -15,7 +15,7 @@ final class PcsTags {
     this.words = words;
   }
 
-  /** {@code create TAG R…}, {@code remove TAG…}, {@code update TAG [add R…] [remove R…]}. */
+  /** Runs {@code create TAG R…}, {@code remove TAG…} or {@code update TAG [add R…] [remove R…]}. */
   String carryOut() throws EditException {
     String verb = words.next("create, update or remove");
     return switch (verb) {

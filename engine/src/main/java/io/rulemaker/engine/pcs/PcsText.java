@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads configurations as users of pcs publish them: the output of {@code pcs config}, whole or in
- * part, in the forms of pcs 0.9 to 0.12, and scripts of its commands. Both become commands for
- * {@link PcsChange}.
+ * Parses pcs configurations: complete or partial output of {@code pcs config} in the formats of pcs
+ * 0.9 to 0.12, and scripts of pcs commands. Both are converted to commands for {@link PcsChange}.
  */
 public final class PcsText {
   private static final Set<String> HEADINGS =
@@ -36,11 +35,14 @@ public final class PcsText {
           "Ticket Constraints",
           "Cluster Properties");
 
-  /** Commands in scripts that do not change the configuration. */
+  /**
+   * The pcs commands that change the configuration. Other commands in a script are ignored, except
+   * for {@code cluster setup}.
+   */
   private static final Set<String> CHANGES =
       Set.of("resource", "stonith", "constraint", "alert", "acl", "tag", "property");
 
-  /** Commands that only show something, or handle past events. */
+  /** Subcommands that only display information or clear the operation history. */
   private static final Set<String> SHOWS =
       Set.of("show", "list", "config", "status", "describe", "agents", "cleanup", "refresh");
 
@@ -52,7 +54,7 @@ public final class PcsText {
     this.lines = IndentedLine.of(text);
   }
 
-  /** Returns whether a text looks like one of these. */
+  /** Returns whether the text looks like {@code pcs config} output or a pcs script. */
   public static boolean understands(String text) {
     List<IndentedLine> lines = IndentedLine.of(text);
     return isScript(text) || !lines.isEmpty() && HEADINGS.contains(lines.get(0).heading());
@@ -63,10 +65,10 @@ public final class PcsText {
   }
 
   /**
-   * Reads a text.
+   * Parses {@code pcs config} output or a pcs script.
    *
-   * @param cib with an empty configuration
-   * @return the configuration
+   * @param cib a CIB with an empty configuration
+   * @return the resulting configuration
    */
   public static Element read(Element cib, String text) throws EditException {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
@@ -100,7 +102,10 @@ public final class PcsText {
     }
   }
 
-  /** {@code pcs constraint}, {@code resource show web}, {@code constraint location config}. */
+  /**
+   * Returns whether the command leaves the configuration unchanged, such as {@code pcs constraint},
+   * {@code resource show web} or {@code constraint location config}.
+   */
   private static boolean shows(List<String> words) {
     List<String> said = words.stream().filter(word -> !word.startsWith("--")).toList();
     return said.size() == 1
@@ -188,14 +193,14 @@ public final class PcsText {
           }
         }
       }
-      case "Cluster Name", "Quorum" -> {} // of corosync
+      case "Cluster Name", "Quorum" -> {} // Corosync settings
       default ->
           throw new EditException(
               "[" + line.text() + "] is none of the headings that 'pcs config' prints");
     }
   }
 
-  /** {@code NAME: VALUE} or {@code NAME=VALUE}, a line each. */
+  /** Parses the nested lines, each of the form {@code NAME: VALUE} or {@code NAME=VALUE}. */
   private static Map<String, String> values(IndentedLine line) {
     Map<String, String> values = new java.util.LinkedHashMap<>();
     for (IndentedLine pair : line.below()) {
@@ -207,7 +212,7 @@ public final class PcsText {
     return values;
   }
 
-  /** Reads values, or sets of them with an id; "No defaults set" has no effect. */
+  /** Parses defaults, given as plain values or as sets with an id. "No defaults set" is ignored. */
   private void defaults(IndentedLine line, List<String> command) throws EditException {
     for (IndentedLine set : line.below()) {
       if (set.heading().startsWith("Meta Attrs")) {
@@ -218,7 +223,10 @@ public final class PcsText {
     }
   }
 
-  /** {@code Meta Attrs: ID [score=N]}, below it values, and a rule that says what they apply to. */
+  /**
+   * Parses {@code Meta Attrs: ID [score=N]} with its nested values and the optional rule that
+   * selects where they apply.
+   */
   private void defaultsSet(IndentedLine set, List<String> command) throws EditException {
     List<String> words = new ArrayList<>(command);
     words.addAll(List.of("set", "create"));
@@ -240,14 +248,14 @@ public final class PcsText {
     PcsChange.apply(edit, words);
   }
 
-  /** A command with pairs behind it. */
+  /** Returns the command with the pairs appended as {@code NAME=VALUE} arguments. */
   static List<String> words(List<String> command, Map<String, String> pairs) {
     List<String> words = new ArrayList<>(command);
     pairs.forEach((name, value) -> words.add(name + "=" + value));
     return words;
   }
 
-  /** {@code Target: n1}, below it {@code Level 1 - ipmi}. */
+  /** Parses fencing levels: {@code Target: n1} with nested lines such as {@code Level 1 - ipmi}. */
   private void levels(IndentedLine line) throws EditException {
     for (IndentedLine target : line.below()) {
       String name = target.rest();
@@ -261,7 +269,10 @@ public final class PcsText {
     }
   }
 
-  /** {@code Alert: al (path=/usr/bin/x)}, below it options, meta options and recipients. */
+  /**
+   * Parses alerts: {@code Alert: al (path=/usr/bin/x)} with nested options, meta options and
+   * recipients.
+   */
   private void alerts(IndentedLine line) throws EditException {
     for (IndentedLine alert : line.below()) {
       if (alert.heading().equals("Alert")) {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The words of a command of pcs: options such as {@code --group G} apart, the others in order. */
+/**
+ * The arguments of a pcs command, split into options such as {@code --group G} and positional
+ * words.
+ */
 final class PcsWords {
   private static final Set<String> WITH_VALUE =
       Set.of("--group", "--before", "--after", "--request-timeout");
@@ -34,7 +37,9 @@ final class PcsWords {
     }
   }
 
-  /** The value of an option, empty if it takes none; null if it was not given. */
+  /**
+   * Returns the value of an option: empty if the option takes no value, null if it was not given.
+   */
   String option(String name) {
     return options.get(name);
   }
@@ -43,7 +48,7 @@ final class PcsWords {
     return at < words.size();
   }
 
-  /** Returns the next word without taking it; empty at the end. */
+  /** Returns the next word without consuming it, or an empty string if there are no more words. */
   String peek() {
     return has() ? words.get(at) : "";
   }
@@ -55,20 +60,22 @@ final class PcsWords {
     return words.get(at++);
   }
 
-  /** Takes the next word if it is one of these. */
+  /** Consumes the next word if it is one of the given words, and returns whether it did. */
   boolean take(String... wanted) {
     boolean there = has() && List.of(wanted).contains(peek());
     at += there ? 1 : 0;
     return there;
   }
 
-  /** Whether the next word is {@code NAME=VALUE}. */
+  /** Returns whether the next word is {@code NAME=VALUE}. */
   boolean atPair() {
     int equals = peek().indexOf('=');
-    return equals > 0 && peek().substring(0, equals).indexOf(' ') < 0; // no expression
+    return equals > 0
+        && peek().substring(0, equals).indexOf(' ')
+            < 0; // a space before '=' indicates an expression
   }
 
-  /** All {@code NAME=VALUE} that come next. */
+  /** Consumes and returns the consecutive {@code NAME=VALUE} pairs at the current position. */
   Map<String, String> pairs() {
     Map<String, String> pairs = new LinkedHashMap<>();
     for (; atPair(); at++) {
@@ -78,7 +85,7 @@ final class PcsWords {
     return pairs;
   }
 
-  /** All words that are left. */
+  /** Consumes and returns all remaining words. */
   List<String> rest() {
     List<String> rest = new ArrayList<>(words.subList(at, words.size()));
     at = words.size();
@@ -86,15 +93,15 @@ final class PcsWords {
   }
 
   /**
-   * Returns the remaining words as a rule of crmsh. One argument may contain all of it, and
-   * parentheses need no blanks around them.
+   * Returns the remaining words as the tokens of a crmsh rule. A single argument may contain the
+   * whole rule, and parentheses need no surrounding spaces.
    */
   List<String> expression() {
     String rule = String.join(" ", rest()).replace("date-spec ", "date spec ");
     return List.of(rule.replaceAll("[()]", " $0 ").strip().split("\\s+"));
   }
 
-  /** The next words before one of these. */
+  /** Consumes and returns the words up to, but not including, any of the given words. */
   List<String> upTo(String... ends) {
     List<String> taken = new ArrayList<>();
     while (has() && !List.of(ends).contains(peek())) {
@@ -103,7 +110,7 @@ final class PcsWords {
     return taken;
   }
 
-  /** Refuses any words that are left. */
+  /** Throws an exception if any words remain. */
   void end() throws EditException {
     if (has()) {
       throw new EditException(

@@ -1,2 +1,2 @@
-/** Changes of a configuration in the words of pcs. */
+/** Configuration changes in pcs syntax. */
 package io.rulemaker.engine.pcs;

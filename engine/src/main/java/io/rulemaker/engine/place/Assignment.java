@@ -17,7 +17,7 @@ public final class Assignment {
   /**
    * Assigns all resources.
    *
-   * @param scores takes the score lines as they arise (PL-51, CL-43, BR-24)
+   * @param scores receives the score lines as they are produced (PL-51, CL-43, BR-24)
    */
   public static void assignAll(Cluster cluster, ScoreListener scores) {
     for (Node node : cluster.nodes) {
@@ -39,7 +39,8 @@ public final class Assignment {
       ResourceOrder.sort(run);
     }
     if (cluster.hasRemoteNodes()) {
-      // Their connections decide whether remote nodes are available to everything else.
+      // Assign connections first: they determine whether remote nodes are available to other
+      // resources.
       for (Resource resource : cluster.resources) {
         if (isConnection(resource)) {
           run.assign(resource, resource.migrationTarget(), true);
@@ -64,7 +65,10 @@ public final class Assignment {
     return resource instanceof Primitive primitive && primitive.connectsTo() != null;
   }
 
-  /** What nothing gives a role is started where it was assigned. */
+  /**
+   * Sets the next role if it is still unknown: started if the primitive has a node, otherwise
+   * stopped.
+   */
   private static void chooseRole(Primitive primitive) {
     Placement placement = primitive.placement;
     if (placement.nextRole() == Role.UNKNOWN) {

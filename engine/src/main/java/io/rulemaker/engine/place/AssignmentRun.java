@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One run of assignment: what its parts share, and the way from a resource to its assignment. */
+/**
+ * One assignment pass. Holds the shared state and dispatches each resource to the assignment logic
+ * for its type.
+ */
 final class AssignmentRun implements AutoCloseable {
   final Cluster cluster;
   final ScoreListener scores;
@@ -25,10 +28,15 @@ final class AssignmentRun implements AutoCloseable {
   final ScoreTables lines;
   final ColocationEffects effects;
 
-  /** Whose assignment is in progress: a second entry is a loop. */
+  /**
+   * The resources currently being assigned. Re-entering one of them indicates a dependency loop.
+   */
   final Set<Resource> assigning = new HashSet<>();
 
-  /** What the user's policies demand in view of what is placed; null if they do not. */
+  /**
+   * Constraints that user policies derive from the placement so far; null if there are no such
+   * policies.
+   */
   private final PlannedDemands planned;
 
   private final PrimitiveAssignment primitives;
@@ -59,19 +67,19 @@ final class AssignmentRun implements AutoCloseable {
     }
   }
 
-  /** Whether reasons are recorded. */
+  /** Returns whether placement reasons are being recorded. */
   boolean recording() {
     return recorder != PlacementRecorder.NONE;
   }
 
   /**
-   * Assigns a resource, and first whatever it depends on. Does nothing for what is assigned
-   * already, except for bundles (BR-12).
+   * Assigns a resource after assigning its dependencies. Does nothing if the resource is already
+   * assigned, except for bundles (BR-12).
    *
-   * @param prefer the node to take if no other is better; null for none
-   * @param last false for a trial, which leaves no trace if it fails
-   * @return where it goes: a primitive's node, a group's first one; null if nowhere, for clones and
-   *     bundles, and if this is a loop
+   * @param prefer the node to choose unless another one is better; null for no preference
+   * @param last false for a tentative assignment, which has no effect if it fails
+   * @return the node of a primitive or the first node of a group; null if no node was assigned, for
+   *     clones and bundles, and in a dependency loop
    */
   Node assign(Resource resource, Node prefer, boolean last) {
     if (planned == null || resource.parent != null) {
@@ -98,7 +106,7 @@ final class AssignmentRun implements AutoCloseable {
     return null;
   }
 
-  /** The location facts about a group as a whole (PL-37). */
+  /** Returns the location preferences that apply to the group as a whole (PL-37). */
   List<LocationPreference> locationsOf(Group group) {
     if (locationsOfGroups == null) {
       locationsOfGroups = new HashMap<>();
@@ -113,17 +121,23 @@ final class AssignmentRun implements AutoCloseable {
     return locationsOfGroups.getOrDefault(group, List.of());
   }
 
-  /** Whether a resource is better placed after all others: as things are it could run nowhere. */
+  /**
+   * Returns whether the resource should be assigned after all others because it currently has no
+   * eligible node.
+   */
   boolean waits(Resource resource) {
     return planned != null && planned.leavesNoPlace(resource);
   }
 
-  /** Locations were added since. */
+  /** Invalidates the cached group locations after location preferences were added. */
   void forgetLocations() {
     locationsOfGroups = null;
   }
 
-  /** True once for each key: for problems that would be met again with every instance. */
+  /**
+   * Returns true only on the first call for a key, so that a problem is not reported again for
+   * every instance.
+   */
   boolean isFirstReport(String key) {
     return reported.add(key);
   }

@@ -13,16 +13,17 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The best score that a resource has among available nodes with the same attribute value (PL-37).
+ * The best score of a resource among the available nodes that share a node attribute value (PL-37).
  */
 abstract class BestMatch {
-  /** The best score for a node; -INFINITY if there is none. */
+  /** Returns the best score for the node, or -INFINITY if no node matches. */
   abstract int at(Node node);
 
   /**
-   * The best scores of a source.
+   * Computes the best scores of the source resource.
    *
-   * @param target the resource whose table the scores are for: it sees values in its own way
+   * @param target the resource whose table receives the scores; node attribute values are resolved
+   *     from its point of view
    */
   static BestMatch of(AssignmentRun run, Resource target, Resource source, Colocation by) {
     NodeTable table = tableOf(run, source, by);
@@ -34,8 +35,9 @@ abstract class BestMatch {
   }
 
   /**
-   * The scores to look at. A later member of a group was not given its group's location scores
-   * (PL-12); where it is a configured dependent itself, they belong to what it prefers.
+   * Returns the score table to use. Group members after the first do not inherit the group's
+   * location scores (PL-12), so these are added here if the member is itself the dependent of an
+   * explicit colocation.
    */
   private static NodeTable tableOf(AssignmentRun run, Resource source, Colocation by) {
     NodeTable table = source.placement.allowed();
@@ -94,7 +96,7 @@ abstract class BestMatch {
     };
   }
 
-  /** Absent values are equal to each other and to no text. */
+  /** Returns the lookup key for a value. Missing values match each other but no actual string. */
   private static String key(String value) {
     return value == null ? "\0" : value.toLowerCase(Locale.ROOT);
   }

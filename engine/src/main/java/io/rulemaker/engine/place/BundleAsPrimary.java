@@ -11,7 +11,7 @@ import io.rulemaker.engine.value.Score;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Restricts a dependent primitive to where a bundle's containers are (BR-16). */
+/** Restricts a dependent primitive to the nodes that host a bundle's containers (BR-16). */
 final class BundleAsPrimary {
   private final AssignmentRun run;
   private final ColocationEffects effects;
@@ -26,7 +26,7 @@ final class BundleAsPrimary {
       return;
     }
     if (by.dependent() instanceof Clone || by.dependent() instanceof Bundle) {
-      // Whatever their meta-attribute interleave says.
+      // Applies regardless of the dependent's interleave meta-attribute.
       effects.applyPaired(dependent, bundle, by);
     } else if (by.score() < Score.INFINITY) {
       bundle.containers.forEach(container -> effects.apply(dependent, container, by));

@@ -11,8 +11,8 @@ import io.rulemaker.engine.value.StableMergeSort;
 import io.rulemaker.rules.place.NodeBan;
 
 /**
- * Assigns the parts of a bundle (BR-12). Every call runs again, as the score lines show; what is
- * assigned already stays.
+ * Assigns the components of a bundle (BR-12). Every call repeats the assignment, which is visible
+ * in the score lines; components that are already assigned keep their nodes.
  */
 final class BundleAssignment {
   private static final String NESTED = "#replica-remote-with-host-remote";
@@ -85,7 +85,10 @@ final class BundleAssignment {
     }
   }
 
-  /** A container on a remote node is reached through that node's connection: both stay together. */
+  /**
+   * If the container runs on a remote node, colocates the replica's connection with that node's
+   * connection, through which the container is reached.
+   */
   private void followHostConnection(Bundle.Replica replica) {
     Node host = replica.container().placement.assigned();
     if (host != null
@@ -97,7 +100,10 @@ final class BundleAssignment {
     }
   }
 
-  /** The inner instance runs on its own bundle node only, unless it failed there too often. */
+  /**
+   * Restricts the inner instance to its own bundle node. The score there becomes INFINITY unless
+   * the instance has reached its failure limit on that node.
+   */
   private void confine(Primitive instance, Node own) {
     NodeTable table = instance.placement.allowed();
     for (Node node : table.nodes()) {

@@ -4,15 +4,18 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import java.util.Map;
 
-/** What nodes have left for primitives to use (PL-47, PL-48). Arithmetic saturates at 32 bits. */
+/**
+ * Tracks the remaining utilization capacity of nodes (PL-47, PL-48). Arithmetic saturates at 32
+ * bits.
+ */
 final class Capacity {
   private Capacity() {}
 
   /**
-   * Compares what two nodes have left: for each attribute, the node with more gets a point. Not
-   * transitive.
+   * Compares the remaining capacity of two nodes: for each attribute, the node with more capacity
+   * gets a point. The comparison is not transitive.
    *
-   * @return negative if a has more to spare
+   * @return a negative number if {@code a} has more spare capacity
    */
   static int compareSpare(Node a, Node b) {
     int points = 0;
@@ -27,7 +30,7 @@ final class Capacity {
     return Integer.signum(points);
   }
 
-  /** Whether a node has room for a need. */
+  /** Returns whether the node has enough remaining capacity for the given utilization. */
   static boolean hasRoom(Node node, Map<String, Integer> need) {
     for (Map.Entry<String, Integer> needed : need.entrySet()) {
       if (needed.getValue() > node.remaining.getOrDefault(needed.getKey(), 0)) {
@@ -37,12 +40,12 @@ final class Capacity {
     return true;
   }
 
-  /** Takes what a primitive uses from a node. */
+  /** Subtracts the primitive's utilization from the node's remaining capacity. */
   static void take(Node node, Primitive user) {
     change(node, user, -1);
   }
 
-  /** Gives back to a node what a primitive used. */
+  /** Adds the primitive's utilization back to the node's remaining capacity. */
   static void giveBack(Node node, Primitive user) {
     change(node, user, 1);
   }
@@ -56,7 +59,7 @@ final class Capacity {
     }
   }
 
-  /** Adds what a primitive uses to a need. */
+  /** Adds the primitive's utilization to the total in {@code need}. */
   static void addTo(Map<String, Integer> need, Primitive user) {
     user.config
         .utilization()

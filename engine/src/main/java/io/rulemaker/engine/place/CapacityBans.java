@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Bans a resource from nodes without room for it and for what must run with it (PL-49). */
+/**
+ * Bans a resource from nodes that lack capacity for it and the resources colocated with it (PL-49).
+ */
 final class CapacityBans {
   private static final String SOURCE = "__limit_utilization__";
 
@@ -30,9 +32,10 @@ final class CapacityBans {
   }
 
   /**
-   * Bans a resource from nodes that are too small.
+   * Bans a resource from nodes with insufficient capacity.
    *
-   * @return the node with most to spare, if none has room for all; null otherwise
+   * @return the node with the most spare capacity if no node can hold the resource together with
+   *     its colocated resources; null otherwise
    */
   Node ban(Primitive resource) {
     Map<String, Integer> need = needOf(together(resource));
@@ -61,7 +64,7 @@ final class CapacityBans {
     }
   }
 
-  /** A resource and all that must share its node. */
+  /** Returns the resource and all resources that must run on the same node. */
   private static Set<Resource> together(Primitive resource) {
     Set<Resource> together = new LinkedHashSet<>();
     collect(resource, resource, together);
@@ -124,7 +127,9 @@ final class CapacityBans {
     }
   }
 
-  /** Members that are not counted on their own account. */
+  /**
+   * Adds the utilization of the unassigned group members that are not already counted individually.
+   */
   private static void addMembers(Group group, Set<Resource> together, Map<String, Integer> need) {
     for (Primitive member : group.members) {
       if (!member.placement.decided() && !together.contains(member)) {
@@ -133,7 +138,9 @@ final class CapacityBans {
     }
   }
 
-  /** One instance of a clone shares the node: the one that is known to, or else any. */
+  /**
+   * Adds the utilization of one clone instance: the one known to share the node, or else the first.
+   */
   private static void addInstance(Clone clone, Set<Resource> together, Map<String, Integer> need) {
     for (Resource instance : clone.instances) {
       if (together.contains(instance)) {

@@ -14,7 +14,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Restricts a dependent primitive to where a clone's instances are (CL-24, CL-25). */
+/** Restricts a dependent primitive to the nodes that host a clone's instances (CL-24, CL-25). */
 final class CloneAsPrimary {
   private final AssignmentRun run;
   private final ColocationEffects effects;
@@ -56,8 +56,9 @@ final class CloneAsPrimary {
   }
 
   /**
-   * CL-25: only instances with the named role count, and roles are known already. A mandatory
-   * colocation means their very nodes, whatever node attribute it names.
+   * Applies a colocation with a role of the clone, after roles have been chosen (CL-25). Only
+   * instances in that role count. A mandatory colocation requires exactly their nodes, regardless
+   * of its node attribute.
    */
   private void applyRole(Primitive dependent, Clone clone, Colocation by) {
     boolean mandatory = by.score() >= Score.INFINITY;
@@ -93,7 +94,10 @@ final class CloneAsPrimary {
     }
   }
 
-  /** Whether instances are paired: the dependent asks for it, and both have equal node maxima. */
+  /**
+   * Returns whether instances are paired: the dependent sets {@code interleave}, and both resources
+   * allow the same number of instances per node.
+   */
   private boolean isInterleaved(Clone clone, Colocation by) {
     Resource dependent = by.dependent();
     if (!(dependent instanceof Clone || dependent instanceof Bundle)
@@ -130,7 +134,7 @@ final class CloneAsPrimary {
     }
   }
 
-  /** Nodes with an assigned instance that no failure blocks. */
+  /** Returns the nodes that have an assigned instance that is not blocked by a failure. */
   private static Set<Node> nodesInUse(Clone clone) {
     Set<Node> nodes = new HashSet<>();
     for (Resource instance : clone.instances) {

@@ -13,7 +13,7 @@ final class CloneAssignment {
     this.run = run;
   }
 
-  /** Assigns a clone, once; a call while that is in progress returns at once. */
+  /** Assigns a clone. Returns immediately if the clone is already assigned or is being assigned. */
   void assign(Clone clone, boolean last) {
     if (clone.placement.decided() || !run.assigning.add(clone)) {
       return;
@@ -38,7 +38,8 @@ final class CloneAssignment {
   }
 
   private void assignPrimaries(Clone clone, boolean last) {
-    // Its own only: a bundle's colocations reach the clone inside when roles are chosen (BR-15).
+    // Only the clone's own colocations: those of a bundle are applied to its inner clone during
+    // role selection (BR-15).
     List<Colocation> list = clone.placement.thisWith;
     for (int i = 0; i < list.size(); i++) {
       run.assign(list.get(i).primary(), null, last);

@@ -9,7 +9,7 @@ import io.rulemaker.rules.place.RoleFilter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads {@code <rsc_colocation>} (PL-22 to PL-24): one fact for each pair that it names. */
+/** Parses {@code <rsc_colocation>} (PL-22 to PL-24) into one fact per pair of resources. */
 final class ColocationConstraints {
   private final Cluster cluster;
   private final ConstraintNames names;
@@ -27,11 +27,12 @@ final class ColocationConstraints {
   }
 
   /**
-   * A resource set, or what stands for one.
+   * A resource set, or one side of a constraint that is treated as a set.
    *
    * @param sequential whether the members depend on each other in order
-   * @param reversed the deprecated {@code ordering} other than {@code group}
-   * @param score the score inside the set
+   * @param reversed whether the deprecated {@code ordering} attribute has a value other than {@code
+   *     group}
+   * @param score the colocation score between members of the set
    */
   private record ColocationSet(
       List<Resource> members, RoleFilter role, boolean sequential, boolean reversed, int score) {}
@@ -87,7 +88,7 @@ final class ColocationConstraints {
     }
   }
 
-  /** A side that is a template or tag makes sets of both (PL-24). */
+  /** Converts both sides to sets, as required when one of them is a template or tag (PL-24). */
   private List<ColocationSet> asSets(String dependent, String primary, int score) {
     return List.of(
         asSet(dependent, constraint.get("rsc-role"), score),
@@ -95,8 +96,8 @@ final class ColocationConstraints {
   }
 
   /**
-   * Each member of a template or tag counts by itself: one that cannot be named, as the child of a
-   * clone, takes nothing from the others.
+   * Converts one side to a set. Members of a template or tag are resolved individually, so one that
+   * cannot be referenced, such as the child of a clone, does not affect the others.
    */
   private ColocationSet asSet(String id, String role, int score) {
     return new ColocationSet(
@@ -138,7 +139,7 @@ final class ColocationConstraints {
     }
   }
 
-  /** Members of one set, in order. */
+  /** Adds the colocations between the members of a sequential set. */
   private void addInner(ColocationSet set) {
     if (!set.sequential()) {
       return;
@@ -170,7 +171,10 @@ final class ColocationConstraints {
         influencing.config.critical());
   }
 
-  /** The first of a sequential set stands for it as dependent, its last as primary. */
+  /**
+   * Adds the colocations between two sets. A sequential set is represented by its first member as
+   * the dependent and by its last member as the primary.
+   */
   private void addBetween(ColocationSet dependents, ColocationSet primaries, int score) {
     for (Resource dependent : dependents.sequential() ? first(dependents) : dependents.members()) {
       for (Resource primary : primaries.sequential() ? last(primaries) : primaries.members()) {

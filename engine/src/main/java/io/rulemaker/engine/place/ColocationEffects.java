@@ -13,8 +13,9 @@ import io.rulemaker.engine.value.Score;
 import java.util.function.Predicate;
 
 /**
- * What the place of an assigned primary means for a dependent primitive (PL-32 to PL-34): for its
- * table before it is assigned, for its promotion priority afterwards.
+ * Applies the placement of an assigned primary to a dependent primitive (PL-32 to PL-34). It
+ * affects the dependent's node scores before the dependent is assigned, and its promotion priority
+ * afterwards.
  */
 final class ColocationEffects {
   private final AssignmentRun run;
@@ -32,7 +33,7 @@ final class ColocationEffects {
   /**
    * Applies a colocation.
    *
-   * @param primary its primary, or the instance of it that counts
+   * @param primary the colocation's primary, or the relevant instance of it
    */
   void apply(Primitive dependent, Resource primary, Colocation by) {
     if (primary instanceof Group group) {
@@ -47,8 +48,9 @@ final class ColocationEffects {
   }
 
   /**
-   * A group counts as up with its last member; to keep away from it is to keep away from its first,
-   * which all others follow (PL-34).
+   * Applies a colocation with a group (PL-34). A mandatory positive colocation uses the last
+   * member, because the group is only fully up when that member is. Any other colocation uses the
+   * first member, which all others follow.
    */
   private void applyGroup(Primitive dependent, Group group, Colocation by) {
     if (!group.placement.decided()) {
@@ -92,7 +94,7 @@ final class ColocationEffects {
     }
   }
 
-  /** Only the instance that pairs with the dependent counts. */
+  /** Applies a colocation using only the instance that is paired with the dependent. */
   void applyPaired(Primitive dependent, Resource collective, Colocation by) {
     Resource pair =
         Compatibility.instance(
@@ -108,7 +110,10 @@ final class ColocationEffects {
     return wanted == Role.UNKNOWN || wanted == Places.nextRole(resource);
   }
 
-  /** PL-33. A finite change that would leave no usable node is dropped. */
+  /**
+   * Updates the dependent's node scores from the primary's node (PL-33). An optional colocation is
+   * skipped if it would leave no usable node.
+   */
   private void follow(Primitive dependent, Primitive primary, Colocation by) {
     Node place = primary.placement.assigned();
     if (place == null && by.score() < 0) {

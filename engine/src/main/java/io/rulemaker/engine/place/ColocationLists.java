@@ -15,9 +15,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The sorted colocation lists of resources (PL-27), and the effective lists that assignment works
- * with: a group's first member also stands for the group where the group is dependent, its last
- * member where it is primary (PL-28).
+ * Maintains the sorted colocation lists of resources (PL-27) and computes the effective lists used
+ * for assignment. A group's first member inherits the colocations in which the group is the
+ * dependent, and its last member those in which the group is the primary (PL-28).
  */
 public final class ColocationLists {
   /** Resources whose placement matters more come first (PL-27). */
@@ -44,7 +44,10 @@ public final class ColocationLists {
     return resource instanceof Group ? 3 : 4;
   }
 
-  /** Stores a colocation, and the orderings that keep a mandatory pair apart (PL §5, OG-11). */
+  /**
+   * Stores a colocation. For a mandatory anti-colocation, also adds the orderings that keep the two
+   * resources apart (PL §5, OG-11).
+   */
   static void store(Cluster cluster, Colocation colocation) {
     cluster.colocate(colocation);
     insert(colocation.dependent().placement.thisWith, colocation, BY_PRIMARY);
@@ -54,7 +57,10 @@ public final class ColocationLists {
     }
   }
 
-  /** Stores a colocation that the structure of resources implies: same node, in any role. */
+  /**
+   * Stores a colocation implied by the resource structure. It matches by node name and applies to
+   * any role.
+   */
   static void storeImplicit(
       Cluster cluster,
       String name,
@@ -78,7 +84,8 @@ public final class ColocationLists {
   }
 
   /**
-   * Inserts before the first element that is not smaller, so that of equal ones the newest leads.
+   * Inserts before the first element that is not smaller, so the newest of equal elements comes
+   * first.
    */
   private static void insert(
       List<Colocation> list, Colocation colocation, Comparator<Colocation> order) {
@@ -95,7 +102,10 @@ public final class ColocationLists {
     list.add(low, colocation);
   }
 
-  /** The colocations in which a resource, or what it stands for, is dependent (PL-28, BR-15). */
+  /**
+   * Returns the colocations, including inherited ones, in which the resource is the dependent
+   * (PL-28, BR-15).
+   */
   static List<Colocation> thisWith(Resource resource) {
     List<Colocation> own = resource.placement.thisWith;
     if (resource.parent == null && !(resource instanceof Group)) {
@@ -104,7 +114,10 @@ public final class ColocationLists {
     return new Collector(BY_PRIMARY, true).collect(resource);
   }
 
-  /** The colocations in which a resource, or what it stands for, is primary (PL-28, BR-15). */
+  /**
+   * Returns the colocations, including inherited ones, in which the resource is the primary (PL-28,
+   * BR-15).
+   */
   public static List<Colocation> withThis(Resource resource) {
     List<Colocation> own = resource.placement.withThis;
     if (resource.parent == null && !(resource instanceof Group)) {
@@ -113,7 +126,7 @@ public final class ColocationLists {
     return new Collector(BY_DEPENDENT, false).collect(resource);
   }
 
-  /** Gathers one effective list; nothing is copied while only one list contributes. */
+  /** Builds one effective list. Avoids copying as long as only one list contributes. */
   private static final class Collector {
     private final Comparator<Colocation> order;
     private final boolean thisWith;
@@ -156,7 +169,10 @@ public final class ColocationLists {
       }
     }
 
-    /** What reaches a group from above and from its members, except for one of them. */
+    /**
+     * Adds the colocations that a group inherits from its parent and the explicit colocations of
+     * its members other than {@code except}.
+     */
     private void addOfGroup(Group group, Resource except) {
       addOfParent(group);
       if (!group.colocated) {
@@ -198,7 +214,10 @@ public final class ColocationLists {
       }
     }
 
-    /** A bundle's colocations bear on what it contains only when roles are chosen (BR-15). */
+    /**
+     * Adds the enclosing bundle's colocations, which apply to the inner resource only during role
+     * selection (BR-15).
+     */
     private void addOfParent(Clone inner, Resource instance) {
       if (inner.parent instanceof Bundle bundle
           && inner.config.promotable()
@@ -213,9 +232,9 @@ public final class ColocationLists {
     }
 
     /**
-     * Appends a list. Adding k colocations to a list that is not empty enters the first of them k
-     * times and none of the others: a quirk of the reference (PL-29) that decides how much the
-     * dependents of a group count beside those of its last member.
+     * Appends a list. Adding k colocations to a non-empty result inserts the first of them k times
+     * and none of the others. This reproduces a quirk of the reference implementation (PL-29),
+     * which determines the weight of a group's dependents relative to those of its last member.
      */
     private void addAll(List<Colocation> list) {
       if (list.isEmpty()) {

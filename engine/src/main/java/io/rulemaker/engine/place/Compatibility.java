@@ -11,29 +11,32 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Pairs instances of interleaved collectives (CL-26, BR-16, BR-18). */
+/** Pairs the instances of interleaved clones and bundles (CL-26, BR-16, BR-18). */
 public final class Compatibility {
-  /** Which nodes pair resources. */
+  /** Selects which node of each resource is compared for pairing. */
   public enum By {
-    /** Where they are active. */
+    /** The node on which the resource is active. */
     CURRENT,
-    /** Where they are assigned now. */
+    /** The node to which the resource is currently assigned. */
     ASSIGNED,
-    /** Where they were assigned before orderings took any of them off its node (CL-40). */
+    /**
+     * The node to which the resource was assigned before ordering constraints unassigned any
+     * resource (CL-40).
+     */
     ASSIGNED_AT_FIRST
   }
 
   private Compatibility() {}
 
   /**
-   * The instance of a clone, or container of a bundle, that pairs with a resource (CL-26): the one
-   * on the resource's node; where it has none yet, on the best node for it that has one, even if
-   * that node is banned for the resource. Of equally good nodes it is not the one where the
-   * resource runs now, but the first by name.
+   * Returns the clone instance or bundle container that pairs with a resource (CL-26). This is the
+   * instance on the resource's node or, if the resource has no node yet, on the resource's best
+   * node that has an instance, even if the resource is banned from it. Ties are broken by node
+   * name, not by the resource's current node.
    *
-   * @param role only an instance in this role; UNKNOWN for any
-   * @param by compare these nodes, and the roles there
-   * @return null if none is compatible
+   * @param role the role that the instance must have; UNKNOWN for any
+   * @param by selects which nodes and roles are compared
+   * @return the instance, or null if none is compatible
    */
   public static Resource instance(
       Cluster cluster, Resource resource, Resource collective, Role role, By by) {
@@ -106,7 +109,10 @@ public final class Compatibility {
     return active.size() == 1 ? active.get(0) : null;
   }
 
-  /** Beside a bundle, what runs inside a container is where the container is. */
+  /**
+   * Returns the node to use for pairing. When pairing with a bundle, a bundle node maps to the host
+   * of its container.
+   */
   private static Node hostOf(Node node, Resource collective, By by) {
     if (!(collective instanceof Bundle) || !node.isBundleNode()) {
       return node;
@@ -116,10 +122,11 @@ public final class Compatibility {
   }
 
   /**
-   * Takes a resource off its node after assignment (OG-30, CL-40): no node, next role Stopped,
-   * stops required, starts unrunnable, recurring operations without expected result 7 unrunnable.
+   * Unassigns a resource after assignment (OG-30, CL-40): clears its node, sets its next role to
+   * Stopped, makes its stops required, and makes its starts and its recurring operations
+   * unrunnable, except those with expected result 7.
    *
-   * @return whether anything was assigned
+   * @return whether any of its primitives was assigned
    */
   public static boolean unassign(Resource resource) {
     boolean changed = false;

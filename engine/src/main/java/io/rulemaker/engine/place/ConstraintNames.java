@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** What constraints name: resources, or templates and tags that stand for several (CF-60). */
+/** Resolves the ids in constraints to resources, expanding templates and tags (CF-60). */
 final class ConstraintNames {
   private final Cluster cluster;
 
@@ -18,14 +18,16 @@ final class ConstraintNames {
     this.cluster = cluster;
   }
 
-  /** Whether an id names a template or a tag instead of a resource. */
+  /** Returns whether the id refers to a template or a tag rather than a resource. */
   boolean isCollection(String id) {
     return id != null
         && cluster.named(id) == null
         && (cluster.templates.containsKey(id) || cluster.tags.containsKey(id));
   }
 
-  /** The resource that an id names; null, with a problem noted, if there is none. */
+  /**
+   * Returns the resource with the given id. Records an error and returns null if it does not exist.
+   */
   Resource one(Element constraint, String id) {
     Resource resource = cluster.named(id);
     if (resource == null) {
@@ -35,8 +37,8 @@ final class ConstraintNames {
   }
 
   /**
-   * The resources that an id names, those of a template or tag in order; what follows one that does
-   * not exist is left out, and a problem noted.
+   * Returns the resources that an id refers to, expanding a template or tag in order. Records an
+   * error and stops at the first resource that does not exist.
    */
   List<Resource> leading(Element constraint, String id) {
     List<Resource> found = new ArrayList<>();
@@ -50,7 +52,9 @@ final class ConstraintNames {
     return found;
   }
 
-  /** The same, with what follows one that does not exist: a problem is noted for each. */
+  /**
+   * Returns all existing resources that an id refers to, and records an error for each missing one.
+   */
   List<Resource> present(Element constraint, String id) {
     return ids(id).stream()
         .map(member -> one(constraint, member))
@@ -58,7 +62,10 @@ final class ConstraintNames {
         .toList();
   }
 
-  /** The resources of a {@code resource_set}, up to the first reference that names none. */
+  /**
+   * Returns the resources of a {@code resource_set}, up to the first reference that cannot be fully
+   * resolved.
+   */
   List<Resource> ofSet(Element constraint, Element set) {
     List<Resource> found = new ArrayList<>();
     for (Element reference : set.children("resource_ref")) {
@@ -71,7 +78,9 @@ final class ConstraintNames {
     return found;
   }
 
-  /** Whether all references of a set name something, those within tags and templates included. */
+  /**
+   * Returns whether all references in a set can be resolved, including those in tags and templates.
+   */
   boolean isComplete(Element set) {
     for (Element reference : set.children("resource_ref")) {
       String id = reference.id();
@@ -82,7 +91,7 @@ final class ConstraintNames {
     return true;
   }
 
-  /** The members of a template or tag; else the id itself. */
+  /** Returns the member ids of a template or tag, or otherwise the id itself. */
   private List<String> ids(String id) {
     if (!isCollection(id)) {
       return Collections.singletonList(id);
@@ -91,7 +100,7 @@ final class ConstraintNames {
     return ids != null ? ids : cluster.tags.get(id);
   }
 
-  /** The role that a text names; INVALID, with a problem noted, if it is none. */
+  /** Parses a role. Records an error and returns INVALID if the text is not a valid role. */
   RoleFilter role(Element constraint, String text) {
     RoleFilter role =
         switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {

@@ -19,8 +19,8 @@ import java.util.List;
 
 /**
  * Phase 8: node health (PL-9) and the {@code <constraints>} section (PL-7, PL-8, §5, T-2, OG-4).
- * What is written and what happened becomes facts; what the rules conclude from them, and what user
- * policies concluded, is carried out in the order of the document.
+ * Converts the configuration and status to facts, then applies the conclusions of the built-in
+ * rules and user policies in CIB order.
  */
 public final class Constraints {
   private static final Comparator<LocationScore> LOCATIONS =
@@ -45,8 +45,8 @@ public final class Constraints {
   }
 
   /**
-   * Reads and carries out constraints. What else the built-in rules about places concluded is left
-   * to {@link NodeCriteria}.
+   * Reads and applies the constraints. The other conclusions of the built-in placement rules are
+   * applied by {@link NodeCriteria}.
    */
   public static void read(Cluster cluster) {
     Constraints constraints = new Constraints(cluster);
@@ -66,12 +66,14 @@ public final class Constraints {
     sorted(cluster.userConclusions, OrderDemand.class).forEach(constraints::carryOut);
   }
 
-  /** What rules about places look at, beside the facts that all rules see. */
+  /** Returns the facts that placement rules see in addition to those common to all rules. */
   public static List<Object> facts(Cluster cluster) {
     return PlaceFacts.special(cluster);
   }
 
-  /** What the section contains; nothing if there is none. */
+  /**
+   * Returns the children of the constraints section, or an empty list if there is no such section.
+   */
   static List<Element> elements(Cluster cluster) {
     Element section = cluster.document.configuration("constraints");
     return section == null ? List.of() : section.children();
@@ -96,12 +98,15 @@ public final class Constraints {
     return conclusions.of(type).stream().sorted(Comparator.comparing(Object::toString)).toList();
   }
 
-  /** Scores in an order that depends on nothing but what they say. */
+  /** Sorts the scores into a deterministic order that depends only on their content. */
   static List<LocationScore> sorted(List<LocationScore> scores) {
     return scores.stream().sorted(LOCATIONS).toList();
   }
 
-  /** Between a start and a stop there is no other way round: it would be a circle. */
+  /**
+   * Adds an ordering constraint from a user policy. An ordering between a start or promote and a
+   * stop or demote is not symmetrical, because its inverse would create a cycle.
+   */
   private void carryOut(OrderDemand order) {
     boolean symmetrical = leaves(order.firstAction()) == leaves(order.thenAction());
     OrderConstraints.read(

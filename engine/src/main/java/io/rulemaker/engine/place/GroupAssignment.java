@@ -15,9 +15,9 @@ final class GroupAssignment {
   /**
    * Assigns a group.
    *
-   * @return the node of its first placed member; null if none was placed. A group that is not
-   *     colocated has no node, wherever its members are: as an instance of a clone it counts on
-   *     none, and so any number of such instances may share one.
+   * @return the node of its first assigned member, or null if no member was assigned. Always null
+   *     for a group that is not colocated: as a clone instance it does not count toward any node,
+   *     so any number of such instances can share a node.
    */
   Node assign(Group group, Node prefer, boolean last) {
     if (group.parent != null && !run.assigning.contains(group.parent)) {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Node health as location facts of every top-level resource (PL-9, H-1). */
+/** Converts node health to location preferences for every top-level resource (PL-9, H-1). */
 final class Health {
   private static final String PREFIX = "#health";
 
@@ -28,7 +28,10 @@ final class Health {
     this.cluster = cluster;
   }
 
-  /** One fact for each node whose health may matter. */
+  /**
+   * Adds a fact for each node with a non-zero health score, unless the health strategy is {@code
+   * none}.
+   */
   void addFacts(PlaceFacts facts) {
     String strategy = cluster.options().healthStrategy;
     if (strategy.equals("none")) {
@@ -51,7 +54,7 @@ final class Health {
     }
   }
 
-  /** Adds the location facts: the scores of all nodes are one fact a resource. */
+  /** Adds one location preference per resource, containing the health scores of all nodes. */
   void carryOut(Conclusions conclusions, PolicyDemands demands) {
     Set<String> tolerated = new HashSet<>();
     conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));

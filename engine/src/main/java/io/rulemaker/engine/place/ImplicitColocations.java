@@ -11,10 +11,11 @@ import io.rulemaker.engine.value.Score;
 import java.util.function.Predicate;
 
 /**
- * The placement half of phase 10: colocations and bans that the structure implies (PL-17, PL-26).
+ * The placement part of phase 10: colocations and bans implied by the resource structure (PL-17,
+ * PL-26).
  */
 public final class ImplicitColocations {
-  /** How much the connection to a bundle replica prefers the node of its container. */
+  /** The colocation score of a bundle replica's connection with its container. */
   private static final int BUNDLE_CONNECTION = 10_000;
 
   private final Cluster cluster;
@@ -23,7 +24,10 @@ public final class ImplicitColocations {
     this.cluster = cluster;
   }
 
-  /** Adds what one resource itself implies; children are visited by the caller. */
+  /**
+   * Adds the constraints implied by one resource. The caller is responsible for visiting its
+   * children.
+   */
   public static void add(Cluster cluster, Resource resource) {
     ImplicitColocations implied = new ImplicitColocations(cluster);
     if (resource instanceof Primitive primitive) {
@@ -36,8 +40,9 @@ public final class ImplicitColocations {
   }
 
   /**
-   * Fence devices and connections need a full cluster node to run on. What is launched runs where
-   * its launcher is, or, if that brings up a node, inside it.
+   * Adds the constraints implied by a primitive. Fence devices and connections must run on a full
+   * cluster node. A launched resource runs on the same node as its launcher, or on the launcher's
+   * guest node if it has one.
    */
   private void addPrimitive(Primitive primitive) {
     if (!primitive.isManaged()) {
@@ -60,7 +65,7 @@ public final class ImplicitColocations {
       // The container of a replica may run on a remote node.
       with(launcher, primitive, BUNDLE_CONNECTION);
     } else {
-      // A guest inside of a guest could not be fenced.
+      // A guest node nested in another guest node could not be fenced.
       ban(launcher, ImplicitColocations::isConnected);
       with(launcher, primitive, Score.INFINITY);
     }
@@ -71,12 +76,15 @@ public final class ImplicitColocations {
         cluster, "#resource-with-container", launched, launcher, score, true);
   }
 
-  /** A remote node left over in the configuration, without connection, does not count. */
+  /**
+   * Returns whether the node is a remote node with a connection resource. Stale remote node entries
+   * have none.
+   */
   private static boolean isConnected(Node node) {
     return node.remote && node.connection() != null;
   }
 
-  /** The node that a resource brings up, or is the connection to; null if it is no such one. */
+  /** Returns the node that the resource launches or connects to, or null if there is none. */
   private static Node launchedNode(Resource launcher) {
     if (launcher instanceof Primitive primitive && primitive.connectsTo() != null) {
       return primitive.connectsTo();
@@ -114,7 +122,10 @@ public final class ImplicitColocations {
     }
   }
 
-  /** The address of a replica follows its container, managed or not (BR-20 row 6). */
+  /**
+   * Colocates each replica's IP address with its container, whether or not it is managed (BR-20 row
+   * 6).
+   */
   private void addBundle(Bundle bundle) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {

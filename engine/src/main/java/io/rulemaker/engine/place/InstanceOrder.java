@@ -11,9 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which instance of a collective gets its turn first (CL-16). Not a consistent order: sort with
- * {@link io.rulemaker.engine.value.StableMergeSort}. Valid for one sort, because it remembers
- * colocation values.
+ * The order in which the instances of a clone or bundle are assigned (CL-16). It is not a
+ * consistent total order, so sort with {@link io.rulemaker.engine.value.StableMergeSort}. A
+ * comparator is valid for one sort only, because it caches colocation scores.
  */
 final class InstanceOrder implements Comparator<Resource> {
   private final AssignmentRun run;
@@ -78,7 +78,9 @@ final class InstanceOrder implements Comparator<Resource> {
     return byColocation != 0 ? byColocation : Integer.compare(number(a), number(b));
   }
 
-  /** What the colocations of an instance make of its current node (CL-16 step 9). */
+  /**
+   * Returns the score of the instance's current node after applying its colocations (CL-16 step 9).
+   */
   private int colocationValue(Resource instance, Node node) {
     Integer known = colocationValues.get(instance);
     if (known == null) {
@@ -107,7 +109,10 @@ final class InstanceOrder implements Comparator<Resource> {
     return Score.clamp(table.score(node));
   }
 
-  /** The number at the end of the id: {@code X:3}, or {@code X-docker-3} for a container. */
+  /**
+   * Returns the number at the end of the id, as in {@code X:3}, or {@code X-docker-3} for a
+   * container.
+   */
   static int number(Resource instance) {
     String id = instance.id;
     int start = id.length();

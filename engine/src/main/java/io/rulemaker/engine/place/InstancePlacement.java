@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Spreads the instances of a clone, or the containers of a bundle, over nodes (CL-17 to CL-20):
- * first those that can stay where they are, then the others.
+ * Distributes the instances of a clone, or the containers of a bundle, across nodes (CL-17 to
+ * CL-20). Instances that can stay on their current node are assigned first.
  */
 final class InstancePlacement {
   private final AssignmentRun run;
@@ -23,12 +23,13 @@ final class InstancePlacement {
   private int assigned;
 
   /**
-   * Prepares to place.
+   * Creates the placement for one clone or bundle.
    *
-   * @param collective the clone or bundle: its table bounds where and how often
-   * @param instances in the order in which they get their turn
-   * @param max how many may run in all
-   * @param maxPerNode how many may run on one node
+   * @param collective the clone or bundle; its table determines the allowed nodes and holds the
+   *     instance counts
+   * @param instances the instances in assignment order
+   * @param max the maximum total number of instances
+   * @param maxPerNode the maximum number of instances per node
    */
   InstancePlacement(
       AssignmentRun run,
@@ -62,7 +63,10 @@ final class InstancePlacement {
     }
   }
 
-  /** How many instances a node gets if all available nodes share them (CL-18). */
+  /**
+   * Returns the number of instances per node if they are spread evenly over all available nodes
+   * (CL-18).
+   */
   private int optimumPerNode() {
     int available = 0;
     NodeTable table = collective.placement.allowed();
@@ -74,7 +78,9 @@ final class InstancePlacement {
     return available == 0 ? 1 : Math.max(1, max / available);
   }
 
-  /** Tries to keep an instance where it runs; leaves it unassigned if it cannot (CL-19). */
+  /**
+   * Tries to keep an instance on its current node, and leaves it unassigned if that fails (CL-19).
+   */
   private boolean keep(Resource instance, int optimum) {
     Node current = CurrentNode.of(instance);
     if (current == null || !mayStay(instance, current, optimum)) {
@@ -100,9 +106,10 @@ final class InstancePlacement {
   }
 
   /**
-   * The instance keeps its node if enough others remain to serve all nodes that it would rather go
-   * to: each time it chooses another, that node counts as taken by another instance, and it tries
-   * again.
+   * Tentatively assigns the instance until it chooses its current node. Each time it chooses
+   * another node, that node is reserved for another instance and the assignment is retried. The
+   * instance therefore keeps its node only if enough other instances remain to fill all the nodes
+   * it prefers.
    */
   private boolean tryToKeep(Resource instance, Node current) {
     SavedTables saved = new SavedTables(instance);
@@ -117,7 +124,7 @@ final class InstancePlacement {
       }
       saved.restore();
       if (chosen == null) {
-        // The members of a group stay "assigned to nothing": they get no second chance (CL-21).
+        // Group members remain assigned to no node and are not retried (CL-21).
         instance.placement.release();
         return false;
       }
@@ -142,7 +149,7 @@ final class InstancePlacement {
     }
   }
 
-  /** Bans an instance, with its members, from nodes that are not for it (CL-17). */
+  /** Bans an instance and its members from the nodes it cannot use (CL-17). */
   private void banUnusable(Resource instance, NodeTable limits) {
     NodeTable table = instance.placement.allowed();
     for (Node node : table.nodes()) {
@@ -178,7 +185,9 @@ final class InstancePlacement {
     }
   }
 
-  /** The tables of an instance and its members, to be put back after a trial. */
+  /**
+   * A snapshot of the tables of an instance and its members, restored after a tentative assignment.
+   */
   private static final class SavedTables {
     private final List<Resource> resources = new ArrayList<>();
     private final List<NodeTable> tables = new ArrayList<>();

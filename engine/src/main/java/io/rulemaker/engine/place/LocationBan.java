@@ -15,7 +15,7 @@ import java.util.List;
 public record LocationBan(
     String constraint, String resource, String node, int score, boolean promotedOnly) {
 
-  /** Returns the bans of an observed cluster in document order, with rules evaluated. */
+  /** Returns the bans of an observed cluster in CIB order, with rules evaluated. */
   public static List<LocationBan> of(Cluster cluster) {
     List<LocationBan> bans = new ArrayList<>();
     for (LocationConstraint location : PlaceFacts.locations(cluster)) {

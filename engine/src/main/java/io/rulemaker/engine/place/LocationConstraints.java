@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** Reads {@code <rsc_location>} (PL-7, PL-8): one fact for each resource that it names. */
+/** Parses {@code <rsc_location>} (PL-7, PL-8) into one fact per referenced resource. */
 final class LocationConstraints {
   private final Cluster cluster;
   private final ConstraintNames names;
@@ -52,7 +52,10 @@ final class LocationConstraints {
     }
   }
 
-  /** Only the ids of top-level resources are compared; matches may be used in the rule. */
+  /**
+   * Reads a constraint with {@code rsc-pattern}. Only the ids of top-level resources are matched;
+   * the rule can refer to the submatches.
+   */
   private void readPattern(Element constraint, String text) {
     ResourcePattern pattern = ResourcePattern.compile(text);
     if (pattern == null) {
@@ -70,7 +73,10 @@ final class LocationConstraints {
     }
   }
 
-  /** False if the set names something that does not exist: nothing behind it is read. */
+  /**
+   * Reads a resource set. Returns false if it has an unresolved reference, in which case the
+   * remaining sets are not read.
+   */
   private boolean readSet(Element constraint, Element written) {
     Element set = cluster.document.resolve(written);
     if (set == null) {
@@ -130,7 +136,7 @@ final class LocationConstraints {
         score.at(node).ifPresent(value -> scores.put(node.name, value));
       }
     }
-    // Even without any node an exclusive constraint says that there are no others (PL-7).
+    // An exclusive constraint excludes all other nodes even if it matches no node (PL-7).
     if (!scores.isEmpty() || probes(constraint) == ProbeMode.EXCLUSIVE) {
       add(constraint, resource, scores, rule.get("role"));
     }
@@ -176,7 +182,7 @@ final class LocationConstraints {
     };
   }
 
-  /** The score that a rule gives to the nodes it accepts (PL-8). */
+  /** The score that a rule gives to the nodes it matches (PL-8). */
   private static final class RuleScore {
     private final Cluster cluster;
     private final Resource resource;
@@ -190,7 +196,10 @@ final class LocationConstraints {
       this.fixed = OptionalInt.of(cluster.options().score(rule.get("score")).orElse(0));
     }
 
-    /** The score at a node; empty if its attribute is unset or no score: the node is skipped. */
+    /**
+     * Returns the score for a node, or empty to skip the node if its score attribute is unset or
+     * invalid.
+     */
     OptionalInt at(Node node) {
       if (attribute == null) {
         return fixed;

@@ -13,7 +13,7 @@ import io.rulemaker.engine.model.Role;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Enters location facts into the tables of a resource and of what is below it (PL-11, PL-12). */
+/** Applies location preferences to the tables of a resource and its descendants (PL-11, PL-12). */
 final class LocationEffects {
   private final PlacementRecorder recorder;
 
@@ -21,7 +21,7 @@ final class LocationEffects {
     this.recorder = recorder;
   }
 
-  /** Applies a fact to the resource that it is about. */
+  /** Applies a location preference to its resource. */
   void apply(LocationPreference location) {
     apply(location.resource(), location);
   }
@@ -46,8 +46,9 @@ final class LocationEffects {
   }
 
   /**
-   * Later members get 0: that enables the nodes and passes the probe mode on, while the preference
-   * itself reaches the members through their colocations.
+   * Applies a location preference to a group. In a colocated group, members after the first get
+   * score 0, which enables the nodes and passes on the probe mode; the actual score reaches them
+   * through their colocations.
    */
   private void applyToGroup(Group group, LocationPreference location) {
     applyToTableOf(group, location);
@@ -82,11 +83,11 @@ final class LocationEffects {
   }
 
   /**
-   * Applies a fact to one table (PL-11). A node that is absent enters with exactly the fact's
-   * score: its base score is not added.
+   * Applies a location preference to one table (PL-11). A node that is not yet in the table is
+   * added with exactly the preference's score, without its base score.
    *
    * @param nextRole the next role of the table's resource
-   * @return false if the fact is about another role
+   * @return false if the preference applies to a different role
    */
   static boolean applyToTable(Role nextRole, NodeTable table, LocationPreference location) {
     if (location.role() != Role.UNKNOWN && location.role() != nextRole) {

@@ -14,17 +14,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A finite negative score of a user's policy says that a node is worse. To the scheduler every
- * negative sum forbids a node (PL-20), so that a service that failed once everywhere would run
- * nowhere. All nodes of the resource that would be allowed without such scores are therefore raised
- * by the largest dislike: the order stays, and none is forbidden.
+ * Keeps finite negative scores from user policies from acting as bans. Such a score only marks a
+ * node as less preferred, but the scheduler treats any negative total as a ban (PL-20), so a
+ * service that had failed once on every node could not run anywhere. Therefore every node that
+ * would be allowed without these scores is raised by the resource's largest penalty, which
+ * preserves the ranking and bans no node.
  */
 final class NegativePreferences {
   private static final String SOURCE = "a policy that finds nodes worse forbids none";
 
   private NegativePreferences() {}
 
-  /** Makes up for the dislikes among these scores, which were applied. */
+  /**
+   * Compensates for the finite negative scores in the list, which must already have been applied.
+   */
   static void makeUp(Cluster cluster, List<LocationScore> scores) {
     Map<String, Map<String, Integer>> negativePreferences = new TreeMap<>();
     for (LocationScore location : scores) {

@@ -9,7 +9,7 @@ import io.rulemaker.engine.model.Options;
 import io.rulemaker.engine.model.PlacementRecorder.Criterion;
 import io.rulemaker.engine.model.Primitive;
 
-/** Chooses the node of a managed primitive from its finished table (PL-40). */
+/** Chooses the node of a managed primitive from its final score table (PL-40). */
 final class NodeChoice {
   private final AssignmentRun run;
   private final Cluster cluster;
@@ -21,7 +21,10 @@ final class NodeChoice {
     this.capacity = new CapacityBans(run);
   }
 
-  /** Chooses and places. No second candidate is tried if the best one will not do. */
+  /**
+   * Chooses a node and assigns the resource to it. If the best node is unusable, no other node is
+   * tried.
+   */
   void choose(Primitive resource, Node prefer, boolean last) {
     Node preferred = prefer;
     if (cluster.options().placementStrategy != Options.Placement.DEFAULT) {
@@ -42,7 +45,7 @@ final class NodeChoice {
       why = current == best ? null : Criterion.CURRENT_NODE;
     }
     if (run.recording()) {
-      // Before the node counts one resource more.
+      // Record before the assignment increments the node's resource count.
       record(resource, chosen, order, best, why);
     }
     place(resource, chosen, last);
@@ -55,7 +58,10 @@ final class NodeChoice {
         && preferred.available();
   }
 
-  /** Of equally attractive nodes the current one wins; at score 0 fewer resources count more. */
+  /**
+   * Returns whether the current node wins a tie with the best node. This requires a positive score;
+   * at score 0 the node with fewer resources wins.
+   */
   private static boolean mayStay(Primitive resource, Node best, Node current, NodeTable table) {
     return best != null
         && current != null
@@ -77,7 +83,10 @@ final class NodeChoice {
     }
   }
 
-  /** Guests come up with their connection, so they need not be available yet. */
+  /**
+   * Returns whether the chosen node can be used. A guest node need not be available yet, because it
+   * comes up with its connection.
+   */
   private static boolean isUsable(Primitive resource, Node chosen) {
     return chosen != null
         && resource.placement.allowed().score(chosen) >= 0

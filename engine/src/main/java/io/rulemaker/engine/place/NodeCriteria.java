@@ -65,8 +65,9 @@ public final class NodeCriteria {
   }
 
   /**
-   * In an opt-in cluster stickiness permits no node: locations do. What the cluster leaves alone by
-   * now stays anyway.
+   * Applies stickiness. In an opt-in cluster only location constraints can enable a node, not
+   * stickiness. Resources that are unmanaged at this point are skipped, because they stay in place
+   * anyway.
    */
   private static void applyStickiness(
       Cluster cluster, PolicyDemands demands, Stickiness stickiness) {
@@ -106,9 +107,9 @@ public final class NodeCriteria {
   }
 
   /**
-   * PL-16: what may be discovered on certain nodes only may run on no others. What is below a
-   * resource is looked at only if that resource is so limited itself: an exclusive member of a
-   * group is not restricted.
+   * Bans a resource with exclusive discovery from all other nodes (PL-16). Children are visited
+   * only if the parent itself is restricted, so exclusive discovery on a group member alone has no
+   * effect here.
    */
   private static void restrictExclusive(Cluster cluster, Resource resource) {
     if (!resource.placement.exclusiveDiscovery()

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** Which of two nodes is better for a resource (PL-39). */
+/** Ranks the candidate nodes for a resource (PL-39). */
 final class NodeOrder {
   private final Options.Placement strategy;
   private final NodeTable table;
@@ -20,9 +20,9 @@ final class NodeOrder {
   private final List<Node> hashed;
 
   /**
-   * The order for a resource and its table as they are now.
+   * Creates the ranking for a resource's current score table.
    *
-   * @param current where the resource runs now; null if nowhere
+   * @param current the node on which the resource is running; null if it is inactive
    */
   NodeOrder(Cluster cluster, NodeTable table, Node current) {
     this.strategy = cluster.options().placementStrategy;
@@ -31,12 +31,12 @@ final class NodeOrder {
     this.hashed = cluster.nodes.hashed();
   }
 
-  /** The score that counts: that of an unavailable node is -INFINITY. */
+  /** Returns the effective score of a node: -INFINITY if the node is unavailable. */
   private int score(Node node) {
     return node.available() ? table.score(node) : -Score.INFINITY;
   }
 
-  /** Negative if a is better. */
+  /** Returns a negative number if {@code a} is the better node. */
   int compare(Node a, Node b) {
     int byScore = Integer.compare(score(b), score(a));
     if (byScore != 0) {
@@ -63,7 +63,7 @@ final class NodeOrder {
     return Boolean.compare(b == current, a == current);
   }
 
-  /** What {@link #compare} was decided by. */
+  /** Returns the criterion that determines the result of {@link #compare}. */
   Criterion criterion(Node a, Node b) {
     if (score(a) != score(b)) {
       return Criterion.SCORE;
@@ -83,8 +83,9 @@ final class NodeOrder {
   }
 
   /**
-   * The best node of the table; null if it is empty. A scan finds what a sort would put first,
-   * except where spare capacities are compared: that order is not transitive.
+   * Returns the best node in the table, or null if the table is empty. A linear scan is equivalent
+   * to sorting, except when spare capacities are compared, because that comparison is not
+   * transitive.
    */
   Node best() {
     if (strategy == Options.Placement.BALANCED) {
@@ -94,7 +95,9 @@ final class NodeOrder {
     return bestExcept(null);
   }
 
-  /** The best node other than one; for explanations. */
+  /**
+   * Returns the best node other than {@code except}. Used to find the runner-up for explanations.
+   */
   Node bestExcept(Node except) {
     Node best = null;
     for (Node node : table.nodes()) {
@@ -105,7 +108,10 @@ final class NodeOrder {
     return best;
   }
 
-  /** All nodes of the table, the best first. Where the order is a circle, the first one counts. */
+  /**
+   * Returns all nodes in the table, best first. If the comparison is cyclic, the result depends on
+   * the initial order.
+   */
   List<Node> sorted() {
     List<Node> nodes = new ArrayList<>(hashed);
     nodes.removeIf(node -> !table.contains(node));

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Values of node attributes as a resource sees them: what runs inside a container may look at the
- * host's attributes instead (BR-17).
+ * Resolves node attribute values from a resource's point of view. A resource inside a container may
+ * see the host's attributes instead of the guest node's (BR-17).
  */
 final class NodeValues {
-  /** The attribute that holds a node's name: colocations compare it unless told otherwise. */
+  /** The attribute that holds a node's name. Colocations compare it by default. */
   static final String NAME = "#uname";
 
   private static final String TARGET = "container-attribute-target";
@@ -26,7 +26,10 @@ final class NodeValues {
     this.cluster = cluster;
   }
 
-  /** The value that counts for a colocation of the resource; null if it is unset. */
+  /**
+   * Returns the attribute value that applies to a colocation of the resource, or null if it is
+   * unset.
+   */
   static String of(Resource resource, Node node, String attribute) {
     if (node.isGuest() && seesHost(resource)) {
       Node host = node.connection().launcher().placement.assigned();
@@ -35,12 +38,12 @@ final class NodeValues {
     return node.attribute(attribute);
   }
 
-  /** Whether the resource sees the host's attributes on guest nodes. */
+  /** Returns whether the resource sees the host's attributes on guest nodes. */
   static boolean seesHost(Resource resource) {
     return hasHostTarget(resource) || isInsideBundleNode(resource);
   }
 
-  /** Whether meta {@code container-attribute-target} is {@code host}. */
+  /** Returns whether the meta-attribute {@code container-attribute-target} is {@code host}. */
   static boolean hasHostTarget(Resource resource) {
     return "host".equalsIgnoreCase(resource.config.meta(TARGET));
   }
@@ -50,14 +53,17 @@ final class NodeValues {
         && resource.enclosingBundle() != null;
   }
 
-  /** Whether two values are the same for a colocation: in any case, and both unset are equal. */
+  /**
+   * Returns whether two values match for a colocation. The comparison ignores case, and two unset
+   * values match.
+   */
   static boolean same(String a, String b) {
     return a == null ? b == null : a.equalsIgnoreCase(b);
   }
 
   /**
-   * Which nodes have, as the dependent sees them, the value that the primary's node has as the
-   * primary sees it.
+   * Returns a predicate for the nodes whose attribute value, as seen by the dependent, matches the
+   * value on the primary's node, as seen by the primary.
    */
   Predicate<Node> sameValue(Resource primary, Node place, Resource dependent, String attribute) {
     if (seesHost(primary) || seesHost(dependent)) {
@@ -70,14 +76,14 @@ final class NodeValues {
   }
 
   /**
-   * The nodes grouped by their own values of an attribute. Attributes do not change during
-   * assignment, so this is computed once.
+   * Returns the nodes grouped by their own value of an attribute. The result is cached, because
+   * attributes do not change during assignment.
    */
   Classes classes(String attribute) {
     return classesByAttribute.computeIfAbsent(attribute, name -> new Classes(cluster, name));
   }
 
-  /** Which nodes have equal values of one attribute. */
+  /** Equivalence classes of nodes that have the same value for one attribute. */
   static final class Classes {
     private final int[] classByIndex;
 
@@ -103,7 +109,7 @@ final class NodeValues {
       distinct = count == cluster.nodes.size();
     }
 
-    /** The class of a node, from 0. */
+    /** Returns the zero-based index of the node's class. */
     int of(Node node) {
       return classByIndex[node.index];
     }

@@ -19,7 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the rules about places look at: what is configured, and what happened. */
+/** Builds the facts for the placement rules from the configuration and status. */
 final class PlaceFacts {
   private final Cluster cluster;
   private final List<Object> facts = new ArrayList<>();
@@ -32,8 +32,8 @@ final class PlaceFacts {
   }
 
   /**
-   * What is special to places: locations, colocations and tickets, the health of nodes, nodes that
-   * shut down under their resources.
+   * Returns the facts specific to placement: location, colocation and ticket constraints, node
+   * health, and shutdown locks.
    */
   static List<Object> special(Cluster cluster) {
     PlaceFacts facts = new PlaceFacts(cluster);
@@ -45,7 +45,10 @@ final class PlaceFacts {
     return facts.facts;
   }
 
-  /** All facts of the phase; without changed rules only those that bear on places. */
+  /**
+   * Returns all facts for the placement phase. If its built-in rules are unmodified, only the facts
+   * that they need are included.
+   */
   static List<Object> all(Cluster cluster) {
     List<Object> facts = special(cluster);
     if (cluster.policies.changes(Phase.PLACE)) {
@@ -84,7 +87,7 @@ final class PlaceFacts {
     return facts;
   }
 
-  /** Returns the configured location constraints, one for each resource that they name. */
+  /** Returns the configured location constraints, one per referenced resource. */
   static List<LocationConstraint> locations(Cluster cluster) {
     PlaceFacts facts = new PlaceFacts(cluster);
     LocationConstraints reader =
@@ -97,7 +100,7 @@ final class PlaceFacts {
     return facts.facts.stream().map(LocationConstraint.class::cast).toList();
   }
 
-  /** The position of the next part of a constraint in the document. */
+  /** Returns the next sequence number. Parts of constraints are numbered in CIB order. */
   int nextPosition() {
     return positions++;
   }
@@ -116,12 +119,15 @@ final class PlaceFacts {
         case "rsc_location" -> locations.read(element);
         case "rsc_colocation" -> colocations.read(element);
         case "rsc_ticket" -> tickets.read(element);
-        default -> {} // orderings are no matter of places
+        default -> {} // ordering constraints do not affect placement
       }
     }
   }
 
-  /** The resources that were or are shut down under, and what they wait for. */
+  /**
+   * Adds the shutdown lock facts: resources that are locked or active on a node that is shutting
+   * down, their recorded locks, and the nodes that are shutting down.
+   */
   private void addShutdownLocks() {
     for (Primitive primitive : primitives) {
       Lock recorded = primitive.seen.lock();
@@ -149,7 +155,10 @@ final class PlaceFacts {
         && !primitive.config.remoteConnection();
   }
 
-  /** The node says since when; without a usable time it is since now (K-3). */
+  /**
+   * Returns the time in the node's {@code shutdown} attribute, or the current time if it is missing
+   * or invalid (K-3).
+   */
   private long leavingSince(Node node) {
     long since = Integers.parse(node.attribute("shutdown")).orElse(0);
     return since > 0 ? since : cluster.now;

@@ -8,11 +8,14 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
 import java.util.function.Function;
 
-/** Where instances are assigned, and in which role, whether they are primitives or groups. */
+/** Queries the assigned node and role of an instance, whether it is a primitive or a group. */
 final class Places {
   private Places() {}
 
-  /** A primitive's node; that of a group's first placed member; null if there is none. */
+  /**
+   * Returns the node of a primitive or of a group's first assigned member, or null if there is
+   * none.
+   */
   static Node firstAssigned(Resource resource) {
     if (resource instanceof Group group) {
       for (Primitive member : group.members) {
@@ -26,13 +29,17 @@ final class Places {
   }
 
   /**
-   * The only node on which a resource has assigned parts; null if there is none or more than one.
+   * Returns the single node to which the resource or its members are assigned, or null if there is
+   * none or more than one.
    */
   static Node onlyAssigned(Resource resource) {
     return only(resource, part -> part.placement.assigned());
   }
 
-  /** The same as it was before orderings took anything off its node (CL-40). */
+  /**
+   * Like {@code onlyAssigned}, but uses the assignment from before ordering constraints unassigned
+   * any resource (CL-40).
+   */
   static Node onlyAssignedAtFirst(Resource resource) {
     return only(
         resource,
@@ -57,7 +64,7 @@ final class Places {
     return only;
   }
 
-  /** The score that an instance had on its node when it was assigned there. */
+  /** Returns the score that an instance had on its node at the time of assignment. */
   static int assignedScore(Resource resource) {
     if (resource instanceof Group group) {
       for (Primitive member : group.members) {
@@ -69,7 +76,7 @@ final class Places {
     return resource.placement.assignedScore();
   }
 
-  /** Whether a resource or any part of it is blocked by a failure. */
+  /** Returns whether the resource or any of its members is blocked by a failure. */
   static boolean isBlocked(Resource resource) {
     if (resource instanceof Group group) {
       for (Primitive member : group.members) {
@@ -81,7 +88,7 @@ final class Places {
     return resource.isBlocked();
   }
 
-  /** Whether a resource or any part of it failed. */
+  /** Returns whether the resource or any of its members has failed. */
   static boolean isFailed(Resource resource) {
     if (resource instanceof Group group) {
       for (Primitive member : group.members) {
@@ -94,8 +101,8 @@ final class Places {
   }
 
   /**
-   * The next role; for a container that of the instance inside (BR-17), of a group the highest of
-   * its members.
+   * Returns the next role. For a container this is the role of the instance inside it (BR-17), and
+   * for a group the highest role of its members.
    */
   static Role nextRole(Resource resource) {
     if (!(resource instanceof Group group)) {
@@ -109,8 +116,8 @@ final class Places {
   }
 
   /**
-   * The current role; for a container that of the instance inside, of a group the highest of its
-   * members.
+   * Returns the current role. For a container this is the role of the instance inside it, and for a
+   * group the highest role of its members.
    */
   static Role currentRole(Resource resource) {
     if (!(resource instanceof Group group)) {

@@ -7,14 +7,14 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Task;
 
-/** Records where a primitive goes, and takes that back (PL-41). */
+/** Records and reverts the assignment of primitives to nodes (PL-41). */
 final class Placing {
   private static final String EXPECTED_RESULT = "op_target_rc";
   private static final String NOT_RUNNING = "7";
 
   private Placing() {}
 
-  /** Puts a primitive on a node, whatever it had before, with the score that it has there. */
+  /** Assigns a primitive to a node with the given score, replacing any previous assignment. */
   static void place(Primitive resource, Node node, int score) {
     release(resource);
     resource.placement.assign(node, score);
@@ -23,9 +23,9 @@ final class Placing {
   }
 
   /**
-   * Leaves a primitive without node.
+   * Assigns a primitive to no node.
    *
-   * @param last false for a trial, which must leave no trace
+   * @param last false for a tentative assignment, which must not change the next role or any action
    */
   static void placeNowhere(Primitive resource, boolean last) {
     release(resource);
@@ -36,7 +36,7 @@ final class Placing {
     }
   }
 
-  /** Undoes the assignment of a resource and of all below it. */
+  /** Reverts the assignment of a resource and all its descendants. */
   static void release(Resource resource) {
     if (resource instanceof Primitive primitive) {
       Node node = primitive.placement.assigned();
@@ -50,7 +50,10 @@ final class Placing {
     resource.placement.release();
   }
 
-  /** Actions that exist already must follow: what was to run there stops. */
+  /**
+   * Updates the existing actions to match: requires stops, and makes starts and recurring
+   * operations that expect a running resource unrunnable.
+   */
   private static void stopByActions(Primitive resource) {
     for (Action action : resource.plan.actions) {
       if (action.is(Task.STOP)) {

@@ -22,10 +22,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Demands of the user's that place a resource by where others run, such as "at most two in a rack".
- * To them, what is placed already runs where it will, and the rest where it is now; they are taken
- * when their resource is about to be placed. Taken all at once they would be about a state that
- * they end, and services would move at each decision.
+ * Applies user policy constraints that depend on where other resources run, such as "at most two in
+ * a rack". These policies see assigned resources on their planned nodes and all others on their
+ * current nodes. Each constraint is applied just before its resource is assigned. Applying all of
+ * them at once would invalidate the state they were derived from, and resources would move on every
+ * scheduler run.
  */
 public final class PlannedDemands implements AutoCloseable {
   private static final Set<Class<?>> PLACING =
@@ -48,13 +49,18 @@ public final class PlannedDemands implements AutoCloseable {
     }
   }
 
-  /** Whether a conclusion of the user's policies is to be taken here, and not before. */
+  /**
+   * Returns whether a user policy conclusion is applied during assignment rather than before it.
+   */
   public static boolean concern(Cluster cluster, Object demand, Derivation rule) {
     return PLACING.contains(demand.getClass())
         && cluster.policies.user().orElseThrow().relatingPlaces().contains(rule);
   }
 
-  /** The demands of a decision; null if no policy places by where others run. */
+  /**
+   * Creates an instance for one assignment pass, or returns null if no policy depends on where
+   * other resources run.
+   */
   static PlannedDemands of(AssignmentRun run) {
     Cluster cluster = run.cluster;
     if (cluster.policies.user().map(user -> user.relatingPlaces().isEmpty()).orElse(true)) {
@@ -65,8 +71,8 @@ public final class PlannedDemands implements AutoCloseable {
   }
 
   /**
-   * Whether a resource could run nowhere as things are: it is placed when the others are, beside
-   * one of which it may be allowed.
+   * Returns whether the resource is currently banned from all available nodes. Such a resource is
+   * assigned last, because the placement of other resources may lift a ban.
    */
   boolean leavesNoPlace(Resource resource) {
     Set<String> banned = new HashSet<>();
@@ -79,7 +85,7 @@ public final class PlannedDemands implements AutoCloseable {
         && cluster.nodes.stream().allMatch(node -> !node.available() || banned.contains(node.name));
   }
 
-  /** A top-level resource is about to be placed: takes what is demanded of it now. */
+  /** Applies the current constraints for a top-level resource that is about to be assigned. */
   void before(Resource resource) {
     if (!asked.add(resource)) {
       return;
@@ -116,7 +122,10 @@ public final class PlannedDemands implements AutoCloseable {
     return demand instanceof NodeBan ban ? ban.resource() : ((Stickiness) demand).resource();
   }
 
-  /** A top-level resource was placed: the policies see it where it will run. */
+  /**
+   * Updates the policy session with the planned location of a top-level resource that has just been
+   * assigned.
+   */
   void after(Resource resource) {
     List<Running> gone = new ArrayList<>();
     List<Running> now = new ArrayList<>();

@@ -24,8 +24,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Enters what rules concluded into the working set. Conclusions name resources and nodes; a policy
- * that names what does not exist gets a problem that says so.
+ * Applies rule conclusions to the working set. Conclusions refer to resources and nodes by name; an
+ * unknown name is reported as an error.
  */
 final class PolicyDemands {
   private final Cluster cluster;
@@ -34,7 +34,10 @@ final class PolicyDemands {
     this.cluster = cluster;
   }
 
-  /** The resource that a conclusion names; null, with a problem noted, if there is none. */
+  /**
+   * Returns the resource that a conclusion refers to. Records an error and returns null if it does
+   * not exist.
+   */
   Resource resource(String source, String id) {
     Resource resource = cluster.resource(id);
     if (resource == null) {
@@ -43,7 +46,10 @@ final class PolicyDemands {
     return resource;
   }
 
-  /** The node that a conclusion names; null, with a problem noted, if there is none. */
+  /**
+   * Returns the node that a conclusion refers to. Records an error and returns null if it does not
+   * exist.
+   */
   Node node(String source, String name) {
     Node node = cluster.nodes.named(name);
     if (node == null) {
@@ -55,7 +61,7 @@ final class PolicyDemands {
   private void reportUnknown(String source, String what, String name) {
     cluster.error(
         null,
-        // The source is named without the reason that the rule gives.
+        // Omit the rule's reason from the source.
         (source.startsWith("rule \"")
                 ? source.replaceFirst("(?<=\\)): .*", "")
                 : "policy [" + source + "]")
@@ -68,8 +74,8 @@ final class PolicyDemands {
   }
 
   /**
-   * The source of a conclusion: for one of a user's rule, that rule with its file, and the text
-   * that it gives.
+   * Returns the source of a conclusion. For a user-defined rule, this is the rule name and file
+   * followed by the given text.
    */
   String source(Object conclusion, String given) {
     Derivation derivation = cluster.userConclusions.derivationOf(conclusion);
@@ -79,7 +85,7 @@ final class PolicyDemands {
     return derivation == null ? given : derivation + (given.isBlank() ? "" : ": " + given);
   }
 
-  /** A location fact (PL-7, PL-8). */
+  /** Adds a location preference (PL-7, PL-8). */
   void addLocation(LocationScore location) {
     String source = source(location, location.source());
     Resource resource = resource(source, location.resource());
@@ -102,7 +108,10 @@ final class PolicyDemands {
     }
   }
 
-  /** Rules often score all nodes, and nothing but what was made for a bundle node may run there. */
+  /**
+   * Removes bundle nodes from the scores. Rules often score all nodes, but only a bundle's own
+   * resources may run on its nodes.
+   */
   private static Map<Node, Integer> outsideOfBundles(Map<Node, Integer> scores) {
     Map<Node, Integer> outside = new LinkedHashMap<>(scores);
     outside.keySet().removeIf(Node::isBundleNode);
@@ -135,13 +144,14 @@ final class PolicyDemands {
       resource.placement.discoverExclusively();
     }
     if (location.role() == Role.PROMOTED) {
-      // Compared with the places of promotable instances: those of a bundle are inside (BR-14).
+      // Matched against the nodes of promotable instances, which for a bundle belong to its inner
+      // clone (BR-14).
       boolean inside = resource instanceof Bundle bundle && bundle.inner() != null;
       (inside ? ((Bundle) resource).inner() : resource).placement.locations.add(location);
     }
   }
 
-  /** A colocation fact (PL §5). */
+  /** Adds a colocation (PL §5). */
   void addColocation(ColocationPreference preference) {
     String source = source(preference, preference.source());
     Resource dependent = resource(source, preference.dependent());
@@ -171,7 +181,7 @@ final class PolicyDemands {
             cluster.colocations.size()));
   }
 
-  /** What the loss of a ticket fences (T-4). */
+  /** Requests the fencing required by the loss of a ticket (T-4). */
   void fence(FencingDemand demand) {
     Node node = node(demand.reason(), demand.node());
     if (node != null) {
@@ -179,7 +189,7 @@ final class PolicyDemands {
     }
   }
 
-  /** The cluster does nothing with a resource (T-4). */
+  /** Makes a resource unmanaged and blocked (T-4). */
   void leaveAlone(LeaveAlone demand) {
     Resource resource = resource(source(demand, demand.source()), demand.resource());
     if (resource != null) {
@@ -190,7 +200,7 @@ final class PolicyDemands {
     }
   }
 
-  /** Takes effect when roles are chosen (T-6). */
+  /** Records a promotion veto, which takes effect during role selection (T-6). */
   void vetoPromotion(PromotionVeto veto) {
     String source = source(veto, veto.source());
     Resource resource = resource(source, veto.resource());

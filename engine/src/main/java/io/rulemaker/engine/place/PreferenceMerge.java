@@ -12,33 +12,38 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Merges the node scores of colocated resources into a table (PL-35 to PL-38): each resource sees
- * what those that depend on it prefer, and what depends on those in turn. Only marks on resources
- * end the recursion, so that every path through the colocations counts, and in an entangled cluster
- * there are exponentially many. A merge that exceeds its budget is begun again and follows only
- * short paths: what is near still counts.
+ * Merges the node scores of colocated resources into a table (PL-35 to PL-38), so that each
+ * resource takes the preferences of its direct and transitive dependents into account. The
+ * recursion stops only at resources on the current path, so every path through the colocation graph
+ * counts, and a densely connected graph has exponentially many. A merge that exceeds its step
+ * budget is restarted with a limit on path length, so that close dependents still count.
  *
- * <p>Factors are 32-bit floats, rounded at each operation, because decisions hang on the last
- * digit.
+ * <p>Factors are 32-bit floats, rounded after each operation, because placement can depend on the
+ * last digit.
  */
 final class PreferenceMerge {
-  /** Internal score of a node that must not be used, while a merge keeps scores positive. */
+  /** Internal marker for an unusable node, used while a merge keeps scores positive. */
   private static final int UNUSABLE = -100_000_000;
 
   private static final float FULL = Score.INFINITY;
 
-  /** Which colocations a merge follows further. */
+  /** The direction in which a merge follows colocations. */
   enum Direction {
-    /** From a primary to what depends on it. */
+    /** From a primary to its dependents. */
     WITH_THIS,
-    /** From a dependent to what it depends on. */
+    /** From a dependent to its primaries. */
     THIS_WITH
   }
 
-  /** How long paths may be, attempt by attempt; the last one cannot exceed any budget. */
+  /**
+   * The maximum path length for each successive attempt. The last limit cannot exceed any budget.
+   */
   private static final int[] PATH_LIMITS = {Integer.MAX_VALUE, 5, 3, 1};
 
-  /** Steps of a merge: this many, and some for every colocation of the cluster. */
+  /**
+   * The base step budget of a merge. A fixed number of steps is added for each colocation in the
+   * cluster.
+   */
   private static final int LEAST_BUDGET = 2_000;
 
   private static final int BUDGET_PER_COLOCATION = 4;
@@ -49,7 +54,7 @@ final class PreferenceMerge {
   private final boolean positiveOnly;
   private final int maxPath;
 
-  /** Whose preferences are being merged: a second entry is a loop. */
+  /** The resources on the current merge path. Re-entering one of them indicates a loop. */
   private final Set<Resource> merging = new HashSet<>();
 
   private int path;
@@ -111,8 +116,8 @@ final class PreferenceMerge {
   }
 
   /**
-   * A table with what another resource prefers merged in, kept even if no usable node is left: for
-   * the comparison of instances (CL-16 step 9).
+   * Returns a table with another resource's preferences merged in, even if no usable node remains.
+   * Used to compare instances (CL-16 step 9).
    */
   static NodeTable forComparison(
       AssignmentRun run,
@@ -129,7 +134,7 @@ final class PreferenceMerge {
         merge -> merge.merge(other, table, by, by.score() / FULL, true));
   }
 
-  /** The table of a resource merged with those of everything that it depends on (PL-20). */
+  /** Returns the resource's table merged with the tables of all resources it depends on (PL-20). */
   static NodeTable fromScratch(AssignmentRun run, Resource resource) {
     return withinBudget(run, resource, Direction.THIS_WITH, false, merge -> merge.start(resource));
   }
@@ -148,13 +153,13 @@ final class PreferenceMerge {
   }
 
   /**
-   * One step of PL-36.
+   * Performs one merge step (PL-36).
    *
-   * @param source whose preferences are merged
-   * @param into the table so far, which is not changed
-   * @param by the colocation that leads here
-   * @param factor how much they count
-   * @param keep keep the result even if no usable node is left
+   * @param source the resource whose preferences are merged
+   * @param into the table so far, which is not modified
+   * @param by the colocation that leads to the source
+   * @param factor the weight of the source's preferences
+   * @param keep whether to keep the result even if no usable node remains
    */
   private NodeTable merge(
       Resource source, NodeTable into, Colocation by, float factor, boolean keep) {
@@ -199,7 +204,7 @@ final class PreferenceMerge {
     return work;
   }
 
-  /** Adds, at each node, the best score that the source has where the attribute is equal. */
+  /** Adds to each node the source's best score among the nodes with the same attribute value. */
   private void add(Resource source, NodeTable work, Colocation by, float factor) {
     BestMatch match = BestMatch.of(run, target, source, by);
     for (Node node : work.nodes()) {
@@ -231,9 +236,9 @@ final class PreferenceMerge {
   }
 
   /**
-   * Whether an anti-colocated dependent that is banned from a node attracts the primary there: only
-   * if that is stronger than the primary's stickiness and the dependent has one place left
-   * (PL-38.1).
+   * Returns whether a negative score of an anti-colocated dependent may attract the primary to that
+   * node. This requires that it outweighs the primary's stickiness and that the dependent has only
+   * one usable node left (PL-38.1).
    */
   private static boolean mayRevertDislike(Colocation by, int best) {
     return by.primary().config.stickiness() < -best
@@ -251,7 +256,10 @@ final class PreferenceMerge {
     return count;
   }
 
-  /** Never 0 unless the score is, and then with the sign of the factor, not of the product. */
+  /**
+   * Multiplies a score by a factor and rounds the result. If a non-zero score rounds to 0, returns
+   * 1 or -1 according to the sign of the factor, not of the product.
+   */
   private static int scaled(float factor, int best) {
     float product = factor * best;
     long rounded = (long) (product < 0 ? product - 0.5 : product + 0.5);

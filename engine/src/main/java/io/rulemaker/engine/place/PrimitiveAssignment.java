@@ -13,7 +13,7 @@ import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Score;
 import java.util.List;
 
-/** Assigns one primitive, and first what it depends on (PL-30, PL-31, PL-35). */
+/** Assigns a primitive after assigning its dependencies (PL-30, PL-31, PL-35). */
 final class PrimitiveAssignment {
   private final AssignmentRun run;
   private final Cluster cluster;
@@ -28,7 +28,7 @@ final class PrimitiveAssignment {
   /**
    * Assigns a primitive.
    *
-   * @return its node; null if it gets none, or if its assignment is in progress (a loop)
+   * @return its node, or null if it gets no node or is already being assigned (a dependency loop)
    */
   Node assign(Primitive resource, Node prefer, boolean last) {
     if (resource.parent != null && !run.assigning.contains(resource.parent)) {
@@ -51,7 +51,10 @@ final class PrimitiveAssignment {
     return resource.placement.assigned();
   }
 
-  /** Mandatory colocations before finite ones, and primaries before dependents. */
+  /**
+   * Applies mandatory colocations before optional ones, and within each kind primaries before
+   * dependents.
+   */
   private void applyColocations(Primitive resource) {
     List<Colocation> thisWith = ColocationLists.thisWith(resource);
     List<Colocation> withThis = ColocationLists.withThis(resource);
@@ -73,7 +76,7 @@ final class PrimitiveAssignment {
     }
   }
 
-  /** PL-31: the primary goes first, then its place bears on the resource. */
+  /** Assigns the primary first, then applies its placement to the resource (PL-31). */
   private void applyPrimary(Primitive resource, Colocation colocation) {
     boolean mayBeUndone =
         colocation.dependentRole() == Role.PROMOTED
@@ -123,7 +126,7 @@ final class PrimitiveAssignment {
     }
   }
 
-  /** What is not managed stays where it is, even on an unavailable node. */
+  /** Keeps an unmanaged resource on its current node, even if that node is unavailable. */
   private void stay(Primitive resource, boolean last) {
     resource.placement.become(resource.role());
     Node current = CurrentNode.of(resource);
@@ -131,14 +134,18 @@ final class PrimitiveAssignment {
       Placing.placeNowhere(resource, last);
       run.recorder.chosen(resource, null, null, Criterion.NOT_WANTED);
     } else {
-      // Its table, where it may be banned, had no say: what follows it is not to be banned, either.
+      // Use the node's base score: the resource's own table is ignored here, so a ban in it must
+      // not be passed on to dependents.
       Placing.place(resource, current, current.baseScore());
       run.scores.utilization(resource, current);
       run.recorder.chosen(resource, current, null, Criterion.UNMANAGED);
     }
   }
 
-  /** What is assigned later sees a remote node as its connection will leave it (PL-30 step 10). */
+  /**
+   * Updates a remote node's state to match the planned state of its connection, for use by later
+   * assignments (PL-30 step 10).
+   */
   private static void updateConnectedNode(Primitive connection, Node node) {
     if (connection.placement.assigned() != null
         && connection.placement.nextRole() != Role.STOPPED) {

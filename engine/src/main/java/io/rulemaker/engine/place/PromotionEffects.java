@@ -10,8 +10,8 @@ import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Score;
 
 /**
- * What colocations of a role mean for an instance that has its node already: they change its
- * priority for promotion (CL-31, CL-32).
+ * Applies role-specific colocations to an instance that is already assigned, by changing its
+ * promotion priority (CL-31, CL-32).
  */
 final class PromotionEffects {
   private final AssignmentRun run;
@@ -20,7 +20,7 @@ final class PromotionEffects {
     this.run = run;
   }
 
-  /** Against one primary (CL-31). */
+  /** Applies a colocation with a primitive primary (CL-31). */
   void applyPrimitive(Primitive dependent, Primitive primary, Colocation by) {
     Node place = primary.placement.assigned();
     if (place != null
@@ -37,9 +37,9 @@ final class PromotionEffects {
   }
 
   /**
-   * The promoted role, against a role of a promotable clone (CL-32). Here nodes count as they are:
-   * what runs in a bundle is on the bundle's node, not on its host, so that a bundle is never
-   * promoted because of a clone.
+   * Applies a colocation of the promoted role with a role of a promotable clone (CL-32). Nodes are
+   * compared directly: a bundled instance is on its bundle node, not on the host, so a bundle is
+   * never promoted because of a clone.
    */
   void applyClone(Primitive dependent, Clone clone, Colocation by) {
     boolean found = false;
@@ -73,7 +73,10 @@ final class PromotionEffects {
             NodeValues.of(primary, other, by.attribute()));
   }
 
-  /** The first member of a group speaks for the whole instance. */
+  /**
+   * Adds to the promotion priority. The first member of a group represents the whole instance, so
+   * the group's priority changes too.
+   */
   private void change(Primitive dependent, Colocation by, int score) {
     dependent.placement.rank(Score.add(dependent.placement.priority(), score));
     run.recorder.promotionChanged(dependent, by, score);

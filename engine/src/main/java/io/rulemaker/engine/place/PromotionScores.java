@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** How well the instances of one promotable clone would serve promoted (CL-28, CL-29). */
+/** The promotion scores of the instances of one promotable clone (CL-28, CL-29). */
 final class PromotionScores {
   private static final String ATTRIBUTE = "master-";
 
@@ -44,8 +44,8 @@ final class PromotionScores {
   }
 
   /**
-   * Adds promotion scores to where instances would like to run, and lets the best candidates have
-   * their turn first (CL-29). The members of a group instance are not told.
+   * Adds promotion scores to the instances' node scores and raises their priority, so that the best
+   * candidates are assigned first (CL-29). The tables of group members are not updated.
    */
   void addToInstances() {
     for (Resource instance : clone.instances) {
@@ -64,9 +64,10 @@ final class PromotionScores {
   }
 
   /**
-   * The promotion score of an instance on a node: of a group instance the sum over its members.
+   * Returns the promotion score of an instance on a node. For a group instance, this is the sum
+   * over its members.
    *
-   * @return empty if nothing was published, or if it does not count
+   * @return empty if no score is set or the score does not apply
    */
   OptionalInt of(Resource instance, Node node) {
     if (instance instanceof Primitive primitive) {
@@ -90,7 +91,10 @@ final class PromotionScores {
     return OptionalInt.of(cluster.options().score(text).orElse(0));
   }
 
-  /** What the agent published, under the name that history knows or without instance number. */
+  /**
+   * Returns the promotion score attribute set by the agent. It is looked up by history id and then,
+   * for an anonymous instance, by the id without the instance number.
+   */
   private String attribute(Primitive instance, Node node) {
     Node where = attributesOf(instance, node);
     if (where == null) {
@@ -103,7 +107,10 @@ final class PromotionScores {
     return text;
   }
 
-  /** The host's attributes instead of a guest's, if the resource asks for them. */
+  /**
+   * Returns the node whose attributes apply: the host instead of a guest node if the resource is
+   * configured that way.
+   */
   private Node attributesOf(Primitive instance, Node node) {
     if (!node.isGuest() || !NodeValues.hasHostTarget(instance)) {
       return node;

@@ -17,22 +17,22 @@ import io.rulemaker.rules.fact.Running;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What rules see of a resource: the built-in ones and those of operators the same. */
+/** Builds the facts about a resource. Built-in rules and user policies see the same facts. */
 public final class ResourceFacts {
   private final Cluster cluster;
   private final List<Node> failedOn;
 
   /**
-   * For an observed cluster.
+   * Creates the fact builder for an observed cluster.
    *
-   * @param cluster is asked for failures as they are now
+   * @param cluster the cluster whose current failures are read
    */
   public ResourceFacts(Cluster cluster) {
     this.cluster = cluster;
     this.failedOn = FailCounts.nodes(cluster);
   }
 
-  /** How a resource is configured. */
+  /** Returns the fact that describes a resource's configuration. */
   public static ConfiguredResource configured(Cluster cluster, Resource resource) {
     return new ConfiguredResource(
         resource.id,
@@ -46,7 +46,7 @@ public final class ResourceFacts {
         resource instanceof Primitive && !resource.isUnique() ? resource.top().id : "");
   }
 
-  /** Where a primitive is active. */
+  /** Returns a fact for each node on which the primitive is active. */
   public static List<Running> running(Primitive primitive) {
     List<Running> places = new ArrayList<>(1);
     for (Node node : primitive.seen.activeOn) {
@@ -57,7 +57,10 @@ public final class ResourceFacts {
     return places;
   }
 
-  /** How often a primitive failed, on each node where it did and nothing makes up for it. */
+  /**
+   * Returns the primitive's fail count on each node where it is positive and not about to be
+   * cleared.
+   */
   public List<FailCount> failures(Primitive primitive) {
     List<FailCount> failures = new ArrayList<>(0);
     for (Node node : failedOn) {
@@ -79,7 +82,7 @@ public final class ResourceFacts {
     return false;
   }
 
-  /** The role of something that is active. */
+  /** Converts the role of an active resource to its fact representation. */
   public static ResourceRole role(Role role) {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Re-sorts top-level resources where capacity counts (PL-20): what must give way is what comes
- * later.
+ * Re-sorts the top-level resources for utilization-based placement (PL-20). If capacity runs out,
+ * the resources later in the order are displaced.
  */
 final class ResourceOrder {
   private final Map<Resource, NodeTable> merged = new HashMap<>();

@@ -4,13 +4,15 @@ import io.rulemaker.engine.value.PosixPattern;
 import java.util.List;
 
 /**
- * An expression over resource ids ({@code rsc-pattern}, PL-7).
+ * A regular expression for resource ids ({@code rsc-pattern}, PL-7).
  *
- * @param inverted whether those are meant that it does not match
+ * @param inverted whether the pattern selects the ids that do not match
  */
 public record ResourcePattern(PosixPattern pattern, boolean inverted) {
 
-  /** Compiles an expression, which a leading {@code !} inverts; null if it is invalid. */
+  /**
+   * Compiles a pattern, or returns null if it is invalid. A leading {@code !} inverts the pattern.
+   */
   public static ResourcePattern compile(String text) {
     boolean inverted = text.startsWith("!");
     PosixPattern pattern = PosixPattern.compile(inverted ? text.substring(1) : text, false);
@@ -18,8 +20,9 @@ public record ResourcePattern(PosixPattern pattern, boolean inverted) {
   }
 
   /**
-   * The sub-matches in an id, the whole match first, null where a group took no part; none for an
-   * inverted pattern. Null if the resource is not meant.
+   * Matches a resource id. Returns the whole match followed by the submatches (null for an
+   * unmatched group), an empty list for an inverted pattern, or null if the pattern does not select
+   * the resource.
    */
   public List<String> match(String id) {
     if (inverted) {

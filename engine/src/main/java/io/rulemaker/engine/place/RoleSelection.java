@@ -56,7 +56,10 @@ final class RoleSelection {
     }
   }
 
-  /** CL-30, CL-31. */
+  /**
+   * Computes the instance's promotion priority from its promotion score, locations and colocations
+   * (CL-30, CL-31).
+   */
   private void setPriority(Resource instance) {
     if (Places.currentRole(instance) == Role.STARTED) {
       countAsUnpromoted(instance);
@@ -77,7 +80,7 @@ final class RoleSelection {
     applyColocations(instance);
   }
 
-  /** What is started here is unpromoted; a member that is stopped stays so. */
+  /** Treats the started parts of an instance as unpromoted; stopped members remain stopped. */
   private static void countAsUnpromoted(Resource resource) {
     resource.placement.countAsUnpromoted();
     resource.children().forEach(RoleSelection::countAsUnpromoted);
@@ -111,7 +114,9 @@ final class RoleSelection {
     }
   }
 
-  /** CL-33 step 1. */
+  /**
+   * Adds each instance's non-negative priority to the clone's score for its node (CL-33 step 1).
+   */
   private void addPriorities() {
     NodeTable table = clone.placement.allowed();
     for (Resource instance : clone.instances) {
@@ -130,8 +135,8 @@ final class RoleSelection {
   }
 
   /**
-   * CL-33 step 2: resources that are colocated with the promoted instance influence which one that
-   * is.
+   * Merges the preferences of resources colocated with the promoted role, so that they influence
+   * which instance is promoted (CL-33 step 2).
    */
   private void mergeDependents() {
     List<Colocation> list = ColocationLists.withThis(clone);
@@ -143,7 +148,7 @@ final class RoleSelection {
     }
   }
 
-  /** CL-33 step 4. */
+  /** Returns the instance's final promotion score (CL-33 step 4). */
   private int finalScore(Resource instance) {
     if (!instance.isManaged() && Places.nextRole(instance) == Role.PROMOTED) {
       return Score.INFINITY;
@@ -165,7 +170,7 @@ final class RoleSelection {
     return byRole != 0 ? byRole : order.compare(a, b);
   }
 
-  /** CL-35. */
+  /** Promotes the instance if it is eligible, and otherwise leaves it unpromoted (CL-35). */
   private void chooseRole(Resource instance) {
     int score = finalScores.get(instance);
     Node node = Places.onlyAssigned(instance);
@@ -181,7 +186,7 @@ final class RoleSelection {
     }
   }
 
-  /** Why an instance is not promoted; null if it is. */
+  /** Returns the reason why an instance cannot be promoted, or null if it can. */
   private String whyNot(Resource instance, Node node, int score) {
     if (score < 0) {
       return "score below 0";
@@ -226,7 +231,10 @@ final class RoleSelection {
     return clone.placement.allowed().contains(node) ? null : "node not allowed";
   }
 
-  /** A guest is available only if its container was assigned. */
+  /**
+   * Returns whether the node is available. A guest node also requires that its container is
+   * assigned.
+   */
   private static boolean isAvailable(Node node) {
     return node.available()
         && (!node.isGuest() || node.connection().launcher().placement.assigned() != null);

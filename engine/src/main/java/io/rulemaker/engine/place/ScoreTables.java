@@ -4,7 +4,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.NodeTable;
 import io.rulemaker.engine.model.Resource;
 
-/** Tells a listener the tables of resources as they stand (PL-51, CL-43, BR-24). */
+/** Reports the current score tables of resources to a listener (PL-51, CL-43, BR-24). */
 final class ScoreTables {
   static final String PRIMITIVE = "pcmk__primitive_assign";
   static final String GROUP = "pcmk__group_assign";
@@ -17,7 +17,7 @@ final class ScoreTables {
     this.listener = listener;
   }
 
-  /** One line for each node of a resource's table; none for removed resources. */
+  /** Reports one line for each node in a resource's table. Removed resources are skipped. */
   void of(String phase, Resource resource) {
     if (listener == ScoreListener.NONE || resource.seen.removed()) {
       return;
@@ -30,7 +30,7 @@ final class ScoreTables {
     }
   }
 
-  /** The same for a resource and all below it. */
+  /** Reports the tables of a resource and all its descendants. */
   void ofTree(String phase, Resource resource) {
     if (listener == ScoreListener.NONE || resource.seen.removed()) {
       return;

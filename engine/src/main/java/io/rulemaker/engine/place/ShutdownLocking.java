@@ -12,7 +12,10 @@ import io.rulemaker.engine.value.Score;
 import io.rulemaker.rules.place.ShutdownLock;
 import io.rulemaker.rules.place.ShutdownLockVoid;
 
-/** Locks resources to nodes that were shut down under them, or releases them (K-2 to K-4). */
+/**
+ * Locks resources to the node they were running on when it shut down, and releases these locks (K-2
+ * to K-4).
+ */
 final class ShutdownLocking {
   private final Cluster cluster;
   private final PolicyDemands demands;
@@ -22,7 +25,7 @@ final class ShutdownLocking {
     this.demands = demands;
   }
 
-  /** Forgets a recorded lock, in the CIB too. */
+  /** Releases a recorded lock and clears it from the CIB. */
   void release(ShutdownLockVoid released) {
     Primitive resource = primitive(released.resource());
     Node node = demands.node(ShutdownLock.SOURCE, released.node());
@@ -31,7 +34,7 @@ final class ShutdownLocking {
     }
   }
 
-  /** Bans a resource from every node but the one that it waits for. */
+  /** Bans a resource from every node except the one it is locked to. */
   void lock(ShutdownLock lock) {
     Primitive resource = primitive(lock.resource());
     Node home = demands.node(ShutdownLock.SOURCE, lock.node());
@@ -40,7 +43,7 @@ final class ShutdownLocking {
     }
     Lock recorded = resource.seen.lock();
     if (home.unclean() && (recorded == null || home != recorded.node())) {
-      return; // the loss of a ticket has it fenced by now
+      return; // the node is now being fenced because of a lost ticket
     }
     resource.placement.lock(new Lock(home, lock.since()));
     long limitSeconds = Durations.toSeconds(cluster.options().shutdownLockLimitMs);

@@ -5,14 +5,18 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.NodeTable;
 import io.rulemaker.engine.model.Resource;
 
-/** Tells the recorder what changed in a table; compares only if reasons are recorded. */
+/**
+ * Reports score table changes to the recorder. Tables are compared only while reasons are being
+ * recorded.
+ */
 final class TableChanges {
   private TableChanges() {}
 
   /**
-   * A colocation changed the table of a resource.
+   * Records the changes that a colocation made to a resource's table.
    *
-   * @param wish whether that is what the dependent prefers, and not where the primary is
+   * @param wish true if the change comes from the dependent's preferences, false if from the
+   *     primary's placement
    */
   static void colocated(
       AssignmentRun run, Resource resource, Colocation by, NodeTable before, boolean wish) {
@@ -28,7 +32,9 @@ final class TableChanges {
     }
   }
 
-  /** A copy to compare with later; null if no reasons are recorded. */
+  /**
+   * Returns a copy of the table for later comparison, or null if reasons are not being recorded.
+   */
   static NodeTable before(AssignmentRun run, Resource resource) {
     return run.recording() ? resource.placement.allowed().copy() : null;
   }

@@ -11,7 +11,7 @@ import io.rulemaker.rules.place.TicketConstraint;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads {@code <rsc_ticket>} (T-2): one fact for each primitive that it binds. */
+/** Parses {@code <rsc_ticket>} (T-2) into one fact per affected primitive. */
 final class TicketConstraints {
   private final Cluster cluster;
   private final ConstraintNames names;
@@ -61,8 +61,8 @@ final class TicketConstraints {
   }
 
   /**
-   * What a site does when it loses a ticket must be certain: an absent or mistyped policy falls
-   * back to the least that gives the resource up (T-2).
+   * Parses the loss policy. Behavior on ticket loss must always be defined, so a missing or invalid
+   * policy falls back to the least disruptive one that gives up the constrained role (T-2).
    */
   private LossPolicy lossPolicy(String text, RoleFilter role) {
     return switch (text.toLowerCase(Locale.ROOT)) {

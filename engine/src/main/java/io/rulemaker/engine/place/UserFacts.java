@@ -32,9 +32,9 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says of an observed cluster, in the vocabulary of user policies, what is known of it. */
+/** Converts the state of a cluster to the facts that user policies match. */
 public final class UserFacts {
-  /** Facts that are collected only for rules that match them. */
+  /** The fact types that are collected only if a rule matches them. */
   private static final List<Class<? extends Record>> CONSTRAINTS =
       List.of(
           LocationConstraint.class,
@@ -47,7 +47,9 @@ public final class UserFacts {
 
   private final UserPolicies policies;
 
-  /** Whether built-in rules match these facts, too, and not only the user's. */
+  /**
+   * Whether to collect all facts, because built-in rules consume them in addition to user policies.
+   */
   private final boolean all;
 
   private final boolean observed;
@@ -63,14 +65,14 @@ public final class UserFacts {
     this.failures = observed ? new ResourceFacts(cluster) : null;
   }
 
-  /** The facts of a cluster of which only the configuration was read. */
+  /** Returns the facts of a cluster for which only the configuration has been read. */
   public static List<Object> ofConfiguration(Cluster cluster) {
     return new UserFacts(cluster, cluster.policies, false, false).collect();
   }
 
   /**
-   * The facts of a cluster of which only the configuration was read, with its status as it is
-   * without any policy of the user's.
+   * Returns the facts of a cluster for which only the configuration has been read, plus its status
+   * as observed without any user policies.
    */
   public static List<Object> foreseen(Cluster cluster) {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
@@ -79,12 +81,15 @@ public final class UserFacts {
     return new UserFacts(seen, cluster.policies, false, true).collect();
   }
 
-  /** The facts of a cluster whose configuration and status were read. */
+  /** Returns the facts of a cluster whose configuration and status have been read. */
   public static List<Object> of(Cluster cluster) {
     return new UserFacts(cluster, cluster.policies, false, true).collect();
   }
 
-  /** The same without constraints: for rules about places, which have those anyway. */
+  /**
+   * Returns the configuration and status facts without constraints, for placement rules, which
+   * receive the constraints separately.
+   */
   public static List<Object> withoutConstraints(Cluster cluster) {
     return new UserFacts(cluster, cluster.policies, true, true).collectCommon();
   }
@@ -116,7 +121,7 @@ public final class UserFacts {
     facts.addAll(tickets(cluster));
   }
 
-  /** The tickets that the cluster knows. */
+  /** Returns the state of all known tickets. */
   public static List<TicketState> tickets(Cluster cluster) {
     return cluster.tickets.values().stream()
         .map(ticket -> new TicketState(ticket.id(), ticket.granted(), ticket.standby()))
@@ -134,7 +139,7 @@ public final class UserFacts {
     }
   }
 
-  /** How a node is. */
+  /** Returns the fact that describes a node's state. */
   static ClusterNode node(Node node) {
     return new ClusterNode(
         node.name,

@@ -1,19 +1,19 @@
 /**
- * Where resources go: constraints, scores, assignment, promotion (chapters 03, 04, 05 §4-5).
+ * Resource placement: constraints, scores, assignment and promotion (chapters 03, 04, 05 §4-5).
  *
  * <pre>
  * Constraints ── facts ─► policies ─► PolicyDemands ─► locations, colocations     (phase 8)
  * NodeCriteria ─ facts ─► policies ─► tables: locks, stickiness, bans       (phase 9)
  * ImplicitColocations ── shapes ─► policies                                 (phase 10)
  * Assignment ─► AssignmentRun ─► Primitive-, Group-, Clone-, BundleAssignment   (phase 12)
- *                 ├ ColocationLists, PreferenceMerge: what dependents prefer
- *                 ├ ColocationEffects, …AsPrimary: what the primary's place means
- *                 ├ NodeChoice, NodeOrder, CapacityBans: which node
+ *                 ├ ColocationLists, PreferenceMerge: preferences of dependents
+ *                 ├ ColocationEffects, …AsPrimary: effects of the primary's placement
+ *                 ├ NodeChoice, NodeOrder, CapacityBans: node selection
  *                 └ InstancePlacement, InstanceOrder, RoleSelection: instances and roles
  * </pre>
  *
- * A resource's table ({@link io.rulemaker.engine.model.NodeTable}) is state: merges and trials
- * replace it by copies, everything else changes it in place. {@link
- * io.rulemaker.engine.model.PlacementRecorder} is told why.
+ * A resource's score table ({@link io.rulemaker.engine.model.NodeTable}) is mutable state. Merges
+ * and tentative assignments replace it with a copy; everything else modifies it in place. The
+ * reason for each change is reported to {@link io.rulemaker.engine.model.PlacementRecorder}.
  */
 package io.rulemaker.engine.place;

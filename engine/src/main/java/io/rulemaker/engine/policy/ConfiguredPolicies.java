@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The operator's policies in the replicated configuration, with which every member decides: {@code
- * <policies><policy id="NAME.drl" text="…"/></policies>}. Those in shadow mode are there as {@code
- * <shadow name="NAME.drl" text="…"/>}: they decide beside the others, without effect.
+ * User policies stored in the replicated configuration, so that every member schedules with the
+ * same ones: {@code <policies><policy id="NAME.drl" text="…"/></policies>}. Policies in shadow mode
+ * are stored as {@code <shadow name="NAME.drl" text="…"/>}; they are evaluated alongside the active
+ * ones but have no effect.
  */
 public final class ConfiguredPolicies {
   private static final String SECTION = "policies";
@@ -20,40 +21,46 @@ public final class ConfiguredPolicies {
   private static final String SHADOW = "shadow";
   private static final String TEXT = "text";
 
-  /** Names a policy in shadow mode: its id would be that of the policy in force. */
+  /**
+   * The attribute that names a shadow policy. Using {@code id} would collide with the active policy
+   * of the same name.
+   */
   private static final String SHADOW_NAME = "name";
 
-  /** Valid names: each member stores a policy in a file of that name. */
+  /** The pattern of valid policy names. Each member uses the name as a file name. */
   private static final String NAME = "[^/\\p{Cntrl}]{1,100}";
 
   private ConfiguredPolicies() {}
 
   /**
-   * The policies of a document, in its order.
+   * Returns the active policies of a CIB in their configured order.
    *
-   * @param cib the whole document; null if there is none
+   * @param cib the whole CIB, or null
    */
   public static List<PolicySource> of(Element cib) {
     return cib == null ? List.of() : in(cib.child("configuration"));
   }
 
   /**
-   * The policies of a configuration, in its order.
+   * Returns the active policies of a configuration in their configured order.
    *
-   * @param configuration null if there is none
+   * @param configuration the configuration element, or null
    */
   public static List<PolicySource> in(Element configuration) {
     Element section = configuration == null ? null : configuration.child(SECTION);
     return all(section, POLICY);
   }
 
-  /** The policies of a document that are in shadow mode. */
+  /** Returns the shadow policies of a CIB. */
   public static List<PolicySource> shadows(Element cib) {
     Element configuration = cib == null ? null : cib.child("configuration");
     return all(configuration == null ? null : configuration.child(SECTION), SHADOW);
   }
 
-  /** Returns the policies in force, replaced by those with the same name in shadow mode. */
+  /**
+   * Returns the shadow policies plus the active policies that no shadow policy of the same name
+   * replaces.
+   */
   public static List<PolicySource> promoted(
       List<PolicySource> inForce, List<PolicySource> shadows) {
     List<PolicySource> all = new ArrayList<>(shadows);
@@ -72,7 +79,7 @@ public final class ConfiguredPolicies {
         .toList();
   }
 
-  /** Returns the section of a configuration for these policies. */
+  /** Builds the configuration section that contains the given policies. */
   public static Element section(List<PolicySource> policies) {
     Element configuration = new Element("configuration");
     policies.forEach(policy -> put(configuration, policy));
@@ -80,11 +87,11 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Returns the policies of a new configuration if they have to be checked.
+   * Returns the policies section of a new configuration if it needs validation.
    *
-   * @param former the configuration that is replaced: its policies are not checked again, so that a
-   *     newer version of this program that refuses them does not prevent other changes
-   * @return null if there are none, or they did not change
+   * @param former the configuration being replaced. Unchanged policies are not validated again, so
+   *     a newer version of this program that rejects them does not block other changes.
+   * @return the section, or null if it has no policies or they are unchanged
    */
   public static Element changed(Element former, Element configuration) {
     Element section = configuration.child(SECTION);
@@ -96,11 +103,11 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Returns why this program cannot use policies.
+   * Validates the policies in a configuration section.
    *
-   * @param section the section of a configuration
-   * @param own the policies in files of this node
-   * @return one line; empty if it can
+   * @param section the policies section
+   * @param own the policies from local files on this node
+   * @return a one-line error message, or empty if the policies are valid
    */
   public static Optional<String> problem(Element section, List<PolicySource> own) {
     for (Element policy : section.children()) {
@@ -125,12 +132,12 @@ public final class ConfiguredPolicies {
     }
   }
 
-  /** Adds a policy to a configuration, or replaces the one with its name. */
+  /** Adds a policy to a configuration, replacing any policy with the same name. */
   public static void put(Element configuration, PolicySource policy) {
     put(configuration, POLICY, policy);
   }
 
-  /** Adds a policy in shadow mode; the one in force stays. */
+  /** Adds a policy in shadow mode. The active policy is not affected. */
   public static void putShadow(Element configuration, PolicySource policy) {
     put(configuration, SHADOW, policy);
   }
@@ -142,12 +149,12 @@ public final class ConfiguredPolicies {
     target.set(key(target), policy.file()).set(TEXT, policy.text());
   }
 
-  /** Removes a policy from a configuration; returns whether it was there. */
+  /** Removes a policy from a configuration and returns whether it existed. */
   public static boolean remove(Element configuration, String name) {
     return remove(configuration, POLICY, name);
   }
 
-  /** Removes a policy in shadow mode; returns whether it was there. */
+  /** Removes a shadow policy and returns whether it existed. */
   public static boolean removeShadow(Element configuration, String name) {
     return remove(configuration, SHADOW, name);
   }
@@ -176,10 +183,10 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Keeps policies and integrations that a new configuration does not mention: texts of crmsh and
-   * documents of other programs cannot.
+   * Carries over the policies and integrations sections if the new configuration omits them,
+   * because crmsh text and CIBs from other programs cannot express them.
    *
-   * @param former the configuration that is replaced
+   * @param former the configuration being replaced
    */
   public static void keep(Element former, Element configuration) {
     for (String name : List.of(SECTION, Integration.SECTION)) {

@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Runs the operator's policies at two points of a decision: after the configuration was read, and
- * after the status was. Their conclusions are sorted by content before they take effect, so that
- * the order of rules and facts does not matter.
+ * Runs user policies at two points in a scheduler run: after reading the configuration and after
+ * reading the status. Conclusions are sorted by content before they are applied, so the order of
+ * rules and facts does not matter.
  */
 public final class UserPolicyRun {
   private final Cluster cluster;
@@ -55,7 +55,7 @@ public final class UserPolicyRun {
     run.each(OnFailDemand.class, run::applyOnFail);
   }
 
-  /** Applies the demands for fencing, and keeps the others for later phases. */
+  /** Applies the conclusions about fencing and stores the others for later phases. */
   public static void afterStatus(Cluster cluster) {
     if (cluster.policies.user().isEmpty()) {
       return;
@@ -116,8 +116,9 @@ public final class UserPolicyRun {
   }
 
   /**
-   * Fences the nodes that policies demand, but never so many that no majority is left: a rule
-   * without a necessary condition would otherwise reset the whole cluster.
+   * Requests the fencing that policies demand, unless it would remove a majority or half of the
+   * online nodes; one node is always allowed. Without this limit, a rule with a missing condition
+   * could reset the whole cluster.
    */
   private void applyFencing() {
     Set<String> up =

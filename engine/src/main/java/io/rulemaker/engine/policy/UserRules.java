@@ -5,15 +5,15 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.StandingPolicies;
 
 /**
- * The operator's rules for the two points of a decision at which they run. They can be kept for the
- * next decision with the same policies, so that only changes are matched again.
+ * The user rules for the two points at which they run during scheduling. An instance can be reused
+ * for the next scheduler run with the same policies, so that only changed facts are matched again.
  */
 public final class UserRules {
   private final PolicySet policies;
   private StandingPolicies afterConfiguration;
   private StandingPolicies afterStatus;
 
-  /** Makes rules that have not run yet. */
+  /** Creates an instance whose rules have not run yet. */
   public UserRules(PolicySet policies) {
     this.policies = policies;
   }

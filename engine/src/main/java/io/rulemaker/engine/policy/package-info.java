@@ -1,2 +1,2 @@
-/** Runs operators' policies: collects their facts and applies their conclusions. */
+/** Runs user policies: collects their facts and applies their conclusions. */
 package io.rulemaker.engine.policy;

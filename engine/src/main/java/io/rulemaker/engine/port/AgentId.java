@@ -13,7 +13,10 @@ public record AgentId(String standard, String provider, String type) {
     Require.present(type, "type");
   }
 
-  /** Whether there can be such an agent: of a known class, with a provider where one is needed. */
+  /**
+   * Returns whether the id is valid: its class is known and it has a provider if the class requires
+   * one.
+   */
   public boolean isPossible() {
     return switch (standard) {
       case "ocf" -> provider != null;
@@ -22,15 +25,15 @@ public record AgentId(String standard, String provider, String type) {
     };
   }
 
-  /** Whether it drives a fence device. */
+  /** Returns whether this is a fence agent. */
   public boolean isFenceDevice() {
     return standard.equals("stonith");
   }
 
   /**
-   * Reads {@code ocf:heartbeat:IPaddr2} or {@code lsb:nmb}.
+   * Parses an agent id such as {@code ocf:heartbeat:IPaddr2} or {@code lsb:nmb}.
    *
-   * @throws IllegalArgumentException with a message for the user if the parts do not fit
+   * @throws IllegalArgumentException with a user-facing message if the text is malformed
    */
   public static AgentId parse(String text) {
     String[] parts = text.split(":", -1);

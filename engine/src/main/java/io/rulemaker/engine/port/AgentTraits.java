@@ -3,11 +3,11 @@ package io.rulemaker.engine.port;
 import java.util.List;
 
 /**
- * What an agent's metadata say about its parameters, as far as history records it (L-25).
+ * The parameter properties from an agent's metadata that the operation history records (L-25).
  *
- * @param restarting names of the parameters whose change needs a restart; null if the agent cannot
- *     reload, so that every change does
- * @param secret names of the parameters that must not be shown
+ * @param restarting the parameters whose change requires a restart; null if the agent cannot
+ *     reload, so that every change requires one
+ * @param secret the parameters whose values must not be displayed
  */
 public record AgentTraits(List<String> restarting, List<String> secret) {
   public AgentTraits {

@@ -4,10 +4,12 @@ package io.rulemaker.engine.port;
 @FunctionalInterface
 public interface Clock {
 
-  /** Now, in ms since the epoch. */
+  /** Returns the current time in milliseconds since the epoch. */
   long nowMs();
 
-  /** Now, in whole seconds since the epoch, as the status section records it. */
+  /**
+   * Returns the current time in whole seconds since the epoch, as recorded in the status section.
+   */
   default long nowSeconds() {
     return Math.floorDiv(nowMs(), 1000L);
   }

@@ -4,67 +4,84 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The link to the other nodes: views and messages. It authenticates and encrypts. Messages of one
- * sender arrive in order; some may be lost, and nodes may see different views.
+ * The authenticated, encrypted transport to the other nodes. It delivers membership views and
+ * messages. Messages from one sender arrive in order but may be lost, and nodes may see different
+ * views.
  */
 public interface ClusterLink extends AutoCloseable {
 
-  /** Takes views and messages, in order, on one thread. */
+  /** Receives views and messages, in order and on a single thread. */
   interface Listener {
-    /** Takes a new view. The first one comes soon after {@link #open}. */
+    /** Called with each new view. The first view arrives shortly after {@link #open}. */
     void viewed(ClusterView view);
 
-    /** A message arrived; this member's own broadcasts arrive too. */
+    /** Called for each received message, including this member's own broadcasts. */
     void received(String sender, Message message);
 
-    /** The bus refuses messages of this leader, because another member leads, or none does. */
+    /**
+     * Called when the bus rejects this leader's messages because another member is the leader, or
+     * there is no leader.
+     */
     default void outranked(String why) {}
 
-    /** The links to the members in touch, where members have several addresses each. */
+    /**
+     * Called with the state of the links to connected members, if members have several addresses
+     * each.
+     */
     default void linked(List<PeerLink> links) {}
   }
 
   /**
-   * Joins the other nodes.
+   * Connects to the other nodes.
    *
-   * @throws LinkException if this can never work: address in use, unreadable key …
+   * @throws LinkException on a permanent failure, such as an address in use or an unreadable key
    */
   void open(Listener listener) throws LinkException;
 
-  /** Sends to one node, itself included; dropped if it is not in touch. Never blocks long. */
+  /**
+   * Sends a message to one node, which may be this one. The message is dropped if the node is not
+   * connected. Never blocks for long.
+   */
   void send(String member, Message message);
 
-  /** Sends to all nodes of the view, this one included. */
+  /** Sends a message to all nodes in the view, including this one. */
   void broadcast(Message message);
 
   /**
-   * Sets the members, to which the link connects, and whose messages it takes. Does not block.
+   * Sets the members to connect to and accept messages from. Does not block.
    *
-   * @param members the addresses of each, {@code host:port} for each link, by name
+   * @param members the addresses by member name, one {@code host:port} per link
    */
   default void know(Map<String, List<String>> members) {}
 
-  /** Sets how long a node may be silent before it leaves the view, in ms. Does not block. */
+  /**
+   * Sets how long a node may be unresponsive before it is removed from the view, in ms. Does not
+   * block.
+   */
   default void setFailureTimeout(int ms) {}
 
-  /** Sets whether this member leads. Some buses refuse an earlier leader from then on. */
+  /**
+   * Sets whether this member is the leader. From then on, some buses reject messages from earlier
+   * leaders.
+   */
   default void lead(boolean leads) {}
 
   /**
-   * Runs an order of this leader on its own node, as soon as the bus has confirmed that it still
-   * leads; never if it does not. A bus that cannot tell runs it at once.
+   * Runs one of this leader's actions on the local node once the bus confirms that this member is
+   * still the leader; otherwise the action never runs. A bus that cannot confirm leadership runs it
+   * immediately.
    *
-   * @param act called on any thread, in the order of calls; does not block
+   * @param act may be called on any thread, in submission order; must not block
    */
   default void confirm(Runnable act) {
     act.run();
   }
 
-  /** Leaves in order: the other nodes get a view without this one at once. */
+  /** Disconnects gracefully, so that the other nodes immediately get a view without this node. */
   @Override
   void close();
 
-  /** The link failed. The message is one line for the operator. */
+  /** A transport failure. The message is a single line for the operator. */
   final class LinkException extends Exception {
     private static final long serialVersionUID = 1L;
 

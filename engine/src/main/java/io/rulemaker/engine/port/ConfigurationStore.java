@@ -2,24 +2,24 @@ package io.rulemaker.engine.port;
 
 import java.util.Optional;
 
-/** Stores on this node what a member may not forget (L-10). */
+/** Local persistent storage for a member's durable state (L-10). */
 public interface ConfigurationStore {
 
   /**
-   * The newest copy that is whole; empty if there never was one.
+   * Returns the newest intact copy, or empty if none was ever stored.
    *
-   * @throws StoreException if copies exist, but none of them is whole
+   * @throws StoreException if copies exist but all are corrupt
    */
   Optional<MemberDocument> load() throws StoreException;
 
   /**
-   * Stores a document. When this returns, the document survives a loss of power.
+   * Persists the member's state. When this method returns, the state survives a power failure.
    *
-   * @throws StoreException if it cannot be written; the earlier copy is still whole then
+   * @throws StoreException if the write fails; the previous copy remains intact
    */
   void store(MemberDocument document) throws StoreException;
 
-  /** The disk failed. The message is one line for the operator. */
+  /** A storage failure. The message is a single line for the operator. */
   final class StoreException extends Exception {
     private static final long serialVersionUID = 1L;
 

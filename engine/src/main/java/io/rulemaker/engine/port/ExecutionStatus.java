@@ -1,6 +1,6 @@
 package io.rulemaker.engine.port;
 
-/** How an operation ended, apart from what the agent returned (L-21). */
+/** The execution status of an operation, as distinct from the agent's exit code (L-21). */
 public enum ExecutionStatus {
   PENDING(-1),
   DONE(0),
@@ -18,14 +18,14 @@ public enum ExecutionStatus {
 
   private static final ExecutionStatus[] ALL = values();
 
-  /** The number by which the status section records it ({@code op-status}). */
+  /** The numeric code recorded in the status section ({@code op-status}). */
   public final int code;
 
   ExecutionStatus(int code) {
     this.code = code;
   }
 
-  /** The status with that number; null if there is none. */
+  /** Returns the status with the given code, or null if there is none. */
   public static ExecutionStatus ofCode(int code) {
     return code < PENDING.code || code > NO_SECRETS.code ? null : ALL[code - PENDING.code];
   }

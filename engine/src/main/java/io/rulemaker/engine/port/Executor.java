@@ -2,14 +2,15 @@ package io.rulemaker.engine.port;
 
 import java.util.function.Consumer;
 
-/** Performs operations of agents on this node. */
+/** Executes agent operations on the local node. */
 public interface Executor {
 
   /**
-   * Performs an operation once; intervals are the caller's business.
+   * Executes an operation once. The caller is responsible for repeating recurring operations.
    *
-   * @param whenDone takes the result, exactly once, perhaps on another thread and perhaps before
-   *     this call returns. Failure to run the agent is a result too, never an exception.
+   * @param whenDone called exactly once with the result, possibly on another thread and possibly
+   *     before this method returns. A failure to run the agent is reported as a result, never as an
+   *     exception.
    */
   void perform(OperationRequest request, Consumer<OperationResult> whenDone);
 }

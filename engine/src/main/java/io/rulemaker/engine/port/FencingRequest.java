@@ -5,14 +5,14 @@ import java.util.List;
 /**
  * A request to fence or unfence a node (L-18).
  *
- * @param target name of the node
+ * @param target the name of the node
  * @param action {@code off}, {@code reboot} or {@code on}
- * @param timeoutMs for the whole request, in ms, delays not counted
- * @param delayMs to wait first, in ms; -1 switches off the delays of the devices too (L-30)
- * @param watchdogMs after which time the target is sure to have been reset by its own watchdog, in
- *     ms; 0 if that cannot be relied on (L-32)
- * @param devices for {@code on}: the devices that remain after another node did its part; empty for
- *     all devices
+ * @param timeoutMs the timeout for the whole request, excluding delays, in ms
+ * @param delayMs the initial delay in ms; -1 also disables the delays of the devices (L-30)
+ * @param watchdogMs the time after which the target is guaranteed to have been reset by its own
+ *     watchdog, in ms; 0 if the watchdog cannot be relied on (L-32)
+ * @param devices for {@code on}: the devices that remain after another node has run its share;
+ *     empty for all devices
  */
 public record FencingRequest(
     String target,
@@ -33,12 +33,12 @@ public record FencingRequest(
     this(target, action, timeoutMs, delayMs, watchdogMs, List.of());
   }
 
-  /** Returns this request, limited to some devices. */
+  /** Returns a copy of this request that is limited to the given devices. */
   public FencingRequest limitedTo(List<String> remaining) {
     return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, remaining);
   }
 
-  /** Whether it lets a node in again, and does not take it down. */
+  /** Returns whether this is an unfencing request. */
   public boolean unfences() {
     return action.equals("on");
   }

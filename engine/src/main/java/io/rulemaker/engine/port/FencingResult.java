@@ -3,16 +3,16 @@ package io.rulemaker.engine.port;
 import java.util.List;
 
 /**
- * The result of a fencing.
+ * The result of a fencing operation.
  *
- * @param outcome what is certain about the target now
- * @param reason for people, one line; empty for none
- * @param device the device that did it, or that was tried last; null if there was none
- * @param remaining after a failure: the devices that another node has to run. For {@code off} and
- *     {@code reboot} these are devices whose action runs only on the target
+ * @param outcome what is now known about the target
+ * @param reason a one-line, human-readable explanation; empty if there is none
+ * @param device the device that succeeded or was tried last; null if there was none
+ * @param remaining after a failure, the devices that another node has to run. For {@code off} and
+ *     {@code reboot}, these are devices whose action runs only on the target
  */
 public record FencingResult(Outcome outcome, String reason, String device, List<String> remaining) {
-  /** The device that stands for the target's own watchdog (L-32). */
+  /** The name of the pseudo-device for the target's own watchdog (L-32). */
   public static final String WATCHDOG = "watchdog";
 
   public FencingResult {
@@ -21,29 +21,35 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     remaining = remaining == null ? List.of() : List.copyOf(remaining);
   }
 
-  /** Creates a result that leaves nothing to other nodes. */
+  /** Creates a result with no remaining devices for other nodes to run. */
   public FencingResult(Outcome outcome, String reason, String device) {
     this(outcome, reason, device, List.of());
   }
 
-  /** What is certain about the target. */
+  /** The outcome of fencing, which determines what is known about the target. */
   public enum Outcome {
-    /** The action was carried out: a target of {@code off} or {@code reboot} runs nothing now. */
+    /** The action succeeded. After {@code off} or {@code reboot}, the target runs no resources. */
     DONE,
-    /** A device failed: nothing is certain. */
+    /** A device failed. The target's state is unknown. */
     FAILED,
-    /** No device can fence the target: nothing is certain, and trying again will not help. */
+    /** No device can fence the target. Its state is unknown, and retrying will not help. */
     NO_DEVICE,
-    /** It was not tried, as it would not help: nothing is certain, and the operator has to act. */
+    /**
+     * Fencing was not attempted because it would not help. The target's state is unknown, and the
+     * operator must intervene.
+     */
     HELD
   }
 
-  /** Whether this relies on the target's watchdog, which needs that no leader counts on it. */
+  /**
+   * Returns whether this result relies on the target's watchdog, which is safe only if no leader
+   * still relies on the target.
+   */
   public boolean byWatchdog() {
     return WATCHDOG.equals(device);
   }
 
-  /** Whether the action was carried out. */
+  /** Returns whether the action succeeded. */
   public boolean succeeded() {
     return outcome == Outcome.DONE;
   }

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.port;
 
 /**
- * A message on the bus: an event for the controller, an effect for the node that carries it out, or
- * news. Messages are immutable records.
+ * A message on the bus: an event for the controller, an effect for a node to execute, or a
+ * notification. Messages are immutable records.
  */
 public interface Message {}

@@ -4,19 +4,20 @@ import io.rulemaker.engine.value.Task;
 import java.util.Map;
 
 /**
- * One operation of an agent.
+ * A request to execute one agent operation.
  *
- * @param resource the instance's id, with {@code :n} for an instance of a unique clone
- * @param agent which agent
+ * @param resource the instance id, with {@code :n} for an instance of a unique clone
+ * @param agent the agent to call
  * @param task {@code start}, {@code stop}, {@code monitor} …
- * @param intervalMs between repetitions, in ms; 0 for an operation that is done once
- * @param node where
- * @param parameters of the agent, and of the operation such as {@code OCF_CHECK_LEVEL}
- * @param meta meta-attributes of the operation, named as in a transition graph but without the
- *     prefix {@code CRM_meta_}: {@code timeout}, {@code interval}, {@code on_node}, {@code
+ * @param intervalMs the repeat interval in ms; 0 for a non-recurring operation
+ * @param node the node on which the operation runs
+ * @param parameters the agent's parameters and those of the operation, such as {@code
+ *     OCF_CHECK_LEVEL}
+ * @param meta the operation's meta-attributes, named as in a transition graph but without the
+ *     {@code CRM_meta_} prefix: {@code timeout}, {@code interval}, {@code on_node}, {@code
  *     notify_*}
- * @param timeoutMs after which the agent is killed, in ms
- * @param startDelayMs to wait before the agent is called, in ms
+ * @param timeoutMs the time after which the agent is killed, in ms
+ * @param startDelayMs the delay before the agent is called, in ms
  */
 public record OperationRequest(
     String resource,
@@ -30,15 +31,15 @@ public record OperationRequest(
     long startDelayMs) {
 
   /**
-   * The meta-attribute of a recurring operation of which all failures are reported, not only the
+   * The meta-attribute that makes a recurring operation report every failure instead of only the
    * first.
    */
   public static final String REPORT_FAILURES = "report_failures";
 
-  /** The default time limit of an operation, in ms (L-24). */
+  /** The default operation timeout in ms (L-24). */
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
-  /** Whether an exit code is not the one that this operation should return. */
+  /** Returns whether the exit code differs from the one expected for this operation. */
   public boolean failsWith(int exitCode) {
     String expected = meta.getOrDefault("op_target_rc", "0"); // an operator may configure any text
     return exitCode != (expected.matches("\\d{1,9}") ? Integer.parseInt(expected) : 0);
@@ -54,44 +55,47 @@ public record OperationRequest(
     meta = Require.all(meta, "meta");
   }
 
-  /** {@code RSC_TASK_INTERVALMS}, the name of the operation in history and graph. */
+  /**
+   * Returns {@code RSC_TASK_INTERVALMS}, the operation's key in the history and the transition
+   * graph.
+   */
   public String key() {
     return resource + "_" + task + "_" + intervalMs;
   }
 
-  /** The same operation for another agent, or with other parameters or meta-attributes. */
+  /** Returns a copy with the given agent, parameters and meta-attributes. */
   public OperationRequest with(
       AgentId other, Map<String, String> parameters, Map<String, String> meta) {
     return new OperationRequest(
         resource, other, task, intervalMs, node, parameters, meta, timeoutMs, startDelayMs);
   }
 
-  /** Another task that is done once, with the same parameters. */
+  /** Returns a non-recurring request for another task with the same parameters. */
   public OperationRequest withTask(String other) {
     return new OperationRequest(resource, agent, other, 0, node, parameters, meta, timeoutMs, 0);
   }
 
-  /** Whether another one is for the same agent with the same parameters. */
+  /** Returns whether the other request has the same agent and parameters. */
   public boolean isFor(OperationRequest other) {
     return agent.equals(other.agent) && parameters.equals(other.parameters);
   }
 
-  /** The type of its task; {@link Task#OTHER} for tasks that only the agent understands. */
+  /** Returns the task type, or {@link Task#OTHER} for an agent-specific task. */
   public Task type() {
     return Task.of(task);
   }
 
-  /** Whether it is the given task. */
+  /** Returns whether this request is for the given task. */
   public boolean is(Task wanted) {
     return type() == wanted;
   }
 
-  /** Whether it checks whether a resource runs. */
+  /** Returns whether this is a probe, that is, a non-recurring monitor. */
   public boolean probes() {
     return is(Task.MONITOR) && !recurring();
   }
 
-  /** Whether it repeats. */
+  /** Returns whether this is a recurring operation. */
   public boolean recurring() {
     return intervalMs > 0;
   }

@@ -1,14 +1,14 @@
 package io.rulemaker.engine.port;
 
 /**
- * The result of an operation, without judgement.
+ * The raw result of an operation, not yet classified as success or failure.
  *
- * @param exitCode what the agent returned, in OCF terms ({@link ExitCode})
- * @param status how the execution ended
- * @param exitReason the agent's own explanation, one line; empty for none
- * @param output what the agent printed, bounded; for people, and for {@code meta-data}
- * @param execTimeMs how long it ran, in ms
- * @param traits what the agent's metadata say about its parameters; null if unknown
+ * @param exitCode the agent's exit code as an OCF code ({@link ExitCode})
+ * @param status the execution status
+ * @param exitReason the agent's own one-line explanation; empty if there is none
+ * @param output the agent's output, limited in size; used for display and for {@code meta-data}
+ * @param execTimeMs the execution time in ms
+ * @param traits the parameter properties from the agent's metadata; null if unknown
  */
 public record OperationResult(
     int exitCode,
@@ -29,7 +29,7 @@ public record OperationResult(
     this(exitCode, status, exitReason, output, execTimeMs, null);
   }
 
-  /** Creates the result of an agent that ran to its end. */
+  /** Creates the result of an agent that ran to completion. */
   public static OperationResult done(int exitCode) {
     return new OperationResult(exitCode, ExecutionStatus.DONE, "", "", 0);
   }
@@ -39,22 +39,24 @@ public record OperationResult(
     return new OperationResult(exitCode, status, exitReason, "", 0);
   }
 
-  /** Creates the result of an order that no node ever got, so that nothing changed. */
+  /**
+   * Creates the result of an action that was never delivered to a node and therefore had no effect.
+   */
   public static OperationResult untold(String why) {
     return failed(ExitCode.UNKNOWN, ExecutionStatus.INVALID, why);
   }
 
-  /** Whether no node ever got the order. */
+  /** Returns whether the action was never delivered to a node. */
   public boolean wasUntold() {
     return status == ExecutionStatus.INVALID && exitCode == ExitCode.UNKNOWN;
   }
 
-  /** The same after another time. */
+  /** Returns a copy with the given execution time. */
   public OperationResult after(long ms) {
     return new OperationResult(exitCode, status, exitReason, output, ms, traits);
   }
 
-  /** The same with what the agent says of its parameters. */
+  /** Returns a copy with the given agent traits. */
   public OperationResult withTraits(AgentTraits known) {
     return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known);
   }

@@ -6,24 +6,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the fields of records. Their values come from outside: other versions, programs, agents,
- * attackers. A bad value is refused when the record is created, with one line that names the field.
- * So the code that gets a record can rely on it.
+ * Validates record fields. Their values are untrusted: they come from other versions, other
+ * programs, agents or attackers. An invalid value is rejected when the record is created, with a
+ * one-line message that names the field, so code that receives a record can rely on it.
  */
 public final class Require {
   /**
-   * The longest text that can be passed to a process, in bytes: Linux takes 128 KiB for one string
-   * of the environment, name and end included.
+   * The maximum length in bytes of a string passed to a process. Linux allows 128 KiB per
+   * environment string, including the name and terminator.
    */
   public static final int PROCESS_TEXT_BYTES = (128 << 10) - 1024;
 
-  /** No cluster reaches this epoch: one election every second would take thousands of years. */
+  /**
+   * An upper bound that no cluster reaches: at one election per second it would take thousands of
+   * years.
+   */
   private static final long HIGHEST_EPOCH = 1L << 50;
 
-  /** The longest name, in characters. */
+  /** The maximum length of a name, in characters. */
   private static final int NAME_CHARACTERS = 1024;
 
-  /** A field has a bad value. The message is one line for its author. */
+  /**
+   * Thrown if a field has an invalid value. The message is a single line for whoever supplied the
+   * value.
+   */
   public static final class NotMet extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -42,7 +48,7 @@ public final class Require {
     return value;
   }
 
-  /** Requires a name, such as that of a node: one line that is not blank. */
+  /** Requires a valid name, such as a node name: a single non-blank line. */
   public static String name(String value, String field) {
     present(value, field);
     if (value.isBlank()
@@ -59,7 +65,7 @@ public final class Require {
     return value == null ? null : name(value, field);
   }
 
-  /** Requires a text that fits into the environment of a process, or null. */
+  /** Requires null or a string that fits into the environment of a process. */
   public static String textOrNull(String value, String field) {
     if (value != null && !fitsProcess(value)) {
       throw new NotMet(
@@ -73,7 +79,7 @@ public final class Require {
     return value;
   }
 
-  /** Whether a text can be passed to a process. */
+  /** Returns whether a string is short enough to be passed to a process. */
   public static boolean fitsProcess(String text) {
     return text.length() <= PROCESS_TEXT_BYTES / 3
         || text.getBytes(StandardCharsets.UTF_8).length <= PROCESS_TEXT_BYTES;
@@ -87,7 +93,10 @@ public final class Require {
     return value;
   }
 
-  /** Requires an epoch that a cluster can reach; above a higher one no claim would be possible. */
+  /**
+   * Requires an epoch that a cluster can reach. An excessive value would leave no higher epoch for
+   * future elections.
+   */
   public static long epoch(long value, String field) {
     if (value > HIGHEST_EPOCH) {
       throw new NotMet(field + " [" + value + "] is no epoch that a cluster can reach");
@@ -95,7 +104,7 @@ public final class Require {
     return notNegative(value, field);
   }
 
-  /** Requires a CIB with a configuration; a leader could do nothing with another one. */
+  /** Requires a CIB that has a configuration section, without which a leader cannot use it. */
   public static Element document(Element value, String field) {
     if (!present(value, field).is("cib") || value.child("configuration") == null) {
       throw new NotMet(field + " is no <cib> with a <configuration>");
@@ -109,7 +118,10 @@ public final class Require {
     return List.copyOf(values);
   }
 
-  /** The same, but null gives an empty list, since an older version sends none. */
+  /**
+   * Returns an immutable copy of a list, or an empty list for null, because older versions omit the
+   * field.
+   */
   public static <T> List<T> allOrNone(List<T> values, String field) {
     return values == null ? List.of() : all(values, field);
   }
@@ -125,7 +137,7 @@ public final class Require {
     return Map.copyOf(values);
   }
 
-  /** The beginning of a text, for messages. */
+  /** Truncates a string and replaces its control characters, for use in error messages. */
   private static String shown(String text) {
     String line = text.replaceAll("\\p{Cntrl}", "?");
     return line.length() > 60 ? line.substring(0, 60) + "…" : line;

@@ -1,13 +1,14 @@
 package io.rulemaker.engine.port;
 
 /**
- * Identifies an action of a transition (L-14). History refers by it to the action that asked for an
- * operation (ST-23, ST-25).
+ * Identifies an action in a transition (L-14). The history uses it to link an operation to the
+ * action that requested it (ST-23, ST-25).
  *
- * @param action number of the action in its graph
- * @param transition number of the transition; -1 for an operation that no transition asked for
+ * @param action the number of the action in its graph
+ * @param transition the transition number; -1 for an operation that no transition requested
  * @param targetRc the return code that counts as success
- * @param controller identity of the controller that decided, a UUID in a live cluster
+ * @param controller the id of the controller that scheduled the transition; a UUID in a live
+ *     cluster
  */
 public record TransitionKey(int action, long transition, int targetRc, String controller) {
   private static final int UNREADABLE = -1;
@@ -16,7 +17,10 @@ public record TransitionKey(int action, long transition, int targetRc, String co
     Require.present(controller, "controller");
   }
 
-  /** Reads a key from the end of a {@code transition-magic}, {@code STATUS:RC;KEY}; or null. */
+  /**
+   * Parses the key from a {@code transition-magic} value ({@code STATUS:RC;KEY}). Returns null if
+   * the value is malformed.
+   */
   public static TransitionKey ofMagic(String magic) {
     int semicolon = magic == null ? -1 : magic.indexOf(';');
     String[] parts = semicolon < 0 ? new String[0] : magic.substring(semicolon + 1).split(":", 4);
@@ -34,7 +38,10 @@ public record TransitionKey(int action, long transition, int targetRc, String co
     }
   }
 
-  /** Reads only the expected return code, without making a key; -1 if it cannot be read. */
+  /**
+   * Parses only the expected return code, without allocating a key. Returns -1 if the text is
+   * malformed.
+   */
   public static int targetRc(String text) {
     if (text == null) {
       return UNREADABLE;
@@ -52,7 +59,7 @@ public record TransitionKey(int action, long transition, int targetRc, String co
     }
   }
 
-  /** As recorded in history: {@code ACTION:TRANSITION:TARGET_RC:UUID}. */
+  /** Returns the key as recorded in the history: {@code ACTION:TRANSITION:TARGET_RC:UUID}. */
   @Override
   public String toString() {
     return action + ":" + transition + ":" + targetRc + ":" + controller;

@@ -1,2 +1,2 @@
-/** The interfaces through which the engine uses the outside world, and the records for them. */
+/** The interfaces between the engine and its environment, and the records that they exchange. */
 package io.rulemaker.engine.port;

@@ -4,11 +4,11 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 
-/** Whether resources count as active when they are shown (SO-10). */
+/** Determines whether resources are displayed as active (SO-10). */
 final class Activity {
   private Activity() {}
 
-  /** Whether some part of a resource is active. */
+  /** Returns whether any part of the resource is active. */
   static boolean isActive(Resource resource) {
     if (resource instanceof Primitive primitive) {
       return isActive(primitive);
@@ -21,7 +21,7 @@ final class Activity {
     return false;
   }
 
-  /** Whether every part of a resource is active. */
+  /** Returns whether every part of the resource is active. */
   static boolean isFullyActive(Resource resource) {
     if (resource instanceof Primitive primitive) {
       return isActive(primitive);

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Node attributes for operators: of online nodes, without the cluster's own (SO-46). */
+/** Formats the attributes of online nodes, omitting the cluster's internal attributes (SO-46). */
 final class AttributeLines {
-  /** Prefixes of the cluster's own attributes. */
+  /** The name prefixes of internal attributes. */
   private static final List<String> HIDDEN =
       List.of("fail-count-", "last-failure-", "shutdown", "terminate", "standby", "#");
 
@@ -41,7 +41,7 @@ final class AttributeLines {
     }
   }
 
-  /** The element {@code node_attributes} of {@code crm_mon}. */
+  /** Builds the {@code node_attributes} element of the {@code crm_mon} XML format. */
   static Element xml(Cluster cluster) {
     Map<String, Integer> expectedConnectivity = expectedConnectivity(cluster);
     Element list = new Element("node_attributes");
@@ -89,7 +89,10 @@ final class AttributeLines {
         : line;
   }
 
-  /** By attribute that a ping resource writes: its value with every host reached. */
+  /**
+   * Returns, for each attribute written by a ping resource, its expected value when all hosts are
+   * reachable.
+   */
   private static Map<String, Integer> expectedConnectivity(Cluster cluster) {
     Map<String, Integer> expected = new HashMap<>();
     for (Resource top : cluster.resources) {
@@ -110,7 +113,7 @@ final class AttributeLines {
     try {
       return Integer.parseInt(text.trim());
     } catch (NumberFormatException e) {
-      return 0; // a text that is no number counts as 0
+      return 0; // a non-numeric value counts as 0
     }
   }
 }

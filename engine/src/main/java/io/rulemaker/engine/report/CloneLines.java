@@ -17,8 +17,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * The lines of a clone: exceptional instances one by one, the others as lists of nodes (SO-17 to
- * SO-19).
+ * Formats the status of a clone: instances in an unusual state get their own line, and the others
+ * are summarized as node lists (SO-17 to SO-19).
  */
 final class CloneLines {
   private final MaskedProbes maskedProbes;
@@ -50,7 +50,7 @@ final class CloneLines {
         case PROMOTED -> promoted.add(activeNodes(instance).iterator().next().name);
         case STARTED -> started.add(activeNodes(instance).iterator().next().name);
         case STOPPED, HIDDEN -> {
-          // Stopped instances have no node: the stopped lists are made from the clone's nodes.
+          // Stopped instances have no node, so the stopped lists are built from the clone's nodes.
         }
       }
     }
@@ -145,7 +145,10 @@ final class CloneLines {
     return nodes;
   }
 
-  /** Names of nodes without active instance, by status in byte order. */
+  /**
+   * Returns the names of the nodes without an active instance, grouped by status text in byte
+   * order.
+   */
   private Map<String, List<String>> stoppedLists(Clone clone) {
     Set<Node> occupied = new HashSet<>();
     for (Resource instance : clone.instances) {
@@ -163,15 +166,18 @@ final class CloneLines {
     return lists;
   }
 
-  /** All nodes of the clone's table, whatever their score; without table, where it is known. */
+  /**
+   * Returns all nodes in the clone's table regardless of score or, if there are none, the nodes on
+   * which its state is known.
+   */
   private Collection<Node> candidates(Clone clone) {
     List<Node> eligible = clone.eligibleNodes();
     return eligible.isEmpty() ? clone.seen.knownOn : eligible;
   }
 
   /**
-   * Returns why an instance cannot run on a node; empty for cloned groups, where it concerns
-   * members only.
+   * Returns why an instance cannot run on a node, or null if no reason is known. Always null for
+   * cloned groups, where the reason applies only to members.
    */
   private String maskedText(Clone clone, Node node) {
     return !clone.instances.isEmpty() && clone.instances.get(0) instanceof Primitive primitive
@@ -183,7 +189,9 @@ final class CloneLines {
     return targetRole(clone) == Role.STOPPED;
   }
 
-  /** The configured target role of the clone, or if it has none of its first instance. */
+  /**
+   * Returns the target role configured on the clone, falling back to that of its first instance.
+   */
   private static Role targetRole(Clone clone) {
     String role = clone.config.meta("target-role");
     if (role == null && !clone.instances.isEmpty()) {

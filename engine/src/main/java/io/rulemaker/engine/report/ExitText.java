@@ -1,6 +1,6 @@
 package io.rulemaker.engine.report;
 
-/** Words for exit codes and execution states of operations (SO-45). */
+/** Display texts for the exit codes and execution statuses of operations (SO-45). */
 public final class ExitText {
   private static final String[] STATES = {
     "Pending",
@@ -18,7 +18,7 @@ public final class ExitText {
 
   private ExitText() {}
 
-  /** The text of an agent's exit code. */
+  /** Returns the display text for an agent's exit code. */
   public static String of(int exitCode) {
     return switch (exitCode) {
       case 0 -> "OK";
@@ -39,7 +39,7 @@ public final class ExitText {
     };
   }
 
-  /** The text of an execution state, -1 (pending) and up. */
+  /** Returns the display text for an execution status code. Codes start at -1 (pending). */
   public static String ofState(int state) {
     return state >= -1 && state + 1 < STATES.length ? STATES[state + 1] : "Unknown";
   }

@@ -15,19 +15,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The sections Migration Summary and Failed Resource Actions (SO-46). */
+/** Formats the Migration Summary and Failed Resource Actions sections (SO-46). */
 final class FailureLines {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private FailureLines() {}
 
-  /** An instant as it is shown, in UTC. */
+  /** Formats a timestamp in UTC. */
   static String time(long epochSeconds) {
     return TIME.format(Instant.ofEpochSecond(epochSeconds));
   }
 
-  /** Writes the section, which has a title even if nothing failed. */
+  /** Writes the Migration Summary section. The title is written even if nothing failed. */
   static void writeMigrationSummary(Cluster cluster, Outline out) {
     out.spacer();
     out.begin("Migration Summary");
@@ -80,7 +80,10 @@ final class FailureLines {
     return last;
   }
 
-  /** When the result of an operation changed last, as it is shown; null if it is not recorded. */
+  /**
+   * Returns the formatted time of the operation's last result change, or null if it is not
+   * recorded.
+   */
   static String changed(Element entry) {
     long changed = number(entry.get("last-rc-change", "0"));
     return changed > 0 ? time(changed) : null;
@@ -136,7 +139,7 @@ final class FailureLines {
     try {
       return Long.parseLong(text.trim());
     } catch (NumberFormatException e) {
-      return 0; // an unreadable time is not shown
+      return 0; // an invalid timestamp is not shown
     }
   }
 }

@@ -8,11 +8,11 @@ import io.rulemaker.engine.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists problems that only an operator can solve, each as a line with the remedy. */
+/** Lists problems that require operator intervention, one line each with a suggested fix. */
 public final class Hints {
   private Hints() {}
 
-  /** Returns the hints for the present state of a cluster. */
+  /** Returns the hints for the current state of a cluster. */
   public static List<String> of(Cluster cluster) {
     List<String> hints = new ArrayList<>();
     if (cluster.options().fencingEnabled
@@ -53,11 +53,12 @@ public final class Hints {
   private static void addDouble(Primitive resource, List<String> hints) {
     boolean migrates =
         resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
-    // Instances that remain of a deleted clone are no service that runs twice.
+    // Leftover instances of a deleted clone do not count as multiple active.
     if (resource.seen.activeOn.size() < 2
         || resource.seen.removed()
         || migrates
-        || resource.config.fenceDevice() // the leader uses it before its former host is fenced
+        || resource.config
+            .fenceDevice() // the leader uses the device before its previous host is fenced
         || resource.config.remoteConnection()) {
       return;
     }

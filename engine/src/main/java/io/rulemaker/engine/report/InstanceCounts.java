@@ -6,11 +6,12 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
 
 /**
- * How many resource instances there are (SO-5, ST-58).
+ * Counts of resource instances (SO-5, ST-58).
  *
- * @param total primitives here and below, removed ones only while they run
- * @param disabled those whose target role keeps them down
- * @param blocked those that a failure blocks
+ * @param total the number of primitives at any nesting level; removed ones count only while they
+ *     are running
+ * @param disabled the number disabled by their target role
+ * @param blocked the number blocked by a failure
  */
 public record InstanceCounts(int total, int disabled, int blocked) {
 

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Failed probes that only show that a resource cannot run on a node, for instance because its agent
- * is not installed there. They are shown beside the word Stopped instead of as failures (SO-14).
+ * Failed probes that only indicate that a resource cannot run on a node, for example because its
+ * agent is not installed there. They are shown next to the state Stopped rather than as failures
+ * (SO-14).
  */
 final class MaskedProbes {
   private static final int INVALID_PARAMETER = 2;
@@ -31,7 +32,7 @@ final class MaskedProbes {
     }
   }
 
-  /** Whether a failed operation is such a probe. */
+  /** Returns whether a failed operation is a masked probe. */
   static boolean isMasked(Element entry) {
     if (!"monitor".equals(entry.get("operation")) || number(entry, "interval", 0) != 0) {
       return false;
@@ -43,10 +44,10 @@ final class MaskedProbes {
   }
 
   /**
-   * The text of a masked probe of a resource; null if there is none, and for members of cloned
-   * groups (SO-14 looks under the name of the group).
+   * Returns the display text of a resource's masked probe. Returns null if there is none, and for
+   * members of cloned groups, because SO-14 looks the probe up under the group's name.
    *
-   * @param node only there; null for any node
+   * @param node the node to check; null for any node
    */
   String text(Primitive resource, Node node) {
     if (resource.parent instanceof Group && resource.enclosingClone() != null) {
@@ -61,7 +62,7 @@ final class MaskedProbes {
     return null;
   }
 
-  /** {@code RSC} of a key {@code RSC_monitor_0}. */
+  /** Extracts {@code RSC} from a key such as {@code RSC_monitor_0}. */
   private static String resourceOf(String key) {
     int interval = key.lastIndexOf('_');
     int task = interval < 0 ? -1 : key.lastIndexOf('_', interval - 1);

@@ -7,11 +7,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** The node list of a status (SO-6 to SO-8): nodes in trouble by line, the others by label. */
+/**
+ * Formats the node list of the status (SO-6 to SO-8). Nodes in a special state get their own line;
+ * the others are grouped by label.
+ */
 public final class NodeLines {
   private NodeLines() {}
 
-  /** The label under which a node without special state is listed, in the order shown. */
+  /** The labels under which nodes without a special state are listed, in display order. */
   public enum Label {
     ONLINE("Online"),
     OFFLINE("OFFLINE"),
@@ -26,7 +29,7 @@ public final class NodeLines {
     }
   }
 
-  /** The items of the node list. */
+  /** Returns the lines of the node list. */
   public static List<String> of(Cluster cluster) {
     List<String> lines = new ArrayList<>();
     Map<Label, List<String>> lists = new EnumMap<>(Label.class);
@@ -43,12 +46,12 @@ public final class NodeLines {
     return lines;
   }
 
-  /** {@code [ a b c ]}. */
+  /** Formats names as {@code [ a b c ]}. */
   static String bracketed(List<String> names) {
     return "[ " + String.join(" ", names) + " ]";
   }
 
-  /** {@code GuestNode}, {@code RemoteNode} or {@code Node}. */
+  /** Returns {@code GuestNode}, {@code RemoteNode} or {@code Node}. */
   public static String kind(Node node) {
     if (node.isGuest()) {
       return "GuestNode";
@@ -64,7 +67,7 @@ public final class NodeLines {
         || node.maintenance();
   }
 
-  /** The state of a node in words; the first match counts (SO-7). */
+  /** Returns the display text for a node's state. The first matching condition wins (SO-7). */
   public static String state(Node node) {
     if (node.unclean()) {
       return "UNCLEAN ("
@@ -89,7 +92,10 @@ public final class NodeLines {
     return node.online() ? "online" : "OFFLINE";
   }
 
-  /** The list a node belongs to; null for an offline guest, which is not shown. */
+  /**
+   * Returns the label under which a node is listed, or null for an offline guest node, which is not
+   * shown.
+   */
   private static Label label(Node node) {
     if (node.isGuest()) {
       return node.online() ? Label.GUEST_ONLINE : null;

@@ -7,16 +7,20 @@ import io.rulemaker.engine.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes, each with what runs there, and then what runs nowhere: {@code crm_mon -n -r}. */
+/**
+ * Formats each node with its active resources, followed by the inactive resources, like {@code
+ * crm_mon -n -r}.
+ */
 final class NodeResources {
   private final Cluster cluster;
   private final PrimitiveLine line;
   private final List<Primitive> primitives = new ArrayList<>();
 
   /**
-   * Prepares the lists of a cluster.
+   * Creates a formatter for a cluster.
    *
-   * @param showPending let pending operations replace roles: in a current status only
+   * @param showPending whether to show pending operations instead of roles; only for the current
+   *     status
    */
   NodeResources(Cluster cluster, boolean showPending) {
     this.cluster = cluster;

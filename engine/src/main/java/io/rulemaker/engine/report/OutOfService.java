@@ -11,17 +11,20 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Services that stay stopped because operators took the whole cluster, or each node that is up, out
- * of service.
+ * Services that remain stopped because an operator put the whole cluster, or every online node,
+ * into maintenance or standby.
  *
- * @param cause such as "all nodes are in standby"
- * @param remedy the command that ends it
- * @param stopped the top-level resources that should run, and do not; never empty
+ * @param cause a description such as "all nodes are in standby"
+ * @param remedy the command that returns the cluster to service
+ * @param stopped the top-level resources that should be running but are not; never empty
  */
 public record OutOfService(String cause, String remedy, List<Resource> stopped) {
   private static final int MOST_NAMED = 3;
 
-  /** Returns what is out of service; empty if services can run, or all do that should. */
+  /**
+   * Returns the affected services, or empty if services can run or all enabled services are
+   * running.
+   */
   public static Optional<OutOfService> of(Cluster cluster) {
     List<Resource> stopped = cluster.resources.stream().filter(OutOfService::isStopped).toList();
     if (stopped.isEmpty()) {
@@ -52,7 +55,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
             stopped));
   }
 
-  /** Returns whether an operator, and no failure, keeps services away from a node. */
+  /** Returns whether the node was taken out of service by an operator rather than by a failure. */
   private static boolean isHeld(Node node) {
     return node.standby() ? !node.standbyOnFail() : node.maintenance();
   }
@@ -80,7 +83,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
         + (stopped.size() == 1 ? " stays stopped" : " stay stopped");
   }
 
-  /** Returns what to type. */
+  /** Returns the commands that the operator can run to fix the problem. */
   public String advice() {
     return "'" + remedy + "'; or, if that was the last change, 'rulemaker configure undo'";
   }

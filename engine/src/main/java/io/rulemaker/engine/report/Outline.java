@@ -3,8 +3,8 @@ package io.rulemaker.engine.report;
 import java.util.function.Consumer;
 
 /**
- * Text in nested lists: titles, items indented by two blanks a level, unindented notes and empty
- * lines (SO-2). Lines go to a consumer as they are written, without line ends.
+ * Writes text as nested lists: titles, items indented by two spaces per level, unindented notes and
+ * empty lines (SO-2). Each line is passed to a consumer immediately, without a line terminator.
  */
 public final class Outline {
   private final Consumer<String> lines;
@@ -14,7 +14,7 @@ public final class Outline {
     this.lines = lines;
   }
 
-  /** Writes a list's title; what follows is an item of that list, until {@link #end}. */
+  /** Begins a list with a title. Subsequent items belong to it until {@link #end} is called. */
   public void begin(String title) {
     lines.accept(indent() + title + ":");
     depth++;
@@ -43,7 +43,7 @@ public final class Outline {
     item(name + ": " + text);
   }
 
-  /** Writes a line that no list indents. */
+  /** Writes an unindented line. */
   public void note(String text) {
     lines.accept(text);
   }

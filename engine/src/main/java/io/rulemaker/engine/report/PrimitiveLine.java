@@ -11,7 +11,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The line of a primitive: agent, state, node, flags (SO-11 to SO-15). */
+/** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
 final class PrimitiveLine {
   private final MaskedProbes maskedProbes;
   private final boolean showPending;
@@ -21,16 +21,16 @@ final class PrimitiveLine {
     this.showPending = showPending;
   }
 
-  /** The line of a resource that stands for itself. */
+  /** Returns the status line of a resource under its own name and node. */
   String of(Primitive resource) {
     return of(resource, ShownNames.shown(resource), shownNode(resource));
   }
 
   /**
-   * The line of a resource.
+   * Returns the status line of a resource.
    *
-   * @param name the name it is shown under
-   * @param node where it is shown to be; null if nowhere, or on several nodes
+   * @param name the name to display
+   * @param node the node to display; null if the resource is on no node or on several
    */
   String of(Primitive resource, String name, Node node) {
     Observation seen = resource.seen;
@@ -74,14 +74,16 @@ final class PrimitiveLine {
     line.append(' ').append(NodeLines.bracketed(names));
   }
 
-  /** The current role; below a promotable clone a started resource is unpromoted. */
+  /** Returns the current role. A started resource in a promotable clone is shown as unpromoted. */
   static Role displayedRole(Resource resource) {
     return resource.role() == Role.STARTED && resource.top().config.promotable()
         ? Role.UNPROMOTED
         : resource.role();
   }
 
-  /** Where a resource is shown to be (SO-13); null if nowhere, or on several nodes. */
+  /**
+   * Returns the node to display for a resource (SO-13), or null if it is on no node or on several.
+   */
   static Node shownNode(Primitive resource) {
     if (resource.seen.activeOn.size() > 1) {
       return null;
@@ -95,7 +97,7 @@ final class PrimitiveLine {
     return pending == null && lock != null ? lock.node() : pending;
   }
 
-  /** Returns the word for a pending operation, or the role if there is none (SO-12). */
+  /** Returns the label of the pending operation, or the role if no operation is pending (SO-12). */
   private String stateWord(Primitive resource, Role role) {
     Task task = showPending ? resource.seen.pendingTask() : null;
     return switch (task == null ? Task.OTHER : task) {

@@ -12,16 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The resource list of a status (SO-10 to SO-20). */
+/** Formats the resource list of the status (SO-10 to SO-20). */
 final class ResourceLines {
   private final Cluster cluster;
   private final PrimitiveLine primitiveLine;
   private final CloneLines cloneLines;
 
   /**
-   * Prepares the lines of a cluster.
+   * Creates a formatter for a cluster.
    *
-   * @param showPending let pending operations replace roles: in a current status only
+   * @param showPending whether to show pending operations instead of roles; only for the current
+   *     status
    */
   ResourceLines(Cluster cluster, boolean showPending) {
     this.cluster = cluster;
@@ -30,7 +31,7 @@ final class ResourceLines {
     this.cloneLines = new CloneLines(maskedProbes, showPending, this::write);
   }
 
-  /** Writes the top-level resources that are wanted as items of the open list. */
+  /** Writes the top-level resources that match the filter as items of the current list. */
   void write(Outline out, Predicate<Resource> wanted) {
     boolean any = false;
     for (Resource resource : cluster.resources) {
@@ -102,7 +103,10 @@ final class ResourceLines {
     return primitiveLine.of(described, name, node);
   }
 
-  /** {@code disabled}, and {@code maintenance} or else {@code unmanaged}. */
+  /**
+   * Returns the applicable flags: {@code disabled}, and either {@code maintenance} or {@code
+   * unmanaged}.
+   */
   static List<String> collectiveFlags(Resource resource) {
     List<String> flags = new ArrayList<>();
     if (resource.config.disabled()) {

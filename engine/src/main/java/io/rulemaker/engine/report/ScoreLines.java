@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Turns the scores of assignment into lines (SO-40). */
+/** Formats assignment scores as lines of text (SO-40). */
 public final class ScoreLines implements ScoreListener {
   private final boolean scores;
   private final boolean utilization;
   private final Consumer<String> lines;
 
   /**
-   * Prepares for one assignment.
+   * Creates a listener for one assignment pass.
    *
-   * @param scores give allocation and promotion scores
-   * @param utilization give capacities and utilization
-   * @param lines takes the lines as they arise
+   * @param scores whether to output allocation and promotion scores
+   * @param utilization whether to output capacities and utilization
+   * @param lines receives the lines as they are produced
    */
   public ScoreLines(boolean scores, boolean utilization, Consumer<String> lines) {
     this.scores = scores;

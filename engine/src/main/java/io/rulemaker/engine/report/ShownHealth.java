@@ -7,13 +7,13 @@ import io.rulemaker.engine.value.Score;
 import java.util.Locale;
 import java.util.Map;
 
-/** The health of a node as it is shown: the worst of its {@code #health} attributes (SO-9). */
+/** The displayed health of a node: the worst value among its {@code #health} attributes (SO-9). */
 public enum ShownHealth {
   GREEN,
   YELLOW,
   RED;
 
-  /** The health of a node. */
+  /** Returns the health of a node. */
   public static ShownHealth of(Cluster cluster, Node node) {
     ShownHealth worst = GREEN;
     if (cluster.options().healthStrategy.equals("none")) {
@@ -64,11 +64,11 @@ public enum ShownHealth {
     try {
       return Score.clamp(Long.parseLong(value.trim()));
     } catch (NumberFormatException e) {
-      return null; // no score: the attribute does not count
+      return null; // not a valid score, so the attribute is ignored
     }
   }
 
-  /** Returns the end of the node's line; empty if the node is healthy. */
+  /** Returns the suffix for the node's status line; empty if the node is healthy. */
   String suffix() {
     return this == GREEN ? "" : " (health is " + name() + ")";
   }

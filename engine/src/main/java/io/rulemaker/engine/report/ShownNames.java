@@ -4,16 +4,19 @@ import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.InstanceIds;
 
-/** The names under which resources are shown. */
+/** Display names of resources. */
 final class ShownNames {
   private ShownNames() {}
 
-  /** The id without an instance number, if the resource is below a clone. */
+  /** Returns the id, without the instance number if the resource is part of a clone. */
   static String base(Resource resource) {
     return resource.enclosingClone() == null ? resource.id : InstanceIds.withoutNumber(resource.id);
   }
 
-  /** The configured id; below a unique clone the id with its number (SO-11). */
+  /**
+   * Returns the configured id, or the id with its instance number for a resource in a unique clone
+   * (SO-11).
+   */
   static String shown(Resource resource) {
     Clone clone = resource.enclosingClone();
     return clone == null || clone.isUnique() ? resource.id : InstanceIds.withoutNumber(resource.id);

@@ -6,9 +6,9 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A cluster's status as text: nodes, resources, and requested sections (SO-2 to SO-20). */
+/** Formats a cluster's status as text: nodes, resources and optional sections (SO-2 to SO-20). */
 public final class StatusReport {
-  /** Sections behind the lists of nodes and resources. */
+  /** The optional sections that follow the node and resource lists. */
   public enum Section {
     NODE_ATTRIBUTES,
     MIGRATION_SUMMARY,
@@ -20,11 +20,12 @@ public final class StatusReport {
   private final Set<Section> sections = EnumSet.noneOf(Section.class);
 
   /**
-   * Prepares a report.
+   * Creates a report.
    *
-   * @param cluster an observed cluster, before or after its scheduling
-   * @param showPending let pending operations replace roles: in a current status only
-   * @param sections further sections
+   * @param cluster an observed cluster, before or after scheduling
+   * @param showPending whether to show pending operations instead of roles; only for the current
+   *     status
+   * @param sections the optional sections to include
    */
   public StatusReport(Cluster cluster, boolean showPending, Set<Section> sections) {
     this.cluster = cluster;
@@ -32,7 +33,10 @@ public final class StatusReport {
     this.sections.addAll(sections);
   }
 
-  /** Banner and counts, which precede the current status (SO-4, SO-5), ending with a spacer. */
+  /**
+   * Writes the banner and instance counts that precede the current status (SO-4, SO-5), followed by
+   * an empty line if anything was written.
+   */
   public void writeHead(Outline out) {
     boolean written = false;
     if (cluster.options().maintenanceMode) {
@@ -54,27 +58,27 @@ public final class StatusReport {
     }
   }
 
-  /** Writes the resources alone, as a list inside the open one. */
+  /** Writes only the resource list, nested in the current list. */
   public void writeResources(Outline out) {
     out.begin("Full List of Resources");
     new ResourceLines(cluster, showPending).write(out, resource -> true);
     out.end();
   }
 
-  /** Writes some of the resources, as a list without a title. */
+  /** Writes the resources that match the filter as a list without a title. */
   public void writeResources(Outline out, Predicate<Resource> wanted) {
     out.begin();
     new ResourceLines(cluster, showPending).write(out, wanted);
     out.end();
   }
 
-  /** Writes the sections as {@link #write} does, but each resource below its node. */
+  /** Writes the same sections as {@link #write}, but groups the resources by node. */
   public void writeByNode(Outline out) {
     new NodeResources(cluster, showPending).write(out);
     writeFurther(out);
   }
 
-  /** Writes the sections, each as a list inside the open one. */
+  /** Writes all sections, each nested in the current list. */
   public void write(Outline out) {
     if (cluster.nodes.size() > 0) {
       out.begin("Node List");

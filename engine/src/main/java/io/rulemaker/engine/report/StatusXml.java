@@ -13,11 +13,11 @@ import io.rulemaker.engine.model.Role;
 import java.util.Locale;
 import java.util.Objects;
 
-/** A cluster's status as XML, with the elements and names that {@code crm_mon} gives it. */
+/** Formats a cluster's status as XML, using the element and attribute names of {@code crm_mon}. */
 public final class StatusXml {
   private StatusXml() {}
 
-  /** The element {@code nodes}. */
+  /** Builds the {@code nodes} element. */
   public static Element nodes(Cluster cluster) {
     Element list = new Element("nodes");
     for (Node node : cluster.nodes) {
@@ -41,12 +41,15 @@ public final class StatusXml {
     return list;
   }
 
-  /** The element {@code node_attributes}: attributes of online nodes that users and agents set. */
+  /**
+   * Builds the {@code node_attributes} element, with the attributes that users and agents set on
+   * online nodes.
+   */
   public static Element attributes(Cluster cluster) {
     return AttributeLines.xml(cluster);
   }
 
-  /** The element {@code resources}. */
+  /** Builds the {@code resources} element. */
   public static Element resources(Cluster cluster) {
     Element list = new Element("resources");
     for (Resource resource : cluster.resources) {
@@ -145,7 +148,7 @@ public final class StatusXml {
     return element;
   }
 
-  /** The element {@code failures}. */
+  /** Builds the {@code failures} element. */
   public static Element failures(Cluster cluster) {
     Element list = new Element("failures");
     for (FailedOperationEntry failed : cluster.failedOperations) {

@@ -9,14 +9,20 @@ import io.rulemaker.engine.request.Actions;
 import io.rulemaker.engine.value.Task;
 import java.util.function.Consumer;
 
-/** Makes the summary's rows of one primitive (SO-24): a word for the effect of its actions. */
+/**
+ * Builds the transition summary rows for one primitive (SO-24), labeling the net effect of its
+ * actions.
+ */
 final class SummaryRows {
   private final Primitive resource;
   private final Consumer<TransitionSummary.Row> into;
   private final Node current;
   private final Node assigned;
 
-  /** The role it has; it has one where it runs, whatever was recorded. */
+  /**
+   * The current role. A resource that is active on a node counts as started even if it is recorded
+   * as stopped.
+   */
   private final Role role;
 
   private Action start;
@@ -32,7 +38,7 @@ final class SummaryRows {
     this.role = current != null && resource.role() == Role.STOPPED ? Role.STARTED : resource.role();
   }
 
-  /** Gives the rows of a primitive. */
+  /** Passes the rows of a primitive to the consumer. */
   static void collect(Primitive resource, Consumer<TransitionSummary.Row> into) {
     SummaryRows rows = new SummaryRows(resource, into);
     if (!resource.isManaged() || (rows.current == null && rows.assigned == null)) {
@@ -60,7 +66,10 @@ final class SummaryRows {
     demote = Actions.oldest(resource, Task.DEMOTE, assigned);
   }
 
-  /** The first table of SO-24; the first row that fits is shown. */
+  /**
+   * Handles a resource whose role is unchanged (first table of SO-24). The first matching case is
+   * shown.
+   */
   private void sameRole() {
     Action migration = Actions.oldest(resource, Task.MIGRATE_FROM, assigned);
     if (migration != null && migration.runnable() && current != null) {
@@ -82,7 +91,10 @@ final class SummaryRows {
     }
   }
 
-  /** The second table of SO-24; the first row that fits is shown. */
+  /**
+   * Handles a resource whose role changes (second table of SO-24). The first matching case is
+   * shown.
+   */
   private void otherRole() {
     Role next = resource.nextRole();
     if (stop != null && (next == Role.STOPPED || (start != null && !start.runnable()))) {
@@ -114,15 +126,16 @@ final class SummaryRows {
     return current != null && assigned != null && current != assigned;
   }
 
-  /** Shows a stop with its own reason, or that of the start which cannot follow it. */
+  /** Shows a stop with its own reason or, if it has none, with the reason of the start. */
   private void showStop(Node node, Action there) {
     show("Stop", node, null, there, there != null && there.reason() != null ? there : start);
   }
 
   /**
-   * Gives a row.
+   * Emits a row.
    *
-   * @param acting the action that carries it out: the row is blocked if that is unrunnable
+   * @param acting the action that performs the change; the row is marked as blocked if it is
+   *     unrunnable
    * @param reason the action whose reason is shown
    */
   private void show(String kind, Node from, Node to, Action acting, Action reason) {

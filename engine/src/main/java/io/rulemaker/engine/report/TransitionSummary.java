@@ -13,21 +13,21 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The transition summary: the effects of a decision (SO-21 to SO-26).
+ * The transition summary: the effects of a scheduler decision (SO-21 to SO-26).
  *
- * @param fencings nodes that are fenced or unfenced, newest request first (SO-22)
- * @param rows resources that change, in the order of assignment (SO-23)
+ * @param fencings the nodes to fence or unfence, newest request first (SO-22)
+ * @param rows the resources that change, in assignment order (SO-23)
  */
 public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
   private static final int KIND_WIDTH = 8;
   private static final int INITIAL_WIDTH = 5;
 
   /**
-   * A fencing of a node.
+   * A fencing operation on a node.
    *
    * @param action {@code reboot}, {@code off} or {@code on}
-   * @param node the node
-   * @param reason why
+   * @param node the target node
+   * @param reason the reason for fencing
    */
   public record Fencing(String action, Node node, String reason) {
     @Override
@@ -41,16 +41,16 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
   }
 
   /**
-   * What happens to a resource.
+   * A planned change to a resource.
    *
-   * @param kind the word for it, such as {@code Move}
+   * @param kind the label, such as {@code Move}
    * @param resource the resource
    * @param role its current role
    * @param nextRole its next role
-   * @param from where it is; null if nowhere, or not shown
-   * @param to where it goes; null if nowhere, or not shown
-   * @param reason why, as recorded; null if nothing was
-   * @param blocked it cannot be carried out
+   * @param from its current node; null if there is none or it is not shown
+   * @param to its next node; null if there is none or it is not shown
+   * @param reason the recorded reason; null if there is none
+   * @param blocked whether the change cannot be executed
    */
   public record Row(
       String kind,
@@ -62,7 +62,7 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
       String reason,
       boolean blocked) {
 
-    /** Nodes, and roles where they matter (SO-25). */
+    /** Returns the nodes involved and, where relevant, the roles (SO-25). */
     public String details() {
       boolean roles = role.above(Role.STARTED) || nextRole.above(Role.UNPROMOTED);
       String change = role.text() + " -> " + nextRole.text();
@@ -93,7 +93,7 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
     }
   }
 
-  /** Makes the summary from the actions of a plan. */
+  /** Builds the summary from the planned actions. */
   public static TransitionSummary of(Cluster cluster) {
     List<Row> rows = new ArrayList<>();
     for (Resource resource : cluster.resources) {
@@ -117,7 +117,7 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
     return List.copyOf(fencings);
   }
 
-  /** The rows as texts, fencings first. */
+  /** Returns the summary as lines of text, fencing operations first. */
   public List<String> lines() {
     int idWidth = INITIAL_WIDTH;
     int detailsWidth = INITIAL_WIDTH;

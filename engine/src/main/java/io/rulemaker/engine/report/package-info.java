@@ -1,2 +1,2 @@
-/** Text and XML for operators: status, transition summary, scores (chapter 09). */
+/** Text and XML reports for operators: status, transition summary and scores (chapter 09). */
 package io.rulemaker.engine.report;

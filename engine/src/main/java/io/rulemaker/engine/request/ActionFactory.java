@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates actions, or finds and updates the ones that exist (AC-1 to AC-6). */
+/** Creates actions, or finds and updates existing ones (AC-1 to AC-6). */
 public final class ActionFactory {
   private static final Logger LOG = LoggerFactory.getLogger(ActionFactory.class);
 
@@ -53,15 +53,15 @@ public final class ActionFactory {
     return request(cluster, resource, keyed, task.toString(), node, optional);
   }
 
-  /** Requests an event of a resource, which is always runnable. */
+  /** Requests a pseudo-action of a resource, which is always runnable. */
   public static Action pseudo(Cluster cluster, Resource resource, Task task) {
     return pseudo(cluster, resource, ActionKey.text(resource.id, task, 0), task.toString());
   }
 
   /**
-   * Requests a pseudo-action, which only is an event and always runnable.
+   * Requests a pseudo-action, which only marks an event and is always runnable.
    *
-   * @param resource null if it belongs to none
+   * @param resource the resource, or null if the action belongs to none
    * @param event the name of its task
    */
   public static Action pseudo(Cluster cluster, Resource resource, String key, String event) {
@@ -78,10 +78,11 @@ public final class ActionFactory {
   }
 
   /**
-   * Requests the clearing of a resource's fail count on a node (AC-44). That of a connection with a
-   * reconnect interval waits for the fencing of its node, and is required by it (AC-45).
+   * Requests that a resource's fail count on a node be cleared (AC-44). For a remote connection
+   * with a reconnect interval, the clearing is ordered after the fencing of its node and becomes
+   * required with it (AC-45).
    *
-   * @param why for the log
+   * @param why the reason, for the log
    */
   public static Action clearFailCount(Cluster cluster, Resource resource, Node node, String why) {
     LOG.debug("Clearing failures of {} on {} because {}", resource, node, why);
@@ -98,7 +99,10 @@ public final class ActionFactory {
     return clear;
   }
 
-  /** The actions for a one-time task, found without building the key; their record if new. */
+  /**
+   * Returns the actions for a non-recurring task, creating the entry if necessary. The key is built
+   * only for a new entry.
+   */
   private static KeyedActions oneTime(Resource resource, Task task) {
     KeyedActions known = resource.plan.oneTime(task);
     return known != null
@@ -154,7 +158,8 @@ public final class ActionFactory {
     }
     Action action = cluster.newAction(keyed, resource, operation, node);
     action.requireIf(!optional);
-    // The key of a cancellation belongs to the operation, whose settings others may ask for.
+    // A cancellation shares its key with the cancelled operation, so it must not use or populate
+    // that key's cached settings.
     action.meta.share(
         action.is(Task.CANCEL)
             ? meta(cluster, resource, null, keyed, operation)
@@ -179,7 +184,7 @@ public final class ActionFactory {
     if (keyed.intervalMs > 0
         && primitive != null
         && OperationSettings.demandedOnFail(cluster, primitive, operation).isPresent()) {
-      // A policy that answers failures may count them, those that it ignores included.
+      // A policy that handles failures may count them, including those that it ignores.
       meta.put(OperationRequest.REPORT_FAILURES, "true");
     }
     return new Settings(definition, meta);
@@ -195,7 +200,10 @@ public final class ActionFactory {
         OperationSettings.meta(cluster, resource, definition, operation, keyed.intervalMs));
   }
 
-  /** AC-4: what is not managed is left alone, except that recurring operations may go on. */
+  /**
+   * Returns whether the action must stay optional because its resource is unmanaged. Recurring
+   * operations are exempt (AC-4).
+   */
   private static boolean isUnmanaged(Action action) {
     return !action.resource.isManaged()
         && action.node() != null

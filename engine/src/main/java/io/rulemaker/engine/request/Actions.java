@@ -8,13 +8,14 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 
 /**
- * Lookups over a resource's actions. An action without node is on any (AC-2). They use the indexes
- * of {@link KeyedActions}: a resource may have an action on each of a thousand nodes.
+ * Looks up a resource's actions. An action without a node matches any node (AC-2). The lookups use
+ * the indexes of {@link KeyedActions}, because a resource may have an action on each of a thousand
+ * nodes.
  */
 public final class Actions {
   private Actions() {}
 
-  /** The resource's interval-0 actions with this task, oldest first. */
+  /** Returns the resource's interval-0 actions with the given task, oldest first. */
   public static List<Action> withTask(Resource resource, Task task, Node node) {
     KeyedActions keyed = resource.plan.oneTime(task);
     if (keyed == null) {
@@ -23,19 +24,25 @@ public final class Actions {
     return node == null ? keyed.list() : keyed.matching(node);
   }
 
-  /** The newest action with this task on a node (any node if null); null if there is none. */
+  /**
+   * Returns the newest action with the given task on a node (any node if null), or null if there is
+   * none.
+   */
   public static Action newest(Resource resource, Task task, Node node) {
     List<Action> found = withTask(resource, task, node);
     return found.isEmpty() ? null : found.get(found.size() - 1);
   }
 
-  /** The oldest action with this task on a node (any node if null); null if there is none. */
+  /**
+   * Returns the oldest action with the given task on a node (any node if null), or null if there is
+   * none.
+   */
   public static Action oldest(Resource resource, Task task, Node node) {
     List<Action> found = withTask(resource, task, node);
     return found.isEmpty() ? null : found.get(0);
   }
 
-  /** Whether a task brings something up, for orderings. */
+  /** Returns whether the task brings a resource up, for the purposes of ordering. */
   public static boolean isUp(Task task) {
     return switch (task) {
       case START, PROMOTE, MIGRATE_FROM -> true;

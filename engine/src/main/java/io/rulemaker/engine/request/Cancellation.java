@@ -11,12 +11,12 @@ public final class Cancellation {
   private Cancellation() {}
 
   /**
-   * Requests the cancellation of a recurring operation on a node. It takes over the record of the
-   * operation's stand-in, with all its meta-attributes.
+   * Requests the cancellation of a recurring operation on a node. The cancellation reuses the
+   * operation's placeholder action, including all its meta-attributes.
    *
-   * @param key the key of the operation to be cancelled
-   * @param operation its name
-   * @param intervalMs its interval in ms
+   * @param key the key of the operation to cancel
+   * @param operation the name of the operation
+   * @param intervalMs the interval of the operation in ms
    */
   public static Action request(
       Cluster cluster,

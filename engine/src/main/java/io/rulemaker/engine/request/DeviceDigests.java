@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The digests of all unfencing devices that a fence operation carries to its target, which records
- * them: a device whose parameters changed since must unfence the node again (F-30).
+ * The parameter digests of all unfencing devices. A fencing operation carries them to its target,
+ * which records them. If a device's parameters have changed since, the node must be unfenced again
+ * (F-30).
  */
 final class DeviceDigests {
   private static final String PRIVATE_WITH_OPERATION = "3.16.0";
@@ -31,7 +32,10 @@ final class DeviceDigests {
     this.target = target;
   }
 
-  /** Notes all devices in a fence operation just created; whether one changed since the last. */
+  /**
+   * Adds the digests of all devices to a new fencing operation, and returns whether any differs
+   * from the digest recorded for the node.
+   */
   static boolean compare(Cluster cluster, Action fencing) {
     if (!cluster.unfencingInUse()) {
       return false;
@@ -73,7 +77,10 @@ final class DeviceDigests {
     }
   }
 
-  /** The digest of a device's parameters for the target; open without private ones. */
+  /**
+   * Returns the digest of a device's parameters for the target. If {@code open} is true, private
+   * parameters are excluded.
+   */
   private String digest(Primitive device, boolean open) {
     SortedMap<String, String> content = DigestedParameters.of(cluster, device, target);
     if (open) {

@@ -9,7 +9,7 @@ import io.rulemaker.rules.fence.FenceTarget;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Whether a node can be fenced (F-10, ST-11). */
+/** Determines whether a node can be fenced (F-10, ST-11). */
 final class FenceAbility {
   private FenceAbility() {}
 
@@ -18,10 +18,10 @@ final class FenceAbility {
   }
 
   /**
-   * Whether a node can be fenced.
+   * Returns whether a node can be fenced.
    *
-   * @param asked the guests asked about on the way here: a broken history may say that guests run
-   *     on each other
+   * @param asked the guest nodes already visited; prevents infinite recursion if a corrupt history
+   *     shows guests running on each other
    */
   private static boolean of(Cluster cluster, Node node, Set<Node> asked) {
     if (cluster.fencingHeld.contains(node)) {
@@ -42,7 +42,7 @@ final class FenceAbility {
     return !cluster.policies.ask(Phase.FENCE, target, CanBeFenced.class).isEmpty();
   }
 
-  /** Whether what launched the guest is active on a node that is gone and beyond our reach. */
+  /** Returns whether the guest's launcher is active on an offline node that cannot be fenced. */
   private static boolean isOnLostHost(Cluster cluster, Node guest, Set<Node> asked) {
     asked.add(guest);
     for (Node host : guest.connection().launcher().seen.activeOn) {
@@ -53,7 +53,10 @@ final class FenceAbility {
     return false;
   }
 
-  /** Whether a node where the connection could run is offline: it may hold the connection. */
+  /**
+   * Returns whether any node that could run the connection is offline. That node might still hold
+   * the connection.
+   */
   private static boolean hasOfflineHost(Cluster cluster, Node remote) {
     if (remote.connection() == null) {
       return false;

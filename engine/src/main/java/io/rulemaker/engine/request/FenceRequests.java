@@ -8,14 +8,14 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** Marking nodes for fencing and the fence operations themselves (ST-10, ST-11, F-8 to F-14). */
+/** Marks nodes for fencing and creates fencing operations (ST-10, ST-11, F-8 to F-14). */
 public final class FenceRequests {
   private FenceRequests() {}
 
   /**
-   * Marks a node for fencing (ST-10, F-8): it becomes unclean, or its launcher failed, and an
-   * optional fence operation carries the reason. A cluster node that is unclean already keeps the
-   * reason it has, even if that is none.
+   * Marks a node for fencing (ST-10, F-8). The node becomes unclean and an optional fencing
+   * operation records the reason; for a guest node, its launcher is marked as failed instead. A
+   * cluster node that is already unclean keeps its existing reason, even if it has none.
    *
    * @param priorityDelay whether the reason is eligible for {@code priority-fencing-delay} (F-24)
    */
@@ -38,7 +38,8 @@ public final class FenceRequests {
   }
 
   /**
-   * A guest is fenced by restarting what launched it, unless that is failed or not ours to touch.
+   * Fences a guest node by restarting its launcher, unless the launcher has already failed or is
+   * unmanaged.
    */
   private static void resetGuest(Node guest, Resource launcher) {
     if (!launcher.hasFailed() && launcher.isManaged()) {
@@ -51,17 +52,17 @@ public final class FenceRequests {
     resource.plan.resetNode();
   }
 
-  /** Whether a node can be fenced (ST-11, F-10). */
+  /** Returns whether a node can be fenced (ST-11, F-10). */
   public static boolean canFence(Cluster cluster, Node node) {
     return FenceAbility.of(cluster, node);
   }
 
   /**
-   * Creates or finds a fence operation (F-14). The first reason recorded stays.
+   * Finds or creates a fencing operation (F-14). The first recorded reason is kept.
    *
-   * @param operation {@code on}, {@code off}, {@code reboot}; null for the configured action
-   * @param optional false makes it required, as changed parameters of unfencing devices do, but
-   *     only if the node can be fenced
+   * @param operation {@code on}, {@code off} or {@code reboot}; null for the configured action
+   * @param optional false to make the operation required. Changed parameters of unfencing devices
+   *     also make it required. Both apply only if the node can be fenced.
    */
   public static Action operation(
       Cluster cluster,

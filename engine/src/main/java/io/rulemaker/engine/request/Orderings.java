@@ -8,33 +8,33 @@ import io.rulemaker.engine.model.Ordering;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.value.Task;
 
-/** Stores orderings and makes links (OG-1, OG-3, OG-12). */
+/** Stores orderings and creates links between actions (OG-1, OG-3, OG-12). */
 public final class Orderings {
   private Orderings() {}
 
   /**
-   * Stores "first's task before then's task" between resources, and what OG-12 adds for migratable
-   * ones.
+   * Stores an ordering between the tasks of two resources, plus the orderings that OG-12 adds for
+   * resources that can migrate.
    *
-   * @param kinds bits of {@link Kind}
+   * @param kinds a bit mask of {@link Kind} flags
    */
   public static void store(
       Cluster cluster, Resource first, Task firstTask, Resource then, Task thenTask, int kinds) {
     store(cluster, new Ordering(first, firstTask, null, then, thenTask, null, kinds));
   }
 
-  /** Stores "an action before then's task". */
+  /** Stores an ordering in which an action precedes a resource's task. */
   public static void store(Cluster cluster, Action first, Resource then, Task thenTask, int kinds) {
     store(cluster, new Ordering(first.resource, first.task(), first, then, thenTask, null, kinds));
   }
 
-  /** Stores "first's task before an action". */
+  /** Stores an ordering in which a resource's task precedes an action. */
   public static void store(
       Cluster cluster, Resource first, Task firstTask, Action then, int kinds) {
     store(cluster, new Ordering(first, firstTask, null, then.resource, then.task(), then, kinds));
   }
 
-  /** Stores "an action before another". */
+  /** Stores an ordering between two actions. */
   public static void store(Cluster cluster, Action first, Action then, int kinds) {
     store(
         cluster,
@@ -54,9 +54,9 @@ public final class Orderings {
   }
 
   /**
-   * Links two actions at once (OG-3).
+   * Links two actions immediately (OG-3).
    *
-   * @return whether a link was made
+   * @return whether a new link was created
    */
   public static boolean link(Action first, Action then, int kinds) {
     if (kinds == Kind.NONE || first == null || then == null) {
@@ -89,9 +89,9 @@ public final class Orderings {
   }
 
   /**
-   * A resource that migrates live neither stops nor starts on its way: the steps of its migration
-   * wait for what its stop and start wait for (OG-12). An interrupted migration only has its last
-   * step to do.
+   * Adds the equivalent orderings for live migration (OG-12). A migrating resource is neither
+   * stopped nor started, so its migration steps must wait for whatever its stop and start would
+   * wait for. An interrupted migration has only its last step left.
    */
   private static void storeMigrationEquivalents(
       Cluster cluster, Resource first, Task firstTask, Resource then, Task thenTask) {

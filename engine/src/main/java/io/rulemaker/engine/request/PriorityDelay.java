@@ -8,8 +8,8 @@ import io.rulemaker.rules.fence.DelayFencing;
 import io.rulemaker.rules.fence.PriorityDelayTarget;
 
 /**
- * The delay that gives the node with the more important resources a head start when two halves of a
- * cluster shoot at each other (F-24).
+ * Computes the priority fencing delay, which gives the node with the higher-priority resources a
+ * head start in a fencing race between two halves of a cluster (F-24).
  */
 final class PriorityDelay {
   private static final String META = "priority_fencing_delay";
@@ -17,10 +17,10 @@ final class PriorityDelay {
   private PriorityDelay() {}
 
   /**
-   * Sets or recomputes the delay of a fence operation.
+   * Sets or recomputes the delay of a fencing operation.
    *
-   * @param eligible the reason of the fencing is that the node left the cluster; operations found
-   *     eligible once stay so
+   * @param eligible whether the node is being fenced because it left the cluster; once eligible, an
+   *     operation remains eligible
    */
   static void update(Cluster cluster, Action fencing, boolean eligible) {
     long delayMs = cluster.options().priorityFencingDelayMs;

@@ -13,11 +13,11 @@ import io.rulemaker.rules.act.QuorumNeed;
 import io.rulemaker.rules.act.QuorumVerdict;
 import java.util.Locale;
 
-/** Whether a resource action may run where it is, as things stand (AC-5). */
+/** Determines whether a resource action is currently runnable on its node (AC-5). */
 final class Runnability {
   private Runnability() {}
 
-  /** Decides anew for an action that was requested; pseudo-actions are none of its business. */
+  /** Re-evaluates whether a requested action is runnable. Pseudo-actions are skipped. */
   static void update(Cluster cluster, Action action) {
     if (action.pseudo()) {
       return;
@@ -46,7 +46,10 @@ final class Runnability {
     }
   }
 
-  /** Starts and promotions of what needs quorum or fencing (AC-5 item 5, Q-3). */
+  /**
+   * Applies the quorum policy to starts and promotions of resources that require quorum or fencing
+   * (AC-5 item 5, Q-3).
+   */
   private static void obeyQuorumPolicy(Cluster cluster, Action action) {
     Resource resource = action.resource;
     Role role = resource.role();

@@ -11,7 +11,7 @@ import io.rulemaker.engine.value.Task;
 public final class Unfencing {
   private Unfencing() {}
 
-  /** The optional {@code on} operations of a primitive and their orderings (F-28.1, OG-13.4). */
+  /** Adds a primitive's optional {@code on} operations and their orderings (F-28.1, OG-13.4). */
   public static void addImplicit(Cluster cluster, Primitive resource) {
     if (!resource.config.needsUnfencing() || resource.config.fenceDevice()) {
       return;
@@ -24,9 +24,9 @@ public final class Unfencing {
   }
 
   /**
-   * What a probe, start or stop of a resource just created means for unfencing (F-28.2, F-28.3):
-   * its node is let in before anything that uses the storage is looked for or started there, and
-   * nothing uses it while the access is renewed.
+   * Orders a newly created probe, start or stop relative to unfencing (F-28.2, F-28.3). A node is
+   * unfenced before any resource that uses the storage is probed or started there, and no such
+   * resource is active while access is being renewed.
    */
   public static void relate(Cluster cluster, Primitive resource, Action action) {
     boolean device = resource.config.fenceDevice();
@@ -49,11 +49,11 @@ public final class Unfencing {
   }
 
   /**
-   * Requires unfencing because a fence device changed. If the node where its history is cannot be
-   * unfenced now, every node that the device may run on is unfenced instead; so never a guest or
-   * remote node (F-28, F-29).
+   * Requires unfencing because a fence device changed. If the node with the device's history cannot
+   * be unfenced now, every node on which the device may run is unfenced instead, which excludes
+   * guest and remote nodes (F-28, F-29).
    *
-   * @param node where the device has the history that differs
+   * @param node the node on which the device's history differs from its configuration
    */
   public static void trigger(Cluster cluster, Primitive device, Node node, String reason) {
     if (!cluster.unfencingInUse()) {
@@ -70,19 +70,25 @@ public final class Unfencing {
     }
   }
 
-  /** A node that cannot be let in now is let alone, also if a device is about to run there. */
+  /**
+   * Requires unfencing of a node. A node that is not ready is skipped, even if a device is about to
+   * run there.
+   */
   private static void require(Cluster cluster, Node node, String reason) {
     if (isReady(node)) {
       operation(cluster, node, false, reason);
     }
   }
 
-  /** Whether a node that asks for it can be let in again: it is here, and here to stay. */
+  /** Returns whether the node can be unfenced: it is online, clean and not shutting down. */
   private static boolean isReady(Node node) {
     return node.online() && !node.unclean() && !node.shuttingDown();
   }
 
-  /** A node without the attribute counts as not unfenced (F-27). */
+  /**
+   * Returns whether the node has been unfenced. A node without the attribute counts as not unfenced
+   * (F-27).
+   */
   private static boolean isUnfenced(Node node) {
     String value = node.attribute("#node-unfenced");
     return value != null && !value.equals("0");

@@ -1,2 +1,2 @@
-/** What any phase of a decision may ask for: an action, an ordering, a fencing. */
+/** Requests that any scheduler phase can make: actions, orderings and fencing. */
 package io.rulemaker.engine.request;

@@ -6,11 +6,11 @@ import io.rulemaker.engine.transition.GraphAction;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Names of resources and lines for actions while a transition runs (SO-31). */
+/** Formats resource names and action descriptions during a transition (SO-31). */
 public final class ActionNames {
   private final Set<String> known = new HashSet<>();
 
-  /** Takes the names that the scheduler knows: ids, and names in history. */
+  /** Collects the resource names known to the scheduler: ids and history ids. */
   public ActionNames(Cluster cluster) {
     for (Resource resource : cluster.resourcesById.values()) {
       known.add(resource.id);
@@ -18,7 +18,7 @@ public final class ActionNames {
     }
   }
 
-  /** The name of an action's resource: its id if that is known, or else its longer id. */
+  /** Returns the name of an action's resource: its id if that is known, otherwise its long id. */
   public String resource(GraphAction action) {
     GraphAction.Instance primitive = action.primitive();
     return known.contains(primitive.id()) || primitive.longId() == null
@@ -26,7 +26,7 @@ public final class ActionNames {
         : primitive.longId();
   }
 
-  /** The line that tells of an action. */
+  /** Returns a one-line description of an action. */
   public String line(GraphAction action) {
     if (action.isPseudo()) {
       return "Pseudo action:   " + action;

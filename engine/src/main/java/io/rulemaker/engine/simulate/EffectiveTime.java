@@ -7,17 +7,17 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * The time that a run uses as now, and its origin (SO-1 step 2).
+ * The time that a run uses as the current time, and its source (SO-1 step 2).
  *
- * @param epochSeconds now
- * @param source where it comes from
- * @param given the time as the user wrote it; null unless given
+ * @param epochSeconds the effective time
+ * @param source the source of the time
+ * @param given the time as entered by the user; null if none was given
  */
 public record EffectiveTime(long epochSeconds, Source source, String given) {
   private static final DateTimeFormatter UTC =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Where the time comes from. */
+  /** The source of the effective time. */
   public enum Source {
     GIVEN,
     RECORDED,
@@ -25,11 +25,12 @@ public record EffectiveTime(long epochSeconds, Source source, String given) {
   }
 
   /**
-   * Returns the time for a document: the given one, or the recorded date of execution, or the
-   * clock.
+   * Returns the effective time for a CIB: the given time, else the recorded execution date, else
+   * the wall clock.
    *
-   * @param given the text of the user, or null; an unreadable one is ignored
-   * @param clockSeconds the wall clock, epoch seconds
+   * @param given the time entered by the user, or null; the wall clock is used if it cannot be
+   *     parsed
+   * @param clockSeconds the wall clock time in epoch seconds
    */
   static EffectiveTime of(Element cib, String given, long clockSeconds) {
     if (given != null) {
@@ -41,13 +42,14 @@ public record EffectiveTime(long epochSeconds, Source source, String given) {
       try {
         return new EffectiveTime(Long.parseLong(recorded.trim()), Source.RECORDED, null);
       } catch (NumberFormatException e) {
-        return new EffectiveTime(clockSeconds, Source.CLOCK, null); // as without a recorded time
+        return new EffectiveTime(
+            clockSeconds, Source.CLOCK, null); // same as if no time were recorded
       }
     }
     return new EffectiveTime(clockSeconds, Source.CLOCK, null);
   }
 
-  /** Returns the line about the time; null if it is the clock's. */
+  /** Returns the message that announces the effective time, or null if the wall clock is used. */
   public String line() {
     return switch (source) {
       case GIVEN -> "Setting effective cluster time: " + given;

@@ -16,10 +16,10 @@ final class ExecutionFailures {
   }
 
   /**
-   * Returns the exit code with which an action fails; null if it succeeds. The first specification
-   * that names the action counts.
+   * Returns the exit code with which an action fails, or null if it succeeds. The first matching
+   * specification wins.
    *
-   * @param shownName the name under which its resource is shown
+   * @param shownName the display name of the action's resource
    */
   Integer exitCodeFor(GraphAction action, String shownName) {
     for (String spec : specs) {

@@ -13,17 +13,19 @@ public final class FailCountWriter {
   private final Consumer<String> items;
 
   /**
-   * Prepares.
+   * Creates a writer.
    *
-   * @param startFailureIsFatal a failed start counts as infinitely many failures
-   * @param items takes a line for each attribute written
+   * @param startFailureIsFatal whether a failed start sets the fail count to INFINITY
+   * @param items receives a line for each attribute written
    */
   FailCountWriter(boolean startFailureIsFatal, Consumer<String> items) {
     this.startFailureIsFatal = startFailureIsFatal;
     this.items = items;
   }
 
-  /** Counts a failure, unless the outcome is none. */
+  /**
+   * Updates the fail count and last-failure time, unless the exit code does not indicate a failure.
+   */
   void count(
       Element nodeState,
       String resource,
@@ -46,7 +48,7 @@ public final class FailCountWriter {
     set(nodeState, "last-failure-" + suffix, Long.toString(atSeconds));
   }
 
-  /** A fail count after one more failure; null is none so far. */
+  /** Returns the fail count incremented by one. Null means no previous failures. */
   public static String oneMore(String old) {
     if (old == null) {
       return "1";
@@ -57,7 +59,7 @@ public final class FailCountWriter {
     try {
       return Score.text(Score.add(Integer.parseInt(old.trim()), 1));
     } catch (NumberFormatException e) {
-      return "1"; // an unreadable count counts as none
+      return "1"; // an invalid count is treated as 0
     }
   }
 

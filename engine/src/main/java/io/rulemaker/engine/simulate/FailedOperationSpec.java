@@ -3,16 +3,16 @@ package io.rulemaker.engine.simulate;
 import java.util.Locale;
 
 /**
- * An operation to be pretended, {@code RSC_TASK_INTERVALMS@NODE=RC} (SO-35).
+ * An operation result to inject, written as {@code RSC_TASK_INTERVALMS@NODE=RC} (SO-35).
  *
- * @param text as written
+ * @param text the original text
  * @param key the part before {@code @}
- * @param node the node's name
- * @param exitCode its outcome
+ * @param node the node name
+ * @param exitCode the exit code to inject
  */
 public record FailedOperationSpec(String text, String key, String node, int exitCode) {
 
-  /** An unusable specification; the message is for the user. */
+  /** Thrown for an invalid specification. The message is shown to the user. */
   public static final class InvalidSpecException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -21,7 +21,7 @@ public record FailedOperationSpec(String text, String key, String node, int exit
     }
   }
 
-  /** Reads a specification of {@code --op-inject}. */
+  /** Parses an {@code --op-inject} specification. */
   static FailedOperationSpec parse(String text) throws InvalidSpecException {
     int at = text.indexOf('@');
     int equals = text.indexOf('=', at + 1);
@@ -39,7 +39,7 @@ public record FailedOperationSpec(String text, String key, String node, int exit
     }
   }
 
-  /** The interval in ms, the last part of the key; -1 if the key has none. */
+  /** Returns the interval in ms (the last part of the key), or -1 if the key has none. */
   long intervalMs() {
     int last = key.lastIndexOf('_');
     try {
@@ -49,7 +49,7 @@ public record FailedOperationSpec(String text, String key, String node, int exit
     }
   }
 
-  /** The task, the second-last part of the key; null if the key has none. */
+  /** Returns the task (the second-to-last part of the key), or null if the key has none. */
   String task() {
     String head = withoutInterval();
     String lower = head.toLowerCase(Locale.ROOT);
@@ -62,7 +62,7 @@ public record FailedOperationSpec(String text, String key, String node, int exit
     return last <= 0 ? null : head.substring(last + 1);
   }
 
-  /** The resource, the first part of the key; null if the key has none. */
+  /** Returns the resource (the first part of the key), or null if the key has none. */
   String resource() {
     String task = task();
     String head = withoutInterval();

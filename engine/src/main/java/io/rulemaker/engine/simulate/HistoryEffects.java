@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Applies an action to the status of a working CIB (SO-32 to SO-34): fencing takes the target down,
- * each operation of a resource adds an entry to the history, and other actions change nothing.
+ * Applies actions to the status section of a working CIB (SO-32 to SO-34). Fencing marks the target
+ * as down, each resource operation adds a history entry, and other actions have no effect.
  */
 public final class HistoryEffects {
   private final StatusDocument document;
@@ -17,9 +17,9 @@ public final class HistoryEffects {
   private final Consumer<String> errors;
 
   /**
-   * Prepares for one document.
+   * Creates an instance for one CIB.
    *
-   * @param errors takes lines about actions that history cannot hold
+   * @param errors receives a message for each action that cannot be recorded in the history
    */
   public HistoryEffects(StatusDocument document, ActionNames names, Consumer<String> errors) {
     this.document = document;
@@ -28,18 +28,18 @@ public final class HistoryEffects {
     this.errors = errors;
   }
 
-  /** Applies the success of an action; returns whether the status could take it. */
+  /** Applies a successful action and returns whether it could be recorded. */
   public boolean apply(GraphAction action, long atSeconds) {
     return apply(action, action.expectedExitCode(), "", atSeconds);
   }
 
   /**
-   * Applies the outcome of an action.
+   * Applies the result of an action.
    *
-   * @param exitCode what the agent returned
-   * @param exitReason a text for people; empty for none
-   * @param atSeconds when, epoch seconds
-   * @return whether the status could take it: not for resources without a usable agent
+   * @param exitCode the agent's exit code
+   * @param exitReason a human-readable reason; empty if there is none
+   * @param atSeconds the time of the result in epoch seconds
+   * @return whether it could be recorded; false for a resource without a valid agent
    */
   public boolean apply(GraphAction action, int exitCode, String exitReason, long atSeconds) {
     if (action.isFencing()) {
@@ -56,10 +56,10 @@ public final class HistoryEffects {
   }
 
   /**
-   * Records an operation of a resource.
+   * Records a resource operation.
    *
-   * @param expectedExitCode any other counts as a failure
-   * @return whether the status could take it
+   * @param expectedExitCode the exit code for success; any other counts as a failure
+   * @return whether it could be recorded
    */
   public boolean record(GraphAction action, int expectedExitCode, OperationRecord.Ending ending) {
     OperationRecord operation = recordOf(action, expectedExitCode, ending);
@@ -85,13 +85,13 @@ public final class HistoryEffects {
     takeDown(document, state);
   }
 
-  /** Sets the state of a node that is down and has lost its history. */
+  /** Marks a node as down and clears its history. */
   public static void takeDown(StatusDocument document, Element state) {
     state.set("in_ccm", "false").set("crmd", "offline").set("join", "down").set("expected", "down");
     document.forget(state);
   }
 
-  /** The state of the node that an action runs on. */
+  /** Returns the {@code node_state} element of the node on which an action runs. */
   public Element nodeState(GraphAction action) {
     String id = action.head().router() != null ? action.node() : action.nodeId();
     return document.nodeState(action.node(), id);

@@ -6,7 +6,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes operations into histories (SO-33 steps 2 to 7). */
+/** Writes operations to the operation history of resources (SO-33 steps 2 to 7). */
 public final class HistoryWriter {
   private static final String TRANSITION_ID = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
 
@@ -19,9 +19,9 @@ public final class HistoryWriter {
   /**
    * Records an operation.
    *
-   * @param nodeState the state of the node where it ran
-   * @param shownName the name under which the history may know the resource, beside its id
-   * @return whether the history can hold it: false for agents of unknown classes
+   * @param nodeState the {@code node_state} element of the node where it ran
+   * @param shownName an alternative to the resource id under which the history may be stored
+   * @return whether it could be recorded; false for an agent of an unknown class
    */
   public boolean record(Element nodeState, String shownName, OperationRecord operation) {
     Element history = existing(nodeState, shownName, operation.agent().resource());
@@ -40,7 +40,10 @@ public final class HistoryWriter {
     return true;
   }
 
-  /** The only history with the shown name, or else with the id; null if it is not the only one. */
+  /**
+   * Returns the unique history with the display name or, failing that, with the id. Returns null if
+   * neither has exactly one.
+   */
   private Element existing(Element nodeState, String shownName, String id) {
     List<Element> found = document.histories(nodeState, shownName);
     if (found.size() != 1) {
@@ -49,7 +52,7 @@ public final class HistoryWriter {
     return found.size() == 1 ? found.get(0) : null;
   }
 
-  /** Returns the place for a new history: the first one with that id, if there are several. */
+  /** Returns the first history with the resource's id, creating one if there is none. */
   private Element firstOrNew(Element nodeState, OperationRecord.Agent agent) {
     List<Element> same = document.histories(nodeState, agent.resource());
     if (!same.isEmpty()) {
@@ -72,12 +75,12 @@ public final class HistoryWriter {
     return last;
   }
 
-  /** Returns the call number of a history entry; 0 if it has none that is readable. */
+  /** Returns the call id of a history entry, or 0 if it is missing or invalid. */
   public static long callId(Element entry) {
     try {
       return Long.parseLong(entry.get("call-id", "0").trim());
     } catch (NumberFormatException e) {
-      return 0; // reading the status treats such a call number as missing, too
+      return 0; // the status reader also treats an invalid call id as missing
     }
   }
 

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Changes that a user asks for before a decision (SO-35 to SO-37): what if this node failed, that
- * ticket were revoked? They are applied in a fixed order, not in that of the request. The lists may
- * be added to.
+ * What-if changes that a user requests before scheduling, such as a node failure or a revoked
+ * ticket (SO-35 to SO-37). They are applied in a fixed order, not in the order requested. The lists
+ * are mutable.
  *
- * @param quorum {@code have-quorum}; null leaves it. Alone it changes nothing (SO-37).
- * @param watchdog {@code have-watchdog}; null leaves it
- * @param operations as {@code RSC_TASK_INTERVALMS@NODE=RC}
+ * @param quorum the value for {@code have-quorum}; null to leave it unchanged. It has no effect
+ *     without another change (SO-37).
+ * @param watchdog the value for {@code have-watchdog}; null to leave it unchanged
+ * @param operations operation results in the form {@code RSC_TASK_INTERVALMS@NODE=RC}
  */
 public record Injections(
     String quorum,
@@ -30,7 +31,7 @@ public record Injections(
     List<String> ticketsActivated,
     List<String> operations) {
 
-  /** Changes of options only, until more are added. */
+  /** Creates injections with the given options and empty, mutable lists. */
   public Injections(String quorum, String watchdog) {
     this(
         quorum,
@@ -59,13 +60,14 @@ public record Injections(
   }
 
   /**
-   * Applies all changes to a document.
+   * Applies all changes to a CIB.
    *
-   * @param cib the document, changed in place
-   * @param cluster the cluster as observed from it
-   * @param clockSeconds the wall clock, epoch seconds
-   * @param items takes a line for each change
-   * @param errors takes a line for each change that is not possible; the others are applied
+   * @param cib the CIB, which is modified in place
+   * @param cluster the cluster as observed from that CIB
+   * @param clockSeconds the wall clock time in epoch seconds
+   * @param items receives a line for each change
+   * @param errors receives a line for each change that cannot be applied; the others are still
+   *     applied
    */
   public void apply(
       Element cib,
@@ -198,7 +200,10 @@ public record Injections(
         OperationRecord.Ending.simulated(spec.exitCode(), "Simulated action result", clockSeconds));
   }
 
-  /** The primitive with an id, or the first with that name in history or without number. */
+  /**
+   * Finds a primitive by id, or else the first one whose history id or id without instance number
+   * matches.
+   */
   private static Primitive primitive(Cluster cluster, String name) {
     if (cluster.resource(name) instanceof Primitive primitive) {
       return primitive;

@@ -7,7 +7,10 @@ import io.rulemaker.engine.place.ScoreListener;
 import io.rulemaker.engine.transition.GraphAction;
 import java.util.List;
 
-/** Passes events to several listeners in order; the first one that takes scores gets them. */
+/**
+ * Forwards events to several listeners in order. Scores go only to the first listener that requests
+ * them.
+ */
 public final class ListenerChain implements SimulationListener {
   private final List<SimulationListener> listeners;
 

@@ -5,19 +5,19 @@ import io.rulemaker.engine.port.AgentTraits;
 import io.rulemaker.engine.value.Task;
 
 /**
- * An operation that was carried out, as history records it (SO-33).
+ * An executed operation, as recorded in the history (SO-33).
  *
- * @param agent the resource's id and agent, as the history names them
- * @param task the operation
- * @param intervalMs its interval in ms; 0 for one-time operations
- * @param expectedExitCode what was expected
- * @param node where it ran
- * @param digest digests of its parameters; null if they are not recorded
- * @param migrationSource of migrations; null otherwise
- * @param migrationTarget of migrations; null otherwise
- * @param notifyType type of a notification, such as {@code pre}; null for other tasks
- * @param notifyTask task that a notification tells of; null for other tasks
- * @param ending how it ended
+ * @param agent the resource id and agent, as named in the history
+ * @param task the operation name
+ * @param intervalMs the interval in ms; 0 for non-recurring operations
+ * @param expectedExitCode the exit code that counts as success
+ * @param node the node on which it ran
+ * @param digest the parameter digests; null if they are not recorded
+ * @param migrationSource the source node of a migration; null for other tasks
+ * @param migrationTarget the target node of a migration; null for other tasks
+ * @param notifyType the notification type, such as {@code pre}; null for other tasks
+ * @param notifyTask the task that a notification refers to; null for other tasks
+ * @param ending the result
  */
 public record OperationRecord(
     Agent agent,
@@ -32,19 +32,19 @@ public record OperationRecord(
     String notifyTask,
     Ending ending) {
 
-  /** The execution status of an operation that is under way (L-21). */
+  /** The execution status of an operation that is in progress (L-21). */
   private static final int PENDING = -1;
 
   /**
-   * How an operation ended.
+   * The result of an operation.
    *
-   * @param exitCode the exit code of the agent
-   * @param exitReason a text for people; empty for none
-   * @param status the execution status as a number (L-21); 0 if the agent ran to its end
-   * @param execTimeMs how long it ran, in ms
-   * @param transitionKey the action that asked for it; null in simulations
-   * @param atSeconds when, epoch seconds
-   * @param traits the parameters that the agent declares; null if unknown
+   * @param exitCode the agent's exit code
+   * @param exitReason a human-readable reason; empty if there is none
+   * @param status the numeric execution status (L-21); 0 if the agent ran to completion
+   * @param execTimeMs the execution time in ms
+   * @param transitionKey the key of the action that requested the operation; null in simulations
+   * @param atSeconds the time of the result in epoch seconds
+   * @param traits the parameter properties that the agent declares; null if unknown
    */
   public record Ending(
       int exitCode,
@@ -55,12 +55,15 @@ public record OperationRecord(
       long atSeconds,
       AgentTraits traits) {
 
-    /** A simulated end: the agent took no time. */
+    /** Creates a simulated result with an execution time of zero. */
     static Ending simulated(int exitCode, String exitReason, long atSeconds) {
       return new Ending(exitCode, exitReason, 0, 0, null, atSeconds, null);
     }
 
-    /** Not ended yet: recorded before an operation begins, in case its result is lost. */
+    /**
+     * Creates a pending result, which is recorded before an operation starts in case the real
+     * result is lost.
+     */
     public static Ending pending(String transitionKey, long atSeconds) {
       return new Ending(193, "", PENDING, 0, transitionKey, atSeconds, null);
     }
@@ -76,7 +79,10 @@ public record OperationRecord(
    */
   public record Agent(String resource, String agentClass, String provider, String type) {
 
-    /** Returns whether a history can contain it: a known class, with a provider if needed. */
+    /**
+     * Returns whether the agent can be recorded in a history: its class is known and it has a
+     * provider if one is required.
+     */
     boolean isValid() {
       return agentClass != null
           && type != null
@@ -84,17 +90,17 @@ public record OperationRecord(
     }
   }
 
-  /** Whether the outcome is not the expected one. */
+  /** Returns whether the operation completed with an unexpected exit code. */
   public boolean failed() {
     return !pending() && ending.exitCode() != expectedExitCode;
   }
 
-  /** Whether it is under way. */
+  /** Returns whether the operation is still in progress. */
   boolean pending() {
     return ending.status() == PENDING;
   }
 
-  /** The task as recorded: a reload counts as a start. */
+  /** Returns the task to record. A reload is recorded as a start. */
   String recordedTask() {
     return switch (Task.of(task)) {
       case RELOAD, RELOAD_AGENT -> Task.START.toString();

@@ -10,29 +10,30 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The digests of the parameters of an operation, as history records them (SO-33 step 6, AC-26,
- * L-25).
+ * The parameter digests of an operation, as recorded in the history (SO-33 step 6, AC-26, L-25).
  *
- * @param all of all parameters
- * @param restarting names of the parameters whose change needs a restart; null if any does
- * @param ofRestarting digest of those; null if any does
- * @param secret names of the parameters that must not be shown; null for none
- * @param ofOpen digest without those; null if there are none
+ * @param all the digest of all parameters
+ * @param restarting the names of the parameters whose change requires a restart; null if every
+ *     change does
+ * @param ofRestarting the digest of the {@code restarting} parameters; null if every change
+ *     requires a restart
+ * @param secret the names of the parameters that must not be displayed; null if there are none
+ * @param ofOpen the digest without the secret parameters; null if there are no secret parameters
  */
 public record ParameterDigest(
     String all, String restarting, String ofRestarting, String secret, String ofOpen) {
-  /** Returns digests for an operation of which only that of all parameters is known. */
+  /** Returns digests for an operation for which only the digest of all parameters is known. */
   public static ParameterDigest known(String all) {
     return new ParameterDigest(all, null, null, null, null);
   }
 
   /**
-   * Calculates the digests for an operation, as its executor does.
+   * Computes the digests for an operation in the same way as the executor.
    *
    * @param given the parameters of the agent and the operation
-   * @param recurring whether it repeats: then its timeout counts, too
-   * @param timeout as configured; null if it is not
-   * @param traits the parameters that its agent declares; null if unknown
+   * @param recurring whether the operation is recurring, in which case its timeout is included
+   * @param timeout the configured timeout; null if there is none
+   * @param traits the parameter properties that the agent declares; null if unknown
    */
   public static ParameterDigest of(
       Map<String, String> given, boolean recurring, String timeout, AgentTraits traits) {
@@ -67,12 +68,12 @@ public record ParameterDigest(
     return some;
   }
 
-  /** A blank on both sides of each name, by which readers find whole names. */
+  /** Joins the names with a space on both sides of each, so that readers can match whole names. */
   private static String list(List<String> names) {
     return " " + String.join("  ", names) + " ";
   }
 
-  /** Writes the digests into a recorded operation. */
+  /** Writes the digests to a history entry. */
   void writeTo(Element entry) {
     entry.set("op-digest", all);
     if (ofRestarting != null) {

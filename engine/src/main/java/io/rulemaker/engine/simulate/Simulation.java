@@ -15,8 +15,9 @@ import io.rulemaker.engine.transition.TransitionRun;
 import java.util.Optional;
 
 /**
- * One run of the simulator (SO-1): observe, modify, decide, carry out in a document, observe again.
- * A listener receives the events; nothing is printed or written here.
+ * One simulator run (SO-1): observe the cluster, apply changes, schedule, execute the transition
+ * against the CIB, and observe again. Events go to a listener; this class performs no output
+ * itself.
  */
 public final class Simulation {
   private final SchedulerSession session;
@@ -26,10 +27,10 @@ public final class Simulation {
   private Element cib;
 
   /**
-   * Prepares a run.
+   * Creates a simulation.
    *
-   * @param clockSeconds the wall clock, epoch seconds: the time of simulated events, and of the
-   *     decision unless the request or the document has another one
+   * @param clockSeconds the wall clock time in epoch seconds. It is the time of simulated events,
+   *     and also the scheduling time unless the request or the CIB specifies another.
    */
   public Simulation(
       Scheduler scheduler,
@@ -39,7 +40,7 @@ public final class Simulation {
     this(new SchedulerSession(scheduler), request, listener, clockSeconds);
   }
 
-  /** Prepares a run with a session that remembers what it read in earlier ones. */
+  /** Creates a simulation with a session that caches what it read in earlier runs. */
   public Simulation(
       SchedulerSession session,
       SimulationRequest request,
@@ -52,17 +53,17 @@ public final class Simulation {
   }
 
   /**
-   * How a run ended.
+   * The result of a run.
    *
-   * @param cib the document at the end, with what was simulated
+   * @param cib the final CIB, including the simulated changes
    * @param valid false if the transition could not be completed although no action failed
    */
   public record Result(Element cib, boolean valid) {}
 
   /**
-   * Runs.
+   * Runs the simulation up to the requested stage.
    *
-   * @param document a CIB of any schema; it is upgraded and changed in place
+   * @param document a CIB of any schema version; it is upgraded and modified in place
    * @throws CibException if its schema is unknown or it cannot be upgraded
    */
   public Result run(Element document) throws CibException {
@@ -82,9 +83,9 @@ public final class Simulation {
   }
 
   /**
-   * Observes a cluster, and applies the requested changes. {@link #advance} continues from there.
+   * Observes a cluster and applies the requested changes. Call {@link #advance} to continue.
    *
-   * @param document a CIB of any schema; it is upgraded and changed in place
+   * @param document a CIB of any schema version; it is upgraded and modified in place
    * @throws CibException if its schema is unknown or it cannot be upgraded
    */
   public Cluster begin(Element document) throws CibException {
@@ -98,10 +99,11 @@ public final class Simulation {
   }
 
   /**
-   * Like {@link #begin(Element)} with a document that was observed before, maybe as a copy.
+   * Like {@link #begin(Element)}, but for a CIB that has already been observed, or a copy of one.
    *
-   * @param document of the newest schema, with a status; it is changed in place
-   * @param observed the cluster as it stands in the document; only read
+   * @param document a CIB of the latest schema version with a status section; it is modified in
+   *     place
+   * @param observed the cluster as observed from that CIB; it is not modified
    */
   public Cluster begin(Element document, Cluster observed) {
     cib = document;
@@ -118,10 +120,10 @@ public final class Simulation {
   }
 
   /**
-   * Decides and carries out one transition.
+   * Schedules and executes one transition.
    *
-   * @param cluster as last observed; it cannot be used again
-   * @return the cluster afterwards; empty if there was nothing to do
+   * @param cluster the most recently observed cluster; it cannot be reused afterwards
+   * @return the resulting cluster, or empty if there were no actions
    */
   public Optional<Cluster> advance(Cluster cluster) {
     Decision decision = decide(cluster);
@@ -147,7 +149,7 @@ public final class Simulation {
     return session.observe(snapshot, PlacementRecorder.NONE);
   }
 
-  /** Carries out a transition in the document; returns whether the graph was valid. */
+  /** Executes a transition against the CIB and returns whether the graph was valid. */
   private boolean carryOut(Decision decision) {
     listener.executing();
     StatusDocument status = new StatusDocument(cib);

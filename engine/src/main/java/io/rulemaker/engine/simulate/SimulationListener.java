@@ -6,44 +6,47 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.place.ScoreListener;
 import io.rulemaker.engine.transition.GraphAction;
 
-/** Receives the events of a simulation, in their order. The default methods do nothing. */
+/** Receives the events of a simulation in order. The default methods do nothing. */
 public interface SimulationListener {
 
-  /** The cluster was observed for the first time. */
+  /** Called after the cluster is first observed. */
   default void current(Cluster cluster, EffectiveTime time) {}
 
-  /** Modifications begin. */
+  /** Called before the requested changes are applied. */
   default void modifying() {}
 
-  /** A modification, as a line: before the decision, or for a failure while it is carried out. */
+  /**
+   * Called with a description of each change, either before scheduling or for a failure injected
+   * during execution.
+   */
   default void modified(String line) {}
 
-  /** Modifications are over and the cluster was observed again. */
+  /** Called after all changes are applied and the cluster is observed again. */
   default void modificationsDone(Cluster cluster, EffectiveTime time) {}
 
-  /** The document that the scheduler works from. */
+  /** Called with the CIB that is the scheduler's input. */
   default void input(Element cib) {}
 
-  /** Scheduling begins; returns the listener for scores. */
+  /** Called before scheduling. Returns the listener for scores. */
   default ScoreListener scheduling() {
     return ScoreListener.NONE;
   }
 
-  /** A decision was made. */
+  /** Called with the scheduler's decision. */
   default void decided(Decision decision) {}
 
-  /** The transition begins. */
+  /** Called before the transition is executed. */
   default void executing() {}
 
-  /** An action is carried out. */
+  /** Called for each executed action. */
   default void executed(GraphAction action, String line) {}
 
-  /** A notice while the transition runs, as a line. */
+  /** Called with a one-line notice during the transition. */
   default void executionNote(String line) {}
 
-  /** The transition is over, and the cluster was observed afresh. */
+  /** Called after the transition completes and the cluster is observed again. */
   default void revised(Cluster cluster, EffectiveTime time) {}
 
-  /** An error of the user, or a notice; one line for standard error. */
+  /** Called with a user error or notice, as one line for standard error. */
   default void error(String line) {}
 }

@@ -4,23 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The request for a simulation.
+ * The parameters of a simulation.
  *
- * @param time the time to use as now, as the user wrote it; null for the recorded one or the clock
- * @param injections changes before the decision
- * @param failingOperations those that fail while the transition is carried out, {@code
- *     RSC_TASK_MS@NODE=RC}; may be added to
+ * @param time the effective time as entered by the user; null to use the recorded time or the wall
+ *     clock
+ * @param injections the changes to apply before scheduling
+ * @param failingOperations a mutable list of the operations that fail during the transition, as
+ *     {@code RSC_TASK_MS@NODE=RC}
  */
 public record SimulationRequest(
     Stage stage, String time, Injections injections, List<String> failingOperations) {
-  /** How far to go; each stage includes the ones before. */
+  /** The stage at which the simulation stops. Each stage includes the preceding ones. */
   public enum Stage {
     STATUS,
     SCHEDULE,
     SIMULATE
   }
 
-  /** A request that changes nothing yet. */
+  /** Creates a request with no injections or failing operations yet. */
   public SimulationRequest(Stage stage, String time) {
     this(stage, time, new Injections(null, null), new ArrayList<>());
   }

@@ -10,7 +10,7 @@ import io.rulemaker.engine.transition.GraphAction;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A simulation as text, byte for byte as SO-1 and SO-2 lay it out. */
+/** Prints a simulation as text, in exactly the format specified by SO-1 and SO-2. */
 public class SimulationText implements SimulationListener {
   private final Outline out;
   private final Consumer<String> standardOut;
@@ -18,21 +18,21 @@ public class SimulationText implements SimulationListener {
   private final Options options;
 
   /**
-   * What to print.
+   * Output options.
    *
-   * @param quiet only scores, and these without titles and indentation
-   * @param scores assignment scores
-   * @param utilization capacities and utilization
-   * @param sections further sections of each status
+   * @param quiet whether to print only scores, without titles or indentation
+   * @param scores whether to print assignment scores
+   * @param utilization whether to print capacities and utilization
+   * @param sections the optional sections to include in each status
    */
   public record Options(
       boolean quiet, boolean scores, boolean utilization, Set<StatusReport.Section> sections) {}
 
   /**
-   * Prints to consumers of lines.
+   * Creates a listener that prints to the given line consumers.
    *
-   * @param standardOut takes the output
-   * @param standardError takes errors and notices
+   * @param standardOut receives the normal output
+   * @param standardError receives errors and notices
    */
   public SimulationText(
       Consumer<String> standardOut, Consumer<String> standardError, Options options) {

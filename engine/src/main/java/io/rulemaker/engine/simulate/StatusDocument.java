@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The status section of a working CIB, for writing: finds or makes the state of a node, the history
- * of a resource, transient attributes and tickets. Lookups are indexed, because a walk touches the
- * status once per action.
+ * Write access to the status section of a working CIB. Finds or creates node states, resource
+ * histories, transient attributes and tickets. Lookups are indexed, because executing a transition
+ * accesses the status once per action.
  */
 public final class StatusDocument {
   private final Element cib;
@@ -22,7 +22,7 @@ public final class StatusDocument {
   private final Set<Element> touched = new LinkedHashSet<>();
   private final Set<String> gone = new LinkedHashSet<>();
 
-  /** Opens the status section of a document, which is changed in place. */
+  /** Opens the status section of a CIB, which is modified in place. */
   public StatusDocument(Element cib) {
     this.cib = cib;
     this.status = cib.childOrNew("status");
@@ -34,7 +34,7 @@ public final class StatusDocument {
     configurationReplaced();
   }
 
-  /** Reads the nodes again after the configuration was replaced. */
+  /** Reloads the node ids after the configuration has been replaced. */
   public void configurationReplaced() {
     nodeIdByName.clear();
     Element nodes = cib.childOrNew("configuration").childOrNew("nodes");
@@ -45,7 +45,7 @@ public final class StatusDocument {
     }
   }
 
-  /** The node states that were asked for since the last call, and may have been changed. */
+  /** Returns the node states that were accessed, and so possibly modified, since the last call. */
   public Set<Element> takeTouched() {
     Set<Element> taken = new LinkedHashSet<>(touched);
     touched.clear();
@@ -53,8 +53,8 @@ public final class StatusDocument {
   }
 
   /**
-   * The state of a node: by name, or else by id, which then gets the name, or else a new one (SO-33
-   * step 1).
+   * Returns a node's state (SO-33 step 1). Looks it up by name, then by id, in which case the name
+   * is updated; otherwise creates it.
    */
   public Element nodeState(String name, String id) {
     Element state = findOrMake(name, id);
@@ -87,24 +87,26 @@ public final class StatusDocument {
     return state.has("uname") && nodeIdByName.containsKey(state.get("uname"));
   }
 
-  /** The names that have no state any more, of those that had one at the last call. */
+  /** Returns the names of the nodes whose state has been removed or renamed since the last call. */
   public List<String> takeGone() {
     List<String> taken = gone.stream().filter(name -> !stateByName.containsKey(name)).toList();
     gone.clear();
     return taken;
   }
 
-  /** The state of a node by its name; made if there is none. The configuration stays as it is. */
+  /**
+   * Returns a node's state by name, creating it if necessary. Does not modify the configuration.
+   */
   public Element nodeState(String name) {
     return nodeState(name, idOf(name));
   }
 
-  /** The state of a node; null if there is none. */
+  /** Returns a node's state, or null if there is none. */
   public Element find(String name) {
     return stateByName.get(name);
   }
 
-  /** The id that the configuration gives a node; null if it does not know the name. */
+  /** Returns the configured id of a node, or null if the node is not configured. */
   public String configuredId(String name) {
     return nodeIdByName.get(name);
   }
@@ -115,7 +117,9 @@ public final class StatusDocument {
     return configured != null ? configured : state != null ? state.id() : name;
   }
 
-  /** The state of a node named by a user; an unknown node is entered into the nodes section. */
+  /**
+   * Returns the state of a node specified by a user. An unknown node is added to the nodes section.
+   */
   public Element nodeStateOfUser(String name) {
     String id = idOf(name);
     if (!nodeIdByName.containsKey(name)) {
@@ -127,7 +131,7 @@ public final class StatusDocument {
     return nodeState(name, id);
   }
 
-  /** All histories with this resource id on a node. */
+  /** Returns all histories with the given resource id on a node. */
   public List<Element> histories(Element nodeState, String resource) {
     return histories
         .computeIfAbsent(nodeState, StatusDocument::indexHistories)
@@ -166,8 +170,8 @@ public final class StatusDocument {
   }
 
   /**
-   * Removes the operations of a resource on a node, but keeps that it was there: a probe finds out
-   * whether it runs.
+   * Removes a resource's operations on a node but keeps its empty history, so that a probe
+   * determines whether it is running.
    */
   public void forgetOperations(Element nodeState, String resource) {
     for (Element history : histories(nodeState, resource)) {
@@ -176,14 +180,14 @@ public final class StatusDocument {
     }
   }
 
-  /** All node states, in document order. */
+  /** Returns all node states in CIB order. */
   public List<Element> nodeStates() {
     List<Element> states = status.children("node_state");
     touched.addAll(states);
     return states;
   }
 
-  /** Removes history and transient attributes of a node, which a reboot deletes. */
+  /** Removes a node's history and transient attributes, which do not survive a reboot. */
   public void forget(Element nodeState) {
     for (String tag : List.of("lrm", "transient_attributes")) {
       nodeState.children(tag).forEach(Element::detach);
@@ -210,15 +214,15 @@ public final class StatusDocument {
     histories.remove(nodeState);
   }
 
-  /** The value of a transient attribute; null if it is unset. */
+  /** Returns the value of a transient attribute, or null if it is unset. */
   public static String transientAttribute(Element nodeState, String name) {
     return transientAttribute(nodeState, blockOf(false), name);
   }
 
   /**
-   * The value of a transient attribute; null if it is unset.
+   * Returns the value of a transient attribute, or null if it is unset.
    *
-   * @param block as {@link #blockOf} names it
+   * @param block the element name returned by {@link #blockOf}
    */
   public static String transientAttribute(Element nodeState, String block, String name) {
     Element found = findAttribute(nodeState, block, name);
@@ -231,9 +235,10 @@ public final class StatusDocument {
   }
 
   /**
-   * The element that holds transient attributes.
+   * Returns the name of the element that holds transient attributes.
    *
-   * @param forAgents whether of those that are private to agents: the scheduler does not read them
+   * @param forAgents true for the attributes that are private to agents, which the scheduler does
+   *     not read
    */
   public static String blockOf(boolean forAgents) {
     return forAgents ? "private_attributes" : "instance_attributes";
@@ -242,7 +247,7 @@ public final class StatusDocument {
   /**
    * Sets a transient attribute; a null value removes it.
    *
-   * @param block as {@link #blockOf} names it
+   * @param block the element name returned by {@link #blockOf}
    */
   public static void setTransientAttribute(
       Element nodeState, String block, String name, String value) {
@@ -276,7 +281,7 @@ public final class StatusDocument {
     return attributes.pair(block, name);
   }
 
-  /** The state of a ticket, made if there is none. */
+  /** Returns a ticket's state, creating it if necessary. */
   public Element ticketState(String ticket) {
     Element tickets = status.childOrNew("tickets");
     for (Element state : tickets.children("ticket_state")) {

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 
-/** Times as a user writes them: ISO 8601 dates with or without time and offset. */
+/** Parses user-supplied times: ISO 8601 dates with an optional time and offset. */
 final class TimeText {
   private static final DateTimeFormatter DATE =
       new DateTimeFormatterBuilder()
@@ -20,7 +20,10 @@ final class TimeText {
 
   private TimeText() {}
 
-  /** The instant in epoch seconds, UTC unless an offset says otherwise; null if unreadable. */
+  /**
+   * Returns the time in epoch seconds, or null if the text is invalid. Assumes UTC if no offset is
+   * given.
+   */
   static Long parse(String text) {
     String trimmed = text.trim();
     int split = trimmed.indexOf('T');
@@ -38,7 +41,7 @@ final class TimeText {
       LocalTime clock = LocalTime.parse((zone < 0 ? time : time.substring(0, zone)).trim());
       return OffsetDateTime.of(date, clock, offset).toEpochSecond();
     } catch (DateTimeException e) {
-      return null; // the caller echoes the text and stays with the wall clock (SO-38)
+      return null; // the caller echoes the text and falls back to the wall clock (SO-38)
     }
   }
 }

@@ -11,7 +11,7 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Score;
 
-/** A resource turns out to be active on a node (ST-53). */
+/** Marks resources as active on nodes (ST-53). */
 final class Activation {
   private final Cluster cluster;
 
@@ -20,9 +20,9 @@ final class Activation {
   }
 
   /**
-   * Notes that a resource is active on a node, for itself and its ancestors.
+   * Marks a resource and its ancestors as active on a node.
    *
-   * @param failed whether it failed there
+   * @param failed whether the resource failed there
    */
   void activate(Resource resource, Node node, boolean failed) {
     boolean failedHere = failed;
@@ -53,7 +53,10 @@ final class Activation {
     }
   }
 
-  /** What a node runs makes it precious when two sides race to fence each other (F-24). */
+  /**
+   * Adds the resource's priority to its node's total, which gives the node an advantage in a
+   * fencing race (F-24).
+   */
   private static void notePriority(Primitive primitive, Node node, boolean failed) {
     int priority = primitive.config.priority();
     if (priority == 0 || failed) {
@@ -68,7 +71,7 @@ final class Activation {
     }
   }
 
-  /** What is not managed stays where it is; its ancestors are active there, too. */
+  /** Pins an unmanaged resource to its node and marks its ancestors as active there. */
   private void keepUnmanaged(Resource resource, Node node) {
     NodeScores.add(cluster, resource, node, Score.INFINITY, "not_managed_default");
     for (Resource each = resource.parent; each != null; each = each.parent) {

@@ -4,11 +4,11 @@ import io.rulemaker.engine.port.ExecutionStatus;
 import java.util.List;
 
 /**
- * The part of a sorted history that tells of the current activity: what came before the last start
- * is over (ST-54).
+ * The part of a sorted history that describes the current activity. Entries before the last start
+ * are obsolete (ST-54).
  *
- * @param start position of the last start-like entry; -1 if there is none
- * @param stop position of the last successful stop; -1 if there is none
+ * @param start the index of the last start or equivalent entry; -1 if there is none
+ * @param stop the index of the last successful stop; -1 if there is none
  */
 record ActiveWindow(int start, int stop) {
   private static final int NONE = -1;
@@ -39,12 +39,12 @@ record ActiveWindow(int start, int stop) {
     return new ActiveWindow(start, stop);
   }
 
-  /** Whether a successful stop came last. */
+  /** Returns whether a successful stop follows the last start. */
   boolean stopped() {
     return start < stop;
   }
 
-  /** Where the entries begin that still count. */
+  /** Returns the index of the first entry that is still relevant. */
   int begin() {
     return stopped() ? stop + 1 : Math.max(0, start);
   }

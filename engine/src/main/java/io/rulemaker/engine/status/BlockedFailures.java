@@ -7,15 +7,16 @@ import io.rulemaker.engine.model.OperationDefinition;
 import io.rulemaker.engine.model.Primitive;
 
 /**
- * Failures of operations with {@code on-fail="block"}, which must not expire by themselves (ST-41).
+ * Finds failures of operations with {@code on-fail="block"}, which must not expire automatically
+ * (ST-41).
  */
 final class BlockedFailures {
   private BlockedFailures() {}
 
   /**
-   * Whether a blocked failure of a resource is recorded on a node.
+   * Returns whether a blocked failure of the resource is recorded on the node.
    *
-   * @param only the only history entry to look at; null for all of the node
+   * @param only the single history entry to check; null to check all entries on the node
    */
   static boolean exist(Cluster cluster, Primitive resource, Node node, OperationEntry only) {
     if (!blocksAnything(resource)) {

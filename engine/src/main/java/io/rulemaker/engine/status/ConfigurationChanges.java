@@ -13,11 +13,15 @@ import io.rulemaker.engine.request.Unfencing;
 import io.rulemaker.engine.value.Task;
 import java.util.List;
 
-/** Phase P5 of chapter 06: history compared with the configuration (AC-24 to AC-27, F-29). */
+/**
+ * Phase P5 of chapter 06: compares the operation history with the configuration (AC-24 to AC-27,
+ * F-29).
+ */
 public final class ConfigurationChanges {
   /**
-   * Marks an operation that changed the role of a resource that was started with another agent or
-   * other parameters than are configured. Only this cluster's own histories have it.
+   * The attribute that marks a role change of a resource that was started with a different agent or
+   * different parameters than those now configured. It occurs only in histories written by
+   * Rulemaker.
    */
   public static final String STARTED_OTHERWISE = "started-otherwise";
 
@@ -33,7 +37,10 @@ public final class ConfigurationChanges {
     this.names = new RecordedNames(cluster, recorded);
   }
 
-  /** Requests restarts, reloads, cancels, clean-ups and fail-count clears. */
+  /**
+   * Requests the restarts, reloads, cancellations, cleanups and fail count resets that
+   * configuration changes require.
+   */
   public static void check(Cluster cluster) {
     ConfigurationChanges changes = new ConfigurationChanges(cluster);
     NodeHistories histories = new NodeHistories(cluster);
@@ -44,7 +51,10 @@ public final class ConfigurationChanges {
     }
   }
 
-  /** The deferred parameter checks of bundle connections with address {@code #uname} (BR-10.6). */
+  /**
+   * Runs the deferred parameter checks of bundle connections whose address is {@code #uname}
+   * (BR-10.6).
+   */
   public static void checkDeferred(Cluster cluster) {
     DefinitionCheck definitions = new DefinitionCheck(cluster);
     for (DeferredCheck check : List.copyOf(cluster.deferredChecks)) {
@@ -97,7 +107,7 @@ public final class ConfigurationChanges {
     }
   }
 
-  /** Lets the executor forget a resource (AC-46). */
+  /** Requests that the resource be deleted from the node's executor (AC-46). */
   private void cleanUp(Primitive resource, Node node) {
     if (resource.hasFailed() || node.unclean() || !node.online()) {
       return;

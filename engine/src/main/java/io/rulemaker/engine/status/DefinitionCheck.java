@@ -25,7 +25,10 @@ final class DefinitionCheck {
     this.cluster = cluster;
   }
 
-  /** Checks an operation now, or after assignment if the parameters are not known before. */
+  /**
+   * Checks an operation now, or defers the check until after assignment if its parameters depend on
+   * the assignment.
+   */
   void check(Primitive resource, Node node, OperationEntry entry) {
     if (BundleAddress.isDeferred(cluster, resource)) {
       cluster.deferredChecks.add(new DeferredCheck(resource, node, entry.xml(), false));
@@ -34,7 +37,9 @@ final class DefinitionCheck {
     }
   }
 
-  /** Checks an operation; after a change, earlier failures do not count any more (AC-44). */
+  /**
+   * Checks an operation and, if its definition changed, clears the resource's fail count (AC-44).
+   */
   void checkNow(Primitive resource, Node node, OperationEntry entry) {
     if (respond(resource, node, entry)
         && FailCounts.of(cluster, resource, node, true, false) != 0) {
@@ -43,10 +48,11 @@ final class DefinitionCheck {
   }
 
   /**
-   * Responds to a change (AC-25). A reload is gentler than a restart; private parameters, which the
-   * designated controller cannot see, must not restart anything.
+   * Responds to a definition change (AC-25). A reload is preferred over a restart. A difference
+   * only in private parameters, which the designated controller cannot see, must not cause a
+   * restart.
    *
-   * @return whether the operation does not fit the configuration any more
+   * @return whether the recorded operation no longer matches the configuration
    */
   private boolean respond(Primitive resource, Node node, OperationEntry entry) {
     if (entry.recurring()
@@ -86,7 +92,8 @@ final class DefinitionCheck {
   }
 
   /**
-   * Requires the operation anew, wherever it will run: a required start makes the stop required.
+   * Requires the operation to run again, on whichever node is assigned. A required start makes the
+   * stop required too.
    */
   private void restart(Primitive resource, Node node, OperationEntry entry) {
     boolean partOfStart =
@@ -113,7 +120,7 @@ final class DefinitionCheck {
     triggerUnfencing(resource, node, "Device parameters changed (reload)");
     Action reload = ActionFactory.request(cluster, resource, Task.RELOAD_AGENT, node, false);
     reload.explainFirst(REASON);
-    // A stop or demote that is due anyway makes the reload pointless.
+    // Cancel the reload if a stop or demote is required anyway.
     for (Task task : new Task[] {Task.STOP, Task.DEMOTE}) {
       Orderings.store(cluster, reload, resource, task, Kind.ORDER | Kind.CANCEL_FIRST);
     }

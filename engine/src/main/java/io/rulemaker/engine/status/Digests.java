@@ -17,8 +17,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Digests of the parameters that an operation would run with now, and their comparison with
- * recorded ones (AC-26, AC-27). One object a run: results are kept per node and operation.
+ * Computes digests of the parameters that an operation would run with now, and compares them with
+ * the recorded digests (AC-26, AC-27). There is one instance per scheduler run; results are cached
+ * by node and operation.
  */
 public final class Digests {
   private static final String MATCHES_NOTHING = "";
@@ -28,23 +29,24 @@ public final class Digests {
   private record Key(Primitive resource, Node node, String task, long intervalMs) {}
 
   /**
-   * What an operation's parameters amount to now.
+   * The digests of an operation's current parameters.
    *
-   * @param all digest of all parameters
-   * @param restart digest of those that need a restart; null if the entry records none
-   * @param open digest without the private ones; null if the entry records none
+   * @param all the digest of all parameters
+   * @param restart the digest of the parameters that require a restart; null if the entry records
+   *     none
+   * @param open the digest without private parameters; null if the entry records none
    * @param ownParameters whether the operation has parameters of its own
    */
   private record Current(String all, String restart, String open, boolean ownParameters) {}
 
   /**
-   * How a recorded operation compares with its present definition.
+   * The result of comparing a recorded operation with its current definition.
    *
-   * @param privateOnly at most private parameters differ
-   * @param restartDiffers a parameter that needs a restart differs
-   * @param recorded the entry has a digest at all
-   * @param differs some parameter differs
-   * @param ownParameters the operation has parameters of its own
+   * @param privateOnly whether all non-private parameters match
+   * @param restartDiffers whether a parameter that requires a restart differs
+   * @param recorded whether the entry has a digest
+   * @param differs whether any parameter differs
+   * @param ownParameters whether the operation has parameters of its own
    */
   record Comparison(
       boolean privateOnly,
@@ -60,18 +62,18 @@ public final class Digests {
     this.cluster = cluster;
   }
 
-  /** The digests of a run. */
+  /** Returns the instance for this scheduler run. */
   public static Digests of(Cluster cluster) {
     return cluster.part(Digests.class, Digests::new);
   }
 
-  /** Whether the parameters of a recorded operation differ for certain (ST-44). */
+  /** Returns whether the parameters of a recorded operation are known to have changed (ST-44). */
   boolean parametersChanged(Primitive resource, Node node, OperationEntry entry) {
     Comparison comparison = compare(resource, node, entry);
     return comparison.restartDiffers || (comparison.recorded && comparison.differs);
   }
 
-  /** Compares a recorded operation with its present definition. */
+  /** Compares a recorded operation with its current definition. */
   Comparison compare(Primitive resource, Node node, OperationEntry entry) {
     Current current =
         known.computeIfAbsent(
@@ -91,9 +93,9 @@ public final class Digests {
   }
 
   /**
-   * The restart digest of an entry; null if it has none. That of an expired failure never matches
-   * (ST-47): the operation is issued again, unless an earlier entry of the same operation has told
-   * already that restarts do not count.
+   * Returns the restart digest of an entry, or null if it has none. The digest of an expired
+   * failure never matches (ST-47), so the operation is reissued, unless the digests cached for an
+   * earlier entry of the same operation have no restart digest.
    */
   private static String recordedRestartDigest(Primitive resource, OperationEntry entry) {
     if (entry.xml().has("op-digest") && resource.seen.expiredResults.contains(entry.xml())) {

@@ -15,10 +15,10 @@ public final class FailCounts {
   private FailCounts() {}
 
   /**
-   * The fail count of a resource on a node, 1000000 meaning infinite.
+   * Returns the fail count of a resource on a node; 1000000 means INFINITY.
    *
-   * @param effective leave expired failures out (ST-42)
-   * @param withLaunched add the counts of launched resources
+   * @param effective whether to exclude expired failures (ST-42)
+   * @param withLaunched whether to include the fail counts of launched resources
    */
   public static int of(
       Cluster cluster, Resource resource, Node node, boolean effective, boolean withLaunched) {
@@ -32,10 +32,10 @@ public final class FailCounts {
   }
 
   /**
-   * The fail count of a resource itself. As a side effect, a blocked failure disables the failure
-   * timeout from then on (ST-41).
+   * Returns the fail count of the resource alone. As a side effect, a blocked failure disables the
+   * resource's failure timeout from then on (ST-41).
    *
-   * @param entry the only history entry that may show a blocked failure; null for all
+   * @param entry the single history entry to check for a blocked failure; null to check all
    */
   static int count(
       Cluster cluster, Resource resource, Node node, boolean effective, OperationEntry entry) {
@@ -58,12 +58,12 @@ public final class FailCounts {
         && cluster.now > failures.lastFailure() + timeoutSeconds;
   }
 
-  /** The nodes on which something failed. */
+  /** Returns the nodes that have recorded failures. */
   public static List<Node> nodes(Cluster cluster) {
     return cluster.nodes.stream().filter(node -> !node.failures().isEmpty()).toList();
   }
 
-  /** What the node's attributes say of a resource. */
+  /** Returns the failures of a resource as recorded in the node's attributes. */
   public static Failures recorded(Resource resource, Node node) {
     FailureAttributes records = node.failures();
     if (records.isEmpty()) {

@@ -6,7 +6,10 @@ import io.rulemaker.engine.model.Node;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The list of failed operations that is shown: each key once per node, of online nodes (ST-32). */
+/**
+ * Collects the failed operations to display: online nodes only, and each operation key once per
+ * node (ST-32).
+ */
 final class FailedOperations {
   private record Place(String key, String node) {}
 
@@ -17,7 +20,7 @@ final class FailedOperations {
     this.cluster = cluster;
   }
 
-  /** Lists an operation that failed on a node. */
+  /** Adds an operation that failed on a node. */
   void list(OperationEntry entry, Node node) {
     if (node.online() && listed.add(new Place(entry.key(), node.name))) {
       cluster.failedOperations.add(new FailedOperationEntry(entry.key(), node.name, entry.xml()));

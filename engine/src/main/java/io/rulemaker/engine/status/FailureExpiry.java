@@ -15,7 +15,7 @@ import io.rulemaker.rules.observe.FailCountObsolete;
 import io.rulemaker.rules.observe.FailureStillCounts;
 import io.rulemaker.rules.observe.RecordedFailure;
 
-/** When failures expire, and which fail counts are cleared because of it (ST-43, ST-44). */
+/** Determines when failures expire and which fail counts are cleared as a result (ST-43, ST-44). */
 final class FailureExpiry {
   private final Cluster cluster;
 
@@ -23,7 +23,10 @@ final class FailureExpiry {
     this.cluster = cluster;
   }
 
-  /** Whether the operation has expired; requests the clearing of the fail count where it is due. */
+  /**
+   * Returns whether the operation has expired, and requests that the fail count be cleared if it is
+   * obsolete.
+   */
   boolean check(ResourceHistory history, OperationEntry entry) {
     Primitive resource = history.resource;
     Node node = history.node;
@@ -60,7 +63,7 @@ final class FailureExpiry {
         failedToComeUp && (!expired || stillCounted) && parametersChanged(resource, node, entry));
   }
 
-  /** Whether the failure timeout has passed since the operation (ST-43). */
+  /** Returns whether the failure timeout has elapsed since the operation (ST-43). */
   private boolean timeoutPassed(Primitive resource, Node node, OperationEntry entry) {
     long timeoutSeconds = Durations.toSeconds(resource.seen.failureTimeoutMs());
     if (timeoutSeconds <= 0 || entry.status() == ExecutionStatus.NOT_INSTALLED) {
@@ -79,7 +82,10 @@ final class FailureExpiry {
     return passed;
   }
 
-  /** A lost connection is tried again only after the remote node was fenced. */
+  /**
+   * Returns whether a failed remote connection must wait for its node to be fenced before it is
+   * retried.
+   */
   private boolean awaitsFencing(Primitive resource, OperationEntry entry) {
     return resource.config.reconnectIntervalMs() > 0
         && cluster.options().fencingEnabled
@@ -89,7 +95,7 @@ final class FailureExpiry {
         && !resource.connectsTo().wasFenced();
   }
 
-  /** Whether a failed start or probe would run with other parameters now. */
+  /** Returns whether a failed start or probe would now run with different parameters. */
   private boolean parametersChanged(Primitive resource, Node node, OperationEntry entry) {
     if (BundleAddress.isDeferred(cluster, resource)) {
       cluster.deferredChecks.add(new DeferredCheck(resource, node, entry.xml(), true));

@@ -13,7 +13,7 @@ import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.value.Score;
 import io.rulemaker.engine.value.Task;
 
-/** What a failed operation does to a resource (ST-30, ST-31). */
+/** Applies the effects of a failed operation to its resource (ST-30, ST-31). */
 final class FailureHandling {
   private static final int NOT_INSTALLED = 5;
   private static final int NOT_RUNNING = 7;
@@ -70,7 +70,10 @@ final class FailureHandling {
     }
   }
 
-  /** A failed stop of something whose container is restarted anyway counts as done. */
+  /**
+   * Returns whether the failure is treated as a success: either it is ignored, or it is a failed
+   * stop of a resource whose container will be restarted anyway.
+   */
   private static boolean pretended(OnFail onFail, OperationEntry entry) {
     return onFail == OnFail.IGNORE || (onFail == OnFail.RESTART_CONTAINER && entry.is(Task.STOP));
   }

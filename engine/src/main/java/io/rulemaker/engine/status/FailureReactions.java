@@ -15,7 +15,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Carries out what the reaction to a failure demands (ST-50, ST-51). */
+/** Applies the {@code on-fail} reaction to a failure (ST-50, ST-51). */
 final class FailureReactions {
   private final Cluster cluster;
   private final List<Resource> containersToStop = new ArrayList<>();
@@ -24,7 +24,7 @@ final class FailureReactions {
     this.cluster = cluster;
   }
 
-  /** Applies a reaction, {@code IGNORE} for none. */
+  /** Applies a reaction; {@code IGNORE} means none. */
   void apply(ResourceHistory history, OnFail reaction) {
     Primitive resource = history.resource;
     if (reaction != OnFail.IGNORE) {
@@ -33,12 +33,15 @@ final class FailureReactions {
     }
     Node far = resource.connectsTo();
     if (far != null && resource.hasFailed() && far.unclean()) {
-      // The connection will not come back by itself, so the fencing may not be revoked.
+      // The connection will not recover by itself, so the fencing must not be revoked.
       far.unseen(false);
     }
   }
 
-  /** Only what is active can fail, or what is lost together with its container or connection. */
+  /**
+   * Marks the resource as failed if it is active, is to be demoted, or was lost together with its
+   * container or connection.
+   */
   private static void markFailed(Primitive resource, OnFail reaction, boolean active) {
     boolean lost = reaction == OnFail.RESTART_CONTAINER || reaction == OnFail.RESET_REMOTE;
     boolean staysUp = reaction == OnFail.DEMOTE || reaction == OnFail.BLOCK;
@@ -92,8 +95,8 @@ final class FailureReactions {
   }
 
   /**
-   * Stops the containers whose connections failed, the last one noted first (S4). One that is
-   * nowhere active needs no stop: a required stop without a node would block its start.
+   * Stops the containers whose connections failed, in reverse order of recording (S4). Inactive
+   * containers are skipped, because a required stop without a node would block their start.
    */
   void stopContainers() {
     for (int i = containersToStop.size() - 1; i >= 0; i--) {

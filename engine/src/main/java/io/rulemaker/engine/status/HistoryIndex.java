@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Finds the history of a resource on another node by names. Needed only for migrations and blocked
- * failures, so it is built for the nodes that are asked for.
+ * Looks up a resource's history on another node by resource id and node name. Only migrations and
+ * blocked failures need this, so each node is indexed on demand.
  */
 final class HistoryIndex {
   private final Cluster cluster;
@@ -20,12 +20,12 @@ final class HistoryIndex {
     this.cluster = cluster;
   }
 
-  /** All operations recorded for a resource id on the node of that name; empty if none are. */
+  /** Returns all operations recorded for a resource on a node; empty if there are none. */
   List<OperationEntry> operations(String resourceId, String node) {
     return byNode.computeIfAbsent(node, this::readNode).getOrDefault(resourceId, List.of());
   }
 
-  /** The only operation that matches; null if none does, and also if several do. */
+  /** Returns the single matching operation, or null if there is none or more than one. */
   OperationEntry only(String resourceId, String node, Predicate<OperationEntry> wanted) {
     OperationEntry found = null;
     for (OperationEntry entry : operations(resourceId, node)) {

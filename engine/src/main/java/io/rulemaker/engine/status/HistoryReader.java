@@ -9,8 +9,9 @@ import io.rulemaker.engine.model.Role;
 import java.util.List;
 
 /**
- * Reads the histories of all nodes (ST-15 to ST-17). A guest's or remote node's history means
- * something only once the history of its connection was read elsewhere, hence several passes.
+ * Reads the operation histories of all nodes (ST-15 to ST-17). This takes several passes, because
+ * the history of a guest or remote node can be interpreted only after the history of its connection
+ * has been read on another node.
  */
 final class HistoryReader {
   private static final List<OperationEntry> ONLY_IDLE_PROBE = List.of(OperationEntry.IDLE_PROBE);
@@ -39,10 +40,10 @@ final class HistoryReader {
             (resource, node) -> fold(new ResourceHistory(node, resource), ONLY_IDLE_PROBE));
   }
 
-  /** Reads everything (S2 to S5). */
+  /** Reads all histories (S2 to S5). */
   void readAll(List<Element> nodeStates) {
     while (readPass(nodeStates, false)) {
-      // Each pass may bring up connections behind which further histories can be read.
+      // Each pass may find active connections, which makes the histories of their nodes readable.
     }
     if (cluster.options().fencingEnabled) {
       readPass(nodeStates, true);
@@ -52,7 +53,7 @@ final class HistoryReader {
     concludeRemoteNodes();
   }
 
-  /** Whether the pass read any history. */
+  /** Runs one pass and returns whether it read any node's history. */
   private boolean readPass(List<Element> nodeStates, boolean unconditionally) {
     boolean any = false;
     for (Element nodeState : nodeStates) {
@@ -101,7 +102,7 @@ final class HistoryReader {
     }
   }
 
-  /** A removed resource belongs to its container again as long as that exists (ST-16). */
+  /** Links a removed resource back to its container, if the container still exists (ST-16). */
   private void linkRemovedLaunched(Element history) {
     Resource container = cluster.resource(history.get("container"));
     Resource resource = container == null ? null : cluster.resource(history.id());
@@ -110,7 +111,7 @@ final class HistoryReader {
     }
   }
 
-  /** Reads one history (ST-17); null if there was nothing to read. */
+  /** Reads one history (ST-17) and returns its resource, or null if there was nothing to read. */
   private Primitive readHistory(Node node, RecordedHistory history) {
     List<OperationEntry> operations = history.operations();
     if (operations.isEmpty() && !cluster.options().shutdownLock) {

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The histories of one node in document order, as columns: what every decision asks of every
- * history can be answered without touching the document, which is far too large for a processor's
- * cache. Most histories of a large cluster are a lone probe that found nothing, and more than this
- * is never asked of them.
+ * The histories of one node in CIB order, stored as columns. The queries that every scheduler run
+ * makes on every history can then be answered without accessing the CIB, which is far too large for
+ * a CPU cache. In a large cluster most histories consist of a single probe that found the resource
+ * stopped, and need no other data.
  */
 final class HistoryTable {
   private static final String NOT_RUNNING = "7";
@@ -26,10 +26,10 @@ final class HistoryTable {
   private final int size;
 
   /**
-   * Reads a table.
+   * Builds a table.
    *
-   * @param list the {@code <lrm_resources>} of a node
-   * @param former the table of the same list before it changed; null if there is none
+   * @param list the {@code <lrm_resources>} element of a node
+   * @param former the table for the previous revision of the same element; null if there is none
    */
   HistoryTable(
       Element list,
@@ -100,7 +100,9 @@ final class HistoryTable {
     idle[at] = isIdleProbe(entry);
   }
 
-  /** Whether nothing is recorded but a probe that found the resource stopped, as expected. */
+  /**
+   * Returns whether the history contains only a probe that found the resource stopped, as expected.
+   */
   private static boolean isIdleProbe(Element entry) {
     Element only = null;
     for (Element child : entry.children()) {
@@ -117,32 +119,34 @@ final class HistoryTable {
     return OperationEntry.parse(only).isIdleProbe();
   }
 
-  /** Whether the list is the same and says the same as when it was read. */
+  /**
+   * Returns whether this table was built from the given element and the element is unchanged since.
+   */
   boolean holds(Element current) {
     return current == list && list.revision() == revision;
   }
 
-  /** How many histories there are. */
+  /** Returns the number of histories. */
   int size() {
     return size;
   }
 
-  /** The number of a history's id. */
+  /** Returns the interned number of a history's resource id. */
   int name(int at) {
     return names[at];
   }
 
-  /** The number of the agent that a history names. */
+  /** Returns the interned number of a history's agent. */
   int agent(int at) {
     return agents[at];
   }
 
-  /** Whether a history is equivalent to {@link OperationEntry#IDLE_PROBE} alone. */
+  /** Returns whether a history is equivalent to a single {@link OperationEntry#IDLE_PROBE}. */
   boolean idle(int at) {
     return idle[at];
   }
 
-  /** A history with all that was recorded. */
+  /** Returns the full history at an index. */
   RecordedHistory history(int at) {
     if (histories[at] == null) {
       histories[at] = new RecordedHistory(entries[at]);

@@ -10,13 +10,14 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Histories in which a lone probe found a resource stopped. In a large cluster they are nearly all,
- * a million of them, and all those of a resource say the same: so they are gathered by resource,
- * and the first is replayed for all. They take effect before any other history of the resource is
- * read after them, because what they forget and what that one finds out depends on their order.
+ * Batches histories that consist of a single probe that found the resource stopped. In a large
+ * cluster nearly all histories, on the order of a million, are of this kind, and those of one
+ * resource are equivalent. They are therefore grouped by resource, and only the first is replayed.
+ * A batch is applied before any later history of the same resource is read, because the resulting
+ * state depends on the order.
  */
 final class IdleProbes {
-  /** Replays one such history in full. */
+  /** Replays one idle probe history in full. */
   interface Replay {
     void idle(Primitive resource, Node node);
   }
@@ -31,9 +32,10 @@ final class IdleProbes {
   private Node[] nodes = {};
 
   /**
-   * Gathers nothing yet.
+   * Creates an empty batch.
    *
-   * @param allowed whether such a history says nothing beyond its result
+   * @param allowed whether batching is safe, that is, such a history carries no information beyond
+   *     its result
    */
   IdleProbes(Cluster cluster, RecordedHistories recorded, boolean allowed, Replay replay) {
     this.cluster = cluster;
@@ -43,10 +45,10 @@ final class IdleProbes {
   }
 
   /**
-   * Takes a history.
+   * Adds a history to the batch.
    *
-   * @param name the number of its id
-   * @return false if it has to be read like any other
+   * @param name the interned number of its resource id
+   * @return false if the history cannot be batched and must be read normally
    */
   boolean take(int name, Node node) {
     if (!allowed) {
@@ -79,8 +81,9 @@ final class IdleProbes {
   }
 
   /**
-   * The primitive of that id, if nothing is to be chosen, timed, or told to others by its history:
-   * no instances, no failures that expire, no containers, no remote nodes behind it.
+   * Returns the primitive with the given id if its idle probes can be batched, otherwise null.
+   * Clone instances, resources with a failure timeout, containers and their contents, and remote
+   * connections are excluded.
    */
   private Primitive find(String id) {
     Resource resource = cluster.resource(id);
@@ -96,7 +99,7 @@ final class IdleProbes {
         : null;
   }
 
-  /** Lets everything gathered for a resource take effect. */
+  /** Applies the batched histories of one resource. */
   void apply(int name) {
     if (name < known.length && known[name] && !waiting[name].isEmpty()) {
       apply(resources[name], waiting[name]);
@@ -104,7 +107,7 @@ final class IdleProbes {
     }
   }
 
-  /** Lets everything take effect. */
+  /** Applies all batched histories. */
   void applyAll() {
     for (int name = 0; name < known.length; name++) {
       apply(name);
@@ -112,7 +115,8 @@ final class IdleProbes {
   }
 
   private void apply(Primitive resource, BitSet places) {
-    // A migration makes something of where a resource is stopped; so does a stop that was planned.
+    // With a migration or a planned stop, it matters on which nodes the resource is stopped, so
+    // replay each history.
     boolean each = resource.migrationTarget() != null || resource.plan.oneTime(Task.STOP) != null;
     int first = places.nextSetBit(0);
     for (int i = first; i >= 0; i = places.nextSetBit(i + 1)) {

@@ -13,19 +13,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives an instance of an anonymous clone to each history (ST-19, CL-7). The rule scans all
- * instances for every node; here the located ones are found by node, and the first that is nowhere
- * by a mark that only moves on, because a location is never taken back while history is read.
+ * Maps each history of an anonymous clone to an instance (ST-19, CL-7). The specification scans all
+ * instances for every node. This implementation instead indexes the located instances by node, and
+ * finds the first unlocated one with a cursor that only advances, because locations are never
+ * removed while histories are read.
  */
 final class InstanceChooser {
   private final Cluster cluster;
   private final Map<Clone, Places> places = new HashMap<>();
 
-  /** Where the instances of one clone were found. */
+  /** The known locations of one clone's instances. */
   private static final class Places {
     final Map<Node, List<Resource>> byNode = new HashMap<>();
 
-    /** Every instance before this one has a location. */
+    /** All instances before this index have a location. */
     int firstWithoutPlace;
   }
 
@@ -33,7 +34,9 @@ final class InstanceChooser {
     this.cluster = cluster;
   }
 
-  /** The primitive of that name in the instance that stands for the clone on a node. */
+  /**
+   * Returns the primitive with the given name in the instance that represents the clone on a node.
+   */
   Primitive choose(Clone clone, String name, Node node) {
     Places known = places.computeIfAbsent(clone, c -> new Places());
     Primitive chosen = null;
@@ -62,8 +65,9 @@ final class InstanceChooser {
   }
 
   /**
-   * On a node that cannot be fenced, an instance that does not care would use up a number that
-   * another node needs, unless there is one for every node.
+   * Returns whether the chosen instance may be used on the node. On an offline or unclean node, an
+   * instance that does not require fencing would take an instance number that another node needs,
+   * unless there is one instance per node.
    */
   private boolean mayUse(Primitive chosen, Clone clone, Node node) {
     return chosen.config.needsFencing()
@@ -105,8 +109,8 @@ final class InstanceChooser {
   }
 
   /**
-   * Where an instance counts as located: the place found first, of its first member that has one.
-   * After a migration it has several. Null if it was found nowhere.
+   * Returns the node on which an instance, or its first located member, was first found; null if
+   * there is none. After a migration an instance has several nodes.
    */
   private static Node firstPlace(Resource instance) {
     if (instance instanceof Primitive primitive) {
@@ -122,7 +126,7 @@ final class InstanceChooser {
     return null;
   }
 
-  /** Takes note of where a primitive was found. */
+  /** Records the nodes on which a primitive was found. */
   void located(Primitive primitive) {
     if (primitive.parent == null || !(primitive.top() instanceof Clone clone)) {
       return;
@@ -143,7 +147,7 @@ final class InstanceChooser {
     }
   }
 
-  /** Keeps the instances of a node in the order in which the clone has them. */
+  /** Adds an instance to a node's list, keeping the list in the clone's instance order. */
   private static void note(Places known, Clone clone, Resource instance, Node place) {
     List<Resource> here = known.byNode.computeIfAbsent(place, n -> new ArrayList<>(1));
     if (here.contains(instance)) {

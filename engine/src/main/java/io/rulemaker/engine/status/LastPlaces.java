@@ -9,15 +9,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Where resources ran last. Without fencing nothing waits for a lost node, and its history is not
- * read (ST-15); that a service was there is still worth knowing.
+ * Determines where resources last ran. Without fencing, nothing waits for a lost node and its
+ * history is not read (ST-15), but it is still useful to know that a service was running there.
  */
 public final class LastPlaces {
   /**
-   * What a resource did somewhere.
+   * A resource's state change on a node.
    *
-   * @param since epoch seconds
-   * @param active whether it ran there from then on
+   * @param since the time of the change in epoch seconds
+   * @param active whether the resource was running there afterwards
    */
   public record Place(Node node, long since, boolean active) {
     private static Place later(Place known, Place next) {
@@ -33,7 +33,10 @@ public final class LastPlaces {
     this.cluster = cluster;
   }
 
-  /** The lost node on which a resource ran last; null if it was stopped since, or never ran. */
+  /**
+   * Returns the lost node on which a resource last ran; null if that node is not lost, or the
+   * resource has since been stopped or never ran.
+   */
   public Node lostWith(Primitive resource) {
     if (places == null && cluster.nodes.stream().noneMatch(LastPlaces::lost)) {
       return null;
@@ -47,7 +50,7 @@ public final class LastPlaces {
     return !node.remote && !node.online() && !node.historyRead();
   }
 
-  /** The last start of a resource; null if there was none. */
+  /** Returns the last start of a resource, or null if there was none. */
   public Place lastStart(Primitive resource) {
     read();
     return starts.get(resource.historyId());

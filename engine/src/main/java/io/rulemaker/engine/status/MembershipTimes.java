@@ -6,11 +6,12 @@ import io.rulemaker.engine.value.Integers;
 import java.util.Optional;
 
 /**
- * Since when a node has been a member, and since when its controller has been online (ST-5). Old
- * clusters recorded booleans and words, new ones record epoch seconds.
+ * The times at which a node became a member and its controller came online (ST-5). Older clusters
+ * record booleans and keywords; newer ones record epoch seconds.
  *
- * @param memberSince epoch seconds; 0 if it is no member, -1 if that is not known
- * @param onlineSince epoch seconds, or 1 for a mere "online"; 0 or less if it is not
+ * @param memberSince epoch seconds; 0 if the node is not a member, -1 if unknown
+ * @param onlineSince epoch seconds, or 1 if only "online" is recorded; 0 or less if the controller
+ *     is offline
  */
 record MembershipTimes(long memberSince, long onlineSince) {
   private static final long UNKNOWN = -1;
@@ -34,7 +35,7 @@ record MembershipTimes(long memberSince, long onlineSince) {
     return text.equalsIgnoreCase("online") ? 1 : Integers.parse(text).orElse(0);
   }
 
-  /** Whether the entry tells if the node is a member. */
+  /** Returns whether the node's membership is known. */
   boolean known() {
     return memberSince != UNKNOWN;
   }

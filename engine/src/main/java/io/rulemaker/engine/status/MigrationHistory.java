@@ -7,8 +7,9 @@ import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Task;
 
 /**
- * Live migrations, whose halves are recorded on two nodes: the source's history tells of the
- * departure, the target's of the arrival, and either may have gone on since (02 §8.2).
+ * Interprets live migrations, whose two halves are recorded on different nodes: {@code migrate_to}
+ * in the source's history and {@code migrate_from} in the target's. Either history may also contain
+ * later operations (02 §8.2).
  */
 final class MigrationHistory {
   private static final int UNKNOWN_RESULT = 193;
@@ -25,7 +26,10 @@ final class MigrationHistory {
     this.index = new HistoryIndex(cluster);
   }
 
-  /** The names of both ends of a migration; null where the entry does not belong to this node. */
+  /**
+   * The source and target node names of a migration. {@code of} returns null if the entry does not
+   * belong to the given node.
+   */
   private record Route(String source, String target) {
     static Route of(OperationEntry entry, Node node, boolean departure) {
       String source = entry.xml().get("migrate_source");
@@ -56,7 +60,7 @@ final class MigrationHistory {
       return;
     }
     if (arrival != null && arrival.ended(OK)) {
-      // Arrived: what is left here is a stop that is still due.
+      // The migration completed; only the stop on the source is still outstanding.
       history.setRole(Role.STOPPED);
       history.resource.seen.addDanglingSource(history.node);
       return;
@@ -143,7 +147,10 @@ final class MigrationHistory {
     return entry.is(task) && peer.equals(entry.xml().get(attribute));
   }
 
-  /** Whether the resource was started, stopped or migrated on a node since an operation. */
+  /**
+   * Returns whether the resource was started, stopped or migrated on a node after the given
+   * operation.
+   */
   private boolean movedOn(String id, String node, OperationEntry since) {
     for (OperationEntry entry : index.operations(id, node)) {
       boolean moves =
@@ -158,16 +165,19 @@ final class MigrationHistory {
     return false;
   }
 
-  /** Whether the only monitor of a node found the resource stopped after an operation. */
+  /**
+   * Returns whether the node's only monitor entry found the resource stopped after the given
+   * operation.
+   */
   private boolean notRunningAfter(String id, String node, OperationEntry since) {
     OperationEntry monitor = index.only(id, node, entry -> entry.is(Task.MONITOR));
     return monitor != null && monitor.ended(NOT_RUNNING) && OperationOrder.newer(monitor, since);
   }
 
   /**
-   * Whether a node's history says something newer than a migration.
+   * Returns whether a node's history has a state that is newer than the migration.
    *
-   * @param atSource whether the node is the migration's source
+   * @param atSource whether the node is the source of the migration
    */
   private boolean newerState(
       String id, String node, OperationEntry departure, OperationEntry arrival, boolean atSource) {
@@ -178,7 +188,7 @@ final class MigrationHistory {
     return movedOn(id, node, since) || notRunningAfter(id, node, since);
   }
 
-  /** Whether nothing certain is recorded for the resource on a node. */
+  /** Returns whether the resource has no definite result recorded on a node. */
   private boolean unknown(String id, String node) {
     for (OperationEntry entry : index.operations(id, node)) {
       if (entry.exitCode() != UNKNOWN_RESULT) {

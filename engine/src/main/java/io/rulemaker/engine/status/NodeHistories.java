@@ -22,7 +22,7 @@ final class NodeHistories {
     }
   }
 
-  /** The histories on a node, in document order. */
+  /** Returns the histories on a node in CIB order. */
   HistoryTable of(Node node) {
     Element state = stateByName.get(node.name);
     return histories.of(state == null ? NO_STATE : state);

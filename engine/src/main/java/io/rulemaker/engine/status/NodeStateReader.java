@@ -20,7 +20,10 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** Reads {@code <node_state>} into attributes and condition of cluster nodes (ST-1 to ST-9). */
+/**
+ * Reads {@code <node_state>} elements into the attributes and state of cluster nodes (ST-1 to
+ * ST-9).
+ */
 final class NodeStateReader {
   private final Cluster cluster;
 
@@ -28,7 +31,7 @@ final class NodeStateReader {
     this.cluster = cluster;
   }
 
-  /** The node that a state belongs to; null if there is none (ST-1). */
+  /** Returns the node that a state element belongs to, or null if there is none (ST-1). */
   static Node nodeOf(Cluster cluster, Element state) {
     if (state.id() == null) {
       return null;
@@ -38,7 +41,8 @@ final class NodeStateReader {
   }
 
   /**
-   * Reads the state of a cluster node; of a remote-type node only whether it was fenced (ST-12).
+   * Reads the state of a cluster node. For a remote-type node, reads only whether it was fenced
+   * (ST-12).
    */
   void read(Element state) {
     Node node = nodeOf(cluster, state);
@@ -63,7 +67,7 @@ final class NodeStateReader {
     fenceFor(node, new QuorumLoss(policy, cluster.quorate, node.online()));
   }
 
-  /** Lets transient attributes override static ones of equal names (ST-2). */
+  /** Reads transient attributes, which override permanent attributes of the same name (ST-2). */
   static void readTransientAttributes(Cluster cluster, Node node, Element state) {
     Element attributes = state.child("transient_attributes");
     if (attributes == null) {
@@ -74,7 +78,7 @@ final class NodeStateReader {
     node.override(merged);
   }
 
-  /** Standby, maintenance and shutdown as the attributes ask for them (ST-3). */
+  /** Applies the node's standby, maintenance and shutdown attributes (ST-3). */
   static void obeyAttributes(Node node) {
     if (Booleans.isTrue(node.attribute("standby"))) {
       node.standBy(false);
@@ -134,7 +138,10 @@ final class NodeStateReader {
     return Booleans.isTrue(terminate) || Integers.parse(terminate, 0) > 0;
   }
 
-  /** Whether it has been joining for longer than the operator allows (ST-7). */
+  /**
+   * Returns whether the node has been joining for longer than the configured pending timeout
+   * (ST-7).
+   */
   private boolean pendingTooLong(MembershipTimes times) {
     long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
     return timeoutSeconds > 0

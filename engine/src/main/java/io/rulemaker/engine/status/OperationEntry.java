@@ -9,16 +9,16 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A history entry {@code <lrm_rsc_op>} as it was written (ST-25); nothing is decided here.
+ * A parsed {@code <lrm_rsc_op>} history entry, without interpretation (ST-25).
  *
  * @param xml the element
  * @param id its id; null if it has none
- * @param task the operation's name; empty if it has none
+ * @param task the operation's task; {@code OTHER} if it is missing or unknown
  * @param intervalMs the interval in ms
- * @param callId the executor's call number; -1 if absent
- * @param status how execution ended; null if absent or no such status
+ * @param callId the executor's call id; -1 if absent
+ * @param status the execution status; null if absent or invalid
  * @param exitCode the agent's exit code; -1 if absent or out of range
- * @param expected the exit code that was expected; -1 if that is not known
+ * @param expected the expected exit code; -1 if unknown
  */
 record OperationEntry(
     Element xml,
@@ -30,7 +30,7 @@ record OperationEntry(
     int exitCode,
     int expected) {
 
-  /** A probe that found the resource stopped, as expected, without anything else about it. */
+  /** A minimal entry for a probe that found the resource stopped, as expected. */
   static final OperationEntry IDLE_PROBE =
       new OperationEntry(
           new Element("lrm_rsc_op"),
@@ -45,7 +45,7 @@ record OperationEntry(
   private static final int ABSENT = Integer.MIN_VALUE;
   private static final int MAX_EXIT_CODE = 255;
 
-  /** The tasks that say anything of a resource's state. */
+  /** The tasks that provide information about a resource's state. */
   private static final Set<Task> TELLING =
       EnumSet.of(
           Task.MONITOR,
@@ -57,7 +57,9 @@ record OperationEntry(
           Task.MIGRATE_TO,
           Task.MIGRATE_FROM);
 
-  /** Reads an entry in one pass over its attributes, because there may be a million of them. */
+  /**
+   * Parses an entry in a single pass over its attributes, because there may be a million entries.
+   */
   static OperationEntry parse(Element xml) {
     String id = null;
     Task task = Task.OTHER;
@@ -90,7 +92,7 @@ record OperationEntry(
         expected);
   }
 
-  /** An integer; the usual one or two digits are read on the spot. */
+  /** Parses an integer, with a fast path for one or two digits. */
   private static int number(String text, int otherwise) {
     int length = text.length();
     int first = length == 1 || length == 2 ? text.charAt(0) - '0' : -1;
@@ -101,7 +103,7 @@ record OperationEntry(
     return length == 1 ? first : 10 * first + last;
   }
 
-  /** Whether it says anything of a resource's state. */
+  /** Returns whether this entry provides information about a resource's state. */
   boolean considered() {
     return id != null
         && status != null
@@ -110,17 +112,19 @@ record OperationEntry(
         && TELLING.contains(task);
   }
 
-  /** The name of the task as it is recorded. */
+  /** Returns the task name as recorded. */
   String operation() {
     return task == Task.OTHER ? xml.get("operation", "") : task.toString();
   }
 
-  /** The key of the operation: that of the failed one in the entry of a last failure. */
+  /**
+   * Returns the operation key. For a last-failure entry, this is the key of the failed operation.
+   */
   String key() {
     return xml.get("operation_key", id);
   }
 
-  /** When the result changed last, epoch seconds; -1 if that is not recorded. */
+  /** Returns the time of the last result change in epoch seconds, or -1 if it is not recorded. */
   long changedAt() {
     return Integers.parse(xml.get("last-rc-change")).orElse(-1);
   }
@@ -133,12 +137,15 @@ record OperationEntry(
     return intervalMs > 0;
   }
 
-  /** A monitor that runs once. */
+  /** Returns whether this is a probe, that is, a non-recurring monitor. */
   boolean probe() {
     return intervalMs == 0 && is(Task.MONITOR);
   }
 
-  /** Whether this says of a resource's state just what {@link #IDLE_PROBE} says. */
+  /**
+   * Returns whether this entry is equivalent to {@link #IDLE_PROBE} with respect to the resource's
+   * state.
+   */
   boolean isIdleProbe() {
     return considered()
         && probe()
@@ -147,12 +154,12 @@ record OperationEntry(
         && !lastFailure();
   }
 
-  /** Whether this is the entry that keeps the last failure of an operation. */
+  /** Returns whether this is the entry that records the last failure. */
   boolean lastFailure() {
     return id.endsWith("_last_failure_0");
   }
 
-  /** Whether it ended with this exit code and without trouble of execution. */
+  /** Returns whether the agent ran to completion and returned the given exit code. */
   boolean ended(int code) {
     return status == ExecutionStatus.DONE && exitCode == code;
   }

@@ -8,15 +8,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which of two history entries is newer (ST-23). Call ids decide where they can, times and
- * transition numbers otherwise; the result is no total order, so it needs a sort that bears that.
+ * Orders history entries by age (ST-23). Call ids are compared where possible, otherwise times and
+ * transition numbers. This is not a total order, so it needs a sort that tolerates inconsistent
+ * comparisons.
  */
 final class OperationOrder implements Comparator<OperationEntry> {
   static final OperationOrder INSTANCE = new OperationOrder();
 
   private OperationOrder() {}
 
-  /** The operations of an entry, oldest first; equal ones in reverse document order (ST-24). */
+  /**
+   * Returns the operations of a resource history, oldest first. Equal entries are in reverse CIB
+   * order (ST-24).
+   */
   static List<OperationEntry> sorted(Element lrmResource) {
     List<Element> children = lrmResource.children();
     List<OperationEntry> entries = new ArrayList<>(children.size());
@@ -29,12 +33,14 @@ final class OperationOrder implements Comparator<OperationEntry> {
     return entries;
   }
 
-  /** Whether the first is newer than the second. */
+  /** Returns whether the first entry is newer than the second. */
   static boolean newer(OperationEntry first, OperationEntry second) {
     return INSTANCE.compare(first, second) > 0;
   }
 
-  /** Negative if the first is older, positive if it is newer. */
+  /**
+   * Returns a negative number if the first entry is older, and a positive number if it is newer.
+   */
   @Override
   public int compare(OperationEntry a, OperationEntry b) {
     boolean sameNode = sameNode(a, b);
@@ -71,7 +77,10 @@ final class OperationOrder implements Comparator<OperationEntry> {
     return y >= 0 && x > y ? 1 : 0;
   }
 
-  /** One of them is pending and has no call id yet; the transitions that asked for them decide. */
+  /**
+   * Compares two entries by the transitions that requested them, because one is pending and has no
+   * call id yet.
+   */
   private static int comparePending(OperationEntry a, OperationEntry b) {
     TransitionKey keyA = TransitionKey.ofMagic(a.xml().get("transition-magic"));
     TransitionKey keyB = TransitionKey.ofMagic(b.xml().get("transition-magic"));

@@ -3,16 +3,17 @@ package io.rulemaker.engine.status;
 import io.rulemaker.engine.port.ExecutionStatus;
 
 /**
- * What a history entry is taken for (ST-27).
+ * The interpreted result of a history entry (ST-27).
  *
- * @param entry the entry as written
- * @param status the resulting status
- * @param exitCode the resulting exit code
- * @param masked a failed probe that only says that the resource cannot run there
+ * @param entry the entry as recorded
+ * @param status the effective status
+ * @param exitCode the effective exit code
+ * @param masked whether this is a failed probe that only indicates that the resource cannot run on
+ *     the node
  */
 record OperationOutcome(
     OperationEntry entry, ExecutionStatus status, int exitCode, boolean masked) {
-  /** The same operation, taken for a success. */
+  /** Returns a copy that treats the operation as successful. */
   OperationOutcome asExpected() {
     return new OperationOutcome(entry, ExecutionStatus.DONE, entry.expected(), masked);
   }

@@ -5,7 +5,7 @@ import io.rulemaker.engine.model.NodeScores;
 import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Score;
 
-/** Applies the operations of a history one after the other (ST-26). */
+/** Replays the operations of a history in order (ST-26). */
 final class OperationReplay {
   private final Cluster cluster;
   private final FailedOperations failed;
@@ -44,7 +44,10 @@ final class OperationReplay {
     }
   }
 
-  /** A probe that found out the state, however old, is still the best that is known (ST-45). */
+  /**
+   * Returns whether the entry is a probe that determined the resource's state. Such a probe never
+   * expires, because it is still the best available information (ST-45).
+   */
   private static boolean tellsState(OperationEntry entry) {
     return entry.probe()
         && switch (entry.exitCode()) {
@@ -53,7 +56,7 @@ final class OperationReplay {
         };
   }
 
-  /** Whether an expired result is not looked at any further (ST-47). */
+  /** Handles an expired result and returns whether it needs no further processing (ST-47). */
   private boolean ends(ResourceHistory history, OperationOutcome outcome) {
     OperationEntry entry = outcome.entry();
     if (outcome.masked() && entry.exitCode() != entry.expected()) {
@@ -75,7 +78,9 @@ final class OperationReplay {
     return false;
   }
 
-  /** A failed probe that only says that the resource cannot run there (ST-28). */
+  /**
+   * Handles a failed probe that only indicates that the resource cannot run on the node (ST-28).
+   */
   private void noteMaskedProbe(ResourceHistory history, OperationEntry entry) {
     history.setRole(Role.STOPPED);
     failed.list(entry, history.node);

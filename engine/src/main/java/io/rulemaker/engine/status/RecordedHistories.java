@@ -7,14 +7,17 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * The histories of all nodes. They are most of a large cluster's status, and an event changes one
- * of them: kept from one decision to the next, all others need not be read again. What is kept is
- * recognised by the very element and its revision, so that nothing outlives a change.
+ * A cache of the histories of all nodes. Histories make up most of a large cluster's status, and an
+ * event changes only one of them, so caching them between scheduler runs avoids parsing the others
+ * again. Entries are keyed by element identity and revision, so any change invalidates them.
  *
- * <p>Confined to one thread.
+ * <p>Not thread-safe; confined to one thread.
  */
 public final class RecordedHistories {
-  /** Resources come and go; so many more names than histories are worth a new beginning. */
+  /**
+   * The name table keeps the names of deleted resources. It is reset once it has this many more
+   * names than there are histories.
+   */
   private static final int MANY_NAMES = 100_000;
 
   private static final HistoryTable NONE =
@@ -26,12 +29,15 @@ public final class RecordedHistories {
   private Map<Element, HistoryTable> current = new IdentityHashMap<>();
   private Map<Element, HistoryTable> former = Map.of();
 
-  /** The histories that a run reads: what its session remembers of them, or else all anew. */
+  /**
+   * Returns the histories for a scheduler run: the session's cache if there is one, otherwise a new
+   * instance.
+   */
   static RecordedHistories of(Cluster cluster) {
     return cluster.part(RecordedHistories.class, c -> new RecordedHistories());
   }
 
-  /** Begins another decision; what the one before did not ask for is forgotten. */
+  /** Begins a new scheduler run and evicts the entries that the previous run did not use. */
   public void begin() {
     former = current;
     current = new IdentityHashMap<>();
@@ -43,7 +49,7 @@ public final class RecordedHistories {
     }
   }
 
-  /** The histories of a {@code <node_state>} (ST-16). */
+  /** Returns the histories of a {@code <node_state>} (ST-16). */
   HistoryTable of(Element state) {
     Element lrm = state.child("lrm");
     Element list = lrm == null ? null : lrm.child("lrm_resources");
@@ -62,22 +68,22 @@ public final class RecordedHistories {
     return known;
   }
 
-  /** The number of a history id, recorded or not. */
+  /** Returns the interned number of a history id, whether or not such a history is recorded. */
   int numberOfName(String id) {
     return names.of(id);
   }
 
-  /** The history id that has a number. */
+  /** Returns the history id for an interned number. */
   String name(int number) {
     return names.value(number);
   }
 
-  /** The number of an agent. */
+  /** Returns the interned number of an agent. */
   int number(AgentName agent) {
     return agents.of(agent);
   }
 
-  /** The agent that has a number. */
+  /** Returns the agent for an interned number. */
   AgentName agent(int number) {
     return agents.value(number);
   }

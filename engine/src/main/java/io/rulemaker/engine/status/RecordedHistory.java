@@ -4,9 +4,9 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
 /**
- * The history of one resource on one node, {@code <lrm_resource>}, as it was written; nothing is
- * decided here. Everything in it is read from the element alone, so that it holds in every decision
- * as long as the element is not changed.
+ * The recorded history of one resource on one node ({@code <lrm_resource>}), without
+ * interpretation. It is derived from the element alone, so it stays valid across scheduler runs
+ * until the element changes.
  */
 final class RecordedHistory {
   final Element xml;
@@ -19,7 +19,8 @@ final class RecordedHistory {
   }
 
   /**
-   * The operations, oldest first (ST-23, ST-24); not to be changed. Parsed when first asked for.
+   * Returns the operations, oldest first (ST-23, ST-24). The list is parsed on first use and must
+   * not be modified.
    */
   List<OperationEntry> operations() {
     if (operations == null) {
@@ -28,7 +29,7 @@ final class RecordedHistory {
     return operations;
   }
 
-  /** Whether any operation is recorded; cheaper than to parse them. */
+  /** Returns whether any operation is recorded, without parsing the operations. */
   boolean hasOperations() {
     return operations == null ? xml.child("lrm_rsc_op") != null : !operations.isEmpty();
   }

@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which resources a history entry may concern, by own id or history name, the last in the
- * configuration first (AC-24). All instances of an anonymous clone share one name, so on each node
- * those are left out for which nothing can follow: not active there, not removed, same agent.
+ * Maps a history entry to the resources it may belong to, by id or history name, in reverse
+ * configuration order (AC-24). All instances of an anonymous clone share one name, so instances
+ * that cannot be affected are skipped on each node: those that are not active there, not removed,
+ * and have an unchanged agent.
  */
 final class RecordedNames {
   private final RecordedHistories recorded;
@@ -21,13 +22,16 @@ final class RecordedNames {
   private final Map<String, List<Primitive>> removedByName = new HashMap<>();
   private final Map<String, List<Primitive>> activeByName = new HashMap<>();
 
-  /** By number of a name: the only resource of that name, unless it is removed. */
+  /**
+   * Indexed by interned name: the resource with that name, if it is the only one and is not
+   * removed.
+   */
   private Primitive[] only = {};
 
   private int[] agentOfOnly = {};
   private boolean[] known = {};
 
-  /** By number of a name: whether a resource of that name is active on the current node. */
+  /** Indexed by interned name: whether a resource with that name is active on the current node. */
   private boolean[] activeHere = {};
 
   RecordedNames(Cluster cluster, RecordedHistories recorded) {
@@ -52,7 +56,7 @@ final class RecordedNames {
     }
   }
 
-  /** Turns to the entries of a node. */
+  /** Sets the node whose entries are processed next. */
   void enter(Node node) {
     activeByName.clear();
     Arrays.fill(activeHere, false);
@@ -69,11 +73,11 @@ final class RecordedNames {
   }
 
   /**
-   * Whether nothing follows from an entry: one resource is concerned, with the same agent as ever,
-   * and it is not active on the node.
+   * Returns whether an entry can be skipped: it belongs to exactly one resource, whose agent is
+   * unchanged and which is not active on the node.
    *
-   * @param name the number of the history's id
-   * @param agent the number of the agent that it names
+   * @param name the interned number of the history id
+   * @param agent the interned number of the recorded agent
    */
   boolean settled(int name, int agent) {
     if (name >= known.length || !known[name]) {
@@ -100,10 +104,10 @@ final class RecordedNames {
   }
 
   /**
-   * The resources for which something may follow from an entry of the current node.
+   * Returns the resources that an entry on the current node may affect.
    *
-   * @param name the number of the history's id
-   * @param agent the number of the agent that it names
+   * @param name the interned number of the history id
+   * @param agent the interned number of the recorded agent
    */
   List<Primitive> concerned(int name, int agent) {
     String id = recorded.name(name);

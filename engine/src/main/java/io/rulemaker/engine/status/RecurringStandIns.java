@@ -7,11 +7,14 @@ import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.request.ActionFactory;
 import java.util.List;
 
-/** Optional actions that say: this recurring operation is running there already (ST-54, AC-30). */
+/**
+ * Creates optional placeholder actions for recurring operations that are already running (ST-54,
+ * AC-30).
+ */
 final class RecurringStandIns {
   private RecurringStandIns() {}
 
-  /** Creates the stand-ins of one history; none while the node is offline. */
+  /** Creates the placeholders for one history. Creates none if the node is offline. */
   static void create(
       Cluster cluster, Primitive resource, Node node, List<OperationEntry> operations) {
     if (!node.online() || !anyRecurring(operations)) {

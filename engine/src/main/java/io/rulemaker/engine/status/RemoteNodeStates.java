@@ -11,7 +11,7 @@ import io.rulemaker.engine.value.Booleans;
 import io.rulemaker.engine.value.Integers;
 import java.util.List;
 
-/** The condition of remote, guest and bundle nodes (ST-13, ST-14, BR-30, BR-31). */
+/** Determines the state of remote, guest and bundle nodes (ST-13, ST-14, BR-30, BR-31). */
 final class RemoteNodeStates {
   private final Cluster cluster;
 
@@ -19,7 +19,10 @@ final class RemoteNodeStates {
     this.cluster = cluster;
   }
 
-  /** Sets what the node's connection, and what brings that up, show of it (ST-13, BR-31, F-9). */
+  /**
+   * Derives the node's state from the state of its connection and that connection's launcher
+   * (ST-13, BR-31, F-9).
+   */
   void judge(Node node) {
     Primitive connection = node.connection();
     node.online(connection != null && connection.role() == Role.STARTED);
@@ -49,7 +52,7 @@ final class RemoteNodeStates {
     return hosts.size() == 1 && !hosts.get(0).online() && hosts.get(0).unclean();
   }
 
-  /** Reads the state that is recorded of the node, before its history is read (ST-14). */
+  /** Reads the node's recorded state. Called before its history is read (ST-14). */
   void read(Node node, Element state) {
     judge(node);
     node.recordMaintenance(

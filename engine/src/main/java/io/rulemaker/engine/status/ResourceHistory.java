@@ -8,14 +8,14 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
 
 /**
- * What is found out while the history of one resource on one node is read (ST-17): the role lives
- * in the resource, reaction and last failure only here.
+ * The working state while the history of one resource on one node is read (ST-17). The role is
+ * stored in the resource; the failure reaction and last failure are stored only here.
  */
 final class ResourceHistory {
   final Node node;
   final Primitive resource;
 
-  /** The most severe reaction demanded by failures so far. */
+  /** The most severe reaction required by the failures so far. */
   OnFail reaction = OnFail.IGNORE;
 
   /** The last operation that counts as failed; null if there is none. */
@@ -41,32 +41,35 @@ final class ResourceHistory {
     }
   }
 
-  /** The role that a resource has at least while it is active. */
+  /** Returns the lowest role that the resource can have while active. */
   Role activeRole() {
     return resource.top() instanceof Clone clone && clone.config.promotable()
         ? Role.UNPROMOTED
         : Role.STARTED;
   }
 
-  /** Whether the resource is active by what was read so far. */
+  /** Returns whether the resource is active according to the entries read so far. */
   boolean active() {
     return role().above(Role.STOPPED);
   }
 
-  /** Demands at least this reaction. */
+  /** Escalates the reaction to at least the given severity. */
   void demand(OnFail response) {
     if (response.compareTo(reaction) > 0) {
       reaction = response;
     }
   }
 
-  /** Forgets earlier failures of this history. */
+  /** Discards the earlier failures in this history. */
   void forgetFailure() {
     reaction = OnFail.IGNORE;
     resource.placement.become(Role.UNKNOWN);
   }
 
-  /** Where a ban applies: to all instances of an anonymous clone at once (ST-31). */
+  /**
+   * Returns the resource that a ban applies to. For an anonymous clone, it applies to all instances
+   * (ST-31).
+   */
   Resource banTarget() {
     return resource.isUnique() ? resource : resource.top();
   }

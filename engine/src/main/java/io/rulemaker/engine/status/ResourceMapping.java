@@ -15,7 +15,7 @@ import io.rulemaker.engine.value.Score;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Which resource a history entry tells of (02 §7, CL-6 to CL-8, BR-10). */
+/** Maps history entries to resources (02 §7, CL-6 to CL-8, BR-10). */
 final class ResourceMapping {
   private final Cluster cluster;
   private final InstanceChooser instances;
@@ -26,7 +26,10 @@ final class ResourceMapping {
     this.instances = new InstanceChooser(cluster);
   }
 
-  /** The primitive that a history on a node belongs to; null if it was removed (ST-18 to ST-20). */
+  /**
+   * Returns the primitive that a history on a node belongs to, or null if it is no longer
+   * configured (ST-18 to ST-20).
+   */
   Primitive find(String historyId, Node node) {
     if (!(search(historyId) instanceof Primitive hit)) {
       return null;
@@ -46,7 +49,9 @@ final class ResourceMapping {
     return found;
   }
 
-  /** Configured resources stand before removed ones, and are found by either of their names. */
+  /**
+   * Finds a resource by id or history name. Configured resources take precedence over removed ones.
+   */
   private Resource search(String historyId) {
     Resource exact = cluster.resource(historyId);
     if (exact != null && !exact.seen.removed()) {
@@ -69,9 +74,9 @@ final class ResourceMapping {
   }
 
   /**
-   * Makes a resource that only history knows (ST-21, M-5).
+   * Creates a removed resource, that is, one that exists only in the history (ST-21, M-5).
    *
-   * @return null if the entry names no agent
+   * @return the resource, or null if the entry specifies no agent
    */
   Primitive createRemoved(Element history) {
     Primitive resource = ResourceReader.createRemoved(cluster, history);
@@ -89,7 +94,7 @@ final class ResourceMapping {
     return resource;
   }
 
-  /** A removed connection still leads to a node, which is on its way out (BR-34). */
+  /** Links a removed connection to its node and marks that node as shutting down (BR-34). */
   private void linkNode(Primitive connection) {
     if (cluster.nodes.named(connection.id) == null) {
       cluster.nodes.create(connection.id, connection.id, true).attributes.put("#kind", "remote");
@@ -100,7 +105,7 @@ final class ResourceMapping {
     }
   }
 
-  /** Takes note of where a resource was found, for later choices of instances. */
+  /** Records where a resource was found, for use when choosing later instances. */
   void located(Primitive resource) {
     instances.located(resource);
   }

@@ -14,7 +14,7 @@ import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.observe.LossResponse;
 import io.rulemaker.rules.observe.LostNode;
 
-/** From the role and reaction that a history ended in to the resource's state (02 §10). */
+/** Derives a resource's state from the final role and failure reaction of a history (02 §10). */
 final class ResourceState {
   private final Cluster cluster;
   private final Activation activation;
@@ -26,12 +26,14 @@ final class ResourceState {
     this.reactions = new FailureReactions(cluster);
   }
 
-  /** Stops the containers whose connections failed, once all history is read (S4). */
+  /**
+   * Stops the containers whose connections failed. Called after all histories have been read (S4).
+   */
   void stopContainers() {
     reactions.stopContainers();
   }
 
-  /** Concludes the history of one resource on one node. */
+  /** Applies the final result of one resource's history on one node. */
   void conclude(ResourceHistory history) {
     Primitive resource = history.resource;
     Node node = history.node;
@@ -42,7 +44,7 @@ final class ResourceState {
     if (active && !node.online() && !node.maintenance() && resource.isManaged()) {
       respondToLoss(resource, node);
     }
-    // What runs on an unclean node is ended by the node's fencing, not by its own recovery.
+    // Resources on an unclean node are stopped by fencing the node, not by their own recovery.
     reactions.apply(history, node.unclean() ? OnFail.IGNORE : history.reaction);
     if (active) {
       activation.activate(resource, node, history.reaction != OnFail.IGNORE);
@@ -57,7 +59,10 @@ final class ResourceState {
     }
   }
 
-  /** What is known of an instance is known of its anonymous clone, too (ST-48). */
+  /**
+   * Marks the resource's state as known on a node. For an instance of an anonymous clone, this also
+   * applies to the clone (ST-48).
+   */
   static void noteKnown(Primitive resource, Node node) {
     for (Resource each = resource; each != null; each = each.parent) {
       each.seen.addKnown(node);
@@ -67,7 +72,7 @@ final class ResourceState {
     }
   }
 
-  /** The resource was active on a node that is gone (ST-49). */
+  /** Handles a resource that was active on a lost node (ST-49). */
   private void respondToLoss(Primitive resource, Node node) {
     Primitive connection = node.connection();
     LossResponse response =
@@ -98,7 +103,8 @@ final class ResourceState {
 
   private static void noteInactive(Primitive resource, Node node) {
     if (resource.seen.historyName() != null && resource.seen.historyName().indexOf(':') >= 0) {
-      // Only old clusters recorded instance numbers; kept, it would hide the instance elsewhere.
+      // Only old clusters recorded instance numbers. Keeping this name would hide the instance on
+      // other nodes.
       resource.seen.recordedAs(null);
     } else if (!resource.plan.actions.isEmpty()) {
       for (Action stop : Actions.withTask(resource, Task.STOP, node)) {

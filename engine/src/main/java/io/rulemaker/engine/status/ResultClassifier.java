@@ -9,8 +9,8 @@ import io.rulemaker.engine.request.FenceRequests;
 import io.rulemaker.engine.value.Task;
 
 /**
- * What a recorded result is taken for (ST-27, ST-29). Agents report facts, not success: "not
- * running" is good news from a probe and bad news from a monitor.
+ * Classifies recorded results (ST-27, ST-29). Agents report state rather than success: "not
+ * running" is a normal result for a probe but a failure for a recurring monitor.
  */
 final class ResultClassifier {
   private static final int OK = 0;
@@ -33,7 +33,7 @@ final class ResultClassifier {
     this.failed = failed;
   }
 
-  /** Classifies an operation and notes in the history what its result shows. */
+  /** Classifies an operation and updates the history state according to its result. */
   OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {
     int exitCode = sound(entry.exitCode());
     if (exitCode != entry.exitCode() && !expired && !leftAlready(history.node)) {
@@ -56,7 +56,7 @@ final class ResultClassifier {
     return new OperationOutcome(entry, status, exitCode, masked);
   }
 
-  /** What the exit code of an operation means that was carried out (ST-27, steps 4 and 5). */
+  /** Maps the exit code of a completed operation to a status (ST-27, steps 4 and 5). */
   private static ExecutionStatus result(int exitCode, OperationEntry entry, boolean managed) {
     boolean expected = exitCode == entry.expected();
     return switch (exitCode) {
@@ -75,7 +75,7 @@ final class ResultClassifier {
     return good ? ExecutionStatus.DONE : ExecutionStatus.ERROR;
   }
 
-  /** What the exit code shows of the resource (ST-27, step 5; ST-29). */
+  /** Updates the resource's state according to the exit code (ST-27, step 5; ST-29). */
   private void note(
       ResourceHistory history,
       OperationEntry entry,
@@ -97,7 +97,7 @@ final class ResultClassifier {
     }
   }
 
-  /** A degraded result counts as the sound one. */
+  /** Maps a degraded exit code to its healthy equivalent. */
   private static int sound(int exitCode) {
     return switch (exitCode) {
       case DEGRADED -> OK;
@@ -110,7 +110,10 @@ final class ResultClassifier {
     return node.shuttingDown() && !node.online();
   }
 
-  /** A failed probe that means "cannot run here" instead of "is broken here"; never in bundles. */
+  /**
+   * Returns whether the entry is a failed probe that means "cannot run here" rather than "failed
+   * here". Never true for resources in bundles.
+   */
   private static boolean maskable(Primitive resource, OperationEntry entry) {
     return entry.probe()
         && (entry.exitCode() == INVALID_PARAMETERS

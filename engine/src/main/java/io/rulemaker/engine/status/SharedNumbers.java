@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Small numbers for values that occur a million times, in the order in which they are met. */
+/** Interns frequently repeated values as small integers, numbered in order of first occurrence. */
 final class SharedNumbers<T> {
   private final Map<T, Integer> numbers = new HashMap<>();
   private final List<T> values = new ArrayList<>();
 
-  /** The number of a value, which may be new. */
+  /** Returns the number of a value, assigning a new one if necessary. */
   int of(T value) {
     Integer known = numbers.get(value);
     if (known != null) {
@@ -22,7 +22,7 @@ final class SharedNumbers<T> {
     return number;
   }
 
-  /** The value that has a number. */
+  /** Returns the value with the given number. */
   T value(int number) {
     return values.get(number);
   }

@@ -13,11 +13,14 @@ import io.rulemaker.engine.value.Durations;
 import io.rulemaker.engine.value.Integers;
 import io.rulemaker.engine.value.Task;
 
-/** Resources that wait for the return of the node under which they were shut down (ST-56, K-2). */
+/**
+ * Shutdown locks, which make a resource wait for the return of the node that it was running on when
+ * that node shut down (ST-56, K-2).
+ */
 public final class ShutdownLocks {
   private ShutdownLocks() {}
 
-  /** Reads the lock that a history records. */
+  /** Reads the lock recorded in a history, and releases it if it has expired. */
   static void read(Cluster cluster, Primitive resource, Node node, Element history) {
     if (!cluster.options().shutdownLock) {
       return;
@@ -34,7 +37,7 @@ public final class ShutdownLocks {
     }
   }
 
-  /** Requests that the history which records a lock be deleted from the CIB (AC-47). */
+  /** Requests deletion of the history that records a lock from the CIB (AC-47). */
   public static void release(Cluster cluster, Primitive resource, Node node) {
     Action delete = ActionFactory.request(cluster, resource, Task.LRM_DELETE, node, false);
     Orderings.store(cluster, delete, resource, Task.MONITOR, Kind.SAME_NODE | Kind.CANCEL_FIRST);

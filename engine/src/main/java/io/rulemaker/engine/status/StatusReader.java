@@ -5,17 +5,20 @@ import io.rulemaker.engine.model.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Phase P9: reads {@code /cib/status} into a cluster whose configuration was read (chapter 02). */
+/**
+ * Phase P9: reads {@code /cib/status} into a cluster whose configuration has been read (chapter
+ * 02).
+ */
 public final class StatusReader {
   private StatusReader() {}
 
-  /** Reads the same status as another run, which need not parse the histories again. */
+  /** Reads the same status as another run, sharing its parsed histories. */
   public static void readAlso(Cluster cluster, Cluster other) {
     cluster.part(RecordedHistories.class, c -> RecordedHistories.of(other));
     read(cluster);
   }
 
-  /** Reads tickets and node states first, then the histories that need them. */
+  /** Reads tickets and node states first, then the histories, which depend on them. */
   public static void read(Cluster cluster) {
     NodeStateReader nodes = new NodeStateReader(cluster);
     List<Element> nodeStates = new ArrayList<>();

@@ -3,13 +3,13 @@ package io.rulemaker.engine.status;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.model.Cluster;
 
-/** Where things stand in {@code <status>}. */
+/** Provides access to the {@code <status>} section. */
 final class StatusSection {
   private static final Element EMPTY = new Element("status");
 
   private StatusSection() {}
 
-  /** The status section; an empty one if the document has none. */
+  /** Returns the status section, or an empty one if the CIB has none. */
   static Element of(Cluster cluster) {
     Element status = cluster.document.section("status");
     return status == null ? EMPTY : status;

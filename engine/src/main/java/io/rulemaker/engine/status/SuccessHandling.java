@@ -7,7 +7,7 @@ import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.request.ActionFactory;
 import io.rulemaker.engine.value.Task;
 
-/** What successful and pending operations say of a resource (ST-33 to ST-36). */
+/** Applies the effects of successful and pending operations to a resource (ST-33 to ST-36). */
 final class SuccessHandling {
   private static final int NOT_INSTALLED = 5;
   private static final int NOT_RUNNING = 7;
@@ -37,7 +37,7 @@ final class SuccessHandling {
           cures = history.reaction == OnFail.DEMOTE;
         }
         case MIGRATE_TO -> {
-          // The other node's history decides what it left behind.
+          // The resulting state depends on the target node's history.
           migrations.departed(history, entry);
           return;
         }
@@ -56,7 +56,10 @@ final class SuccessHandling {
     return history.lastFailure != null && history.lastFailure.key().equals(entry.key());
   }
 
-  /** Whether a success ends the reaction; a ban, say, is a decision that outlives it (ST-35). */
+  /**
+   * Returns whether a later success clears the failure reaction. Some reactions, such as a ban,
+   * remain in effect (ST-35).
+   */
   private static boolean curable(ResourceHistory history) {
     return switch (history.reaction) {
       case IGNORE, DEMOTE, RESTART, RESTART_CONTAINER, BLOCK -> true;
@@ -65,7 +68,7 @@ final class SuccessHandling {
     };
   }
 
-  /** Applies an operation that is still under way (ST-36). */
+  /** Applies an operation that is still in progress (ST-36). */
   void applyPending(ResourceHistory history, OperationEntry entry) {
     if (leftOver(history.lastFailure, entry)) {
       return;
@@ -84,7 +87,7 @@ final class SuccessHandling {
     }
   }
 
-  /** A pending entry that the failure of the same operation has overtaken. */
+  /** Returns whether a pending entry is superseded by a failure of the same operation. */
   private static boolean leftOver(OperationEntry failure, OperationEntry entry) {
     return failure != null
         && failure.operation().equals(entry.operation())
@@ -93,7 +96,10 @@ final class SuccessHandling {
         && failure.changedAt() >= entry.changedAt();
   }
 
-  /** The source is lost midway: the target may hold half a resource. */
+  /**
+   * Stops the resource on the migration target if the source was lost mid-migration, because it may
+   * be partially active there.
+   */
   private void stopAtTarget(ResourceHistory history, OperationEntry entry) {
     Node target = cluster.nodes.named(entry.xml().get("migrate_target"));
     if (history.node.unclean() && target != null) {

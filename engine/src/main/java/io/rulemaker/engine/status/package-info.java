@@ -1,2 +1,4 @@
-/** From a CIB's status to node conditions, roles, failures and first actions (chapter 02). */
+/**
+ * Reads the CIB status section into node states, roles, failures and initial actions (chapter 02).
+ */
 package io.rulemaker.engine.status;

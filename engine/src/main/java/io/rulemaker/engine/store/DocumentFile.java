@@ -14,9 +14,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The format of a member's document on disk: a line with the digest of all that follows, a line
- * with the promise, the epoch in which the configuration was written and whether the member is
- * recovering, and the configuration, if there is one, as XML.
+ * The on-disk format of a member's persistent state. The first line holds the digest of the rest of
+ * the file. The second holds the promised epoch, the epoch in which the configuration was written,
+ * and the recovering flag. The configuration, if any, follows as XML.
  */
 public final class DocumentFile {
   private static final String MAGIC = "rulemaker-document 1 sha256 ";
@@ -24,7 +24,7 @@ public final class DocumentFile {
 
   private DocumentFile() {}
 
-  /** A file was changed or is incomplete. The message is one line for the operator. */
+  /** Thrown if a file is corrupt or truncated. The message is a single line for the operator. */
   public static final class Damaged extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -33,7 +33,7 @@ public final class DocumentFile {
     }
   }
 
-  /** Returns the content of the file for a document. */
+  /** Serializes a member's state to file content. */
   public static byte[] write(MemberDocument document) {
     String body =
         "promised "

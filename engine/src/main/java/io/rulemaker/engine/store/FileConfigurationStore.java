@@ -18,13 +18,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keeps a member's document in files of a folder (L-10): each version is a new file, which is
- * complete, with its digest, before it gets its name, so that a loss of power never damages earlier
- * versions. The name contains the promise, too, which is thus known even if the content became
- * unreadable. Used by one process and one thread at a time.
+ * Stores a member's persistent state as files in a directory (L-10). Each version is a new file
+ * that is written completely, including its digest, before it gets its final name, so a power
+ * failure never corrupts earlier versions. The file name also contains the promised epoch, which
+ * therefore survives even if the content becomes unreadable. Must be used by only one process and
+ * one thread at a time.
  */
 public final class FileConfigurationStore implements ConfigurationStore {
-  /** Number of versions that are kept. */
+  /** The number of versions to retain. */
   public static final int KEPT = 100;
 
   private static final int KEPT_WHEN_FULL = 10;
@@ -39,9 +40,9 @@ public final class FileConfigurationStore implements ConfigurationStore {
   private record Version(long number, long promised, String file) {}
 
   /**
-   * Makes a store.
+   * Creates a store.
    *
-   * @param warnings takes one line for each version that is damaged
+   * @param warnings receives a one-line warning for each corrupt version
    */
   public FileConfigurationStore(StoreDirectory directory, Consumer<String> warnings) {
     this.directory = directory;
@@ -85,14 +86,15 @@ public final class FileConfigurationStore implements ConfigurationStore {
   public void store(MemberDocument document) throws StoreException {
     try {
       prepare();
-      long number = ++newest; // never used again, even if writing fails
+      long number = ++newest; // never reused, even if the write fails
 
       String file = "cib-" + number + "-" + document.promised() + ".xml";
       byte[] content = DocumentFile.write(document);
       try {
         directory.write(file, content);
       } catch (IOException e) {
-        removeOld(KEPT_WHEN_FULL); // on a full disk the new version is worth more than old ones
+        removeOld(
+            KEPT_WHEN_FULL); // the disk may be full; the new version matters more than old ones
         directory.write(file, content);
       }
       if (number % 10 == 0) {
@@ -105,10 +107,10 @@ public final class FileConfigurationStore implements ConfigurationStore {
   }
 
   /**
-   * Returns the versions of the configuration, the newest first. Thread-safe.
+   * Returns the stored versions of the configuration, newest first. Thread-safe.
    *
-   * @param wanted the version to return, with its configuration; null for a list of all
-   * @throws StoreException if the folder cannot be read
+   * @param wanted the version to return, including its configuration; null to list all versions
+   * @throws StoreException if the directory cannot be read
    */
   public List<Reply.Past> history(String wanted) throws StoreException {
     Map<String, Reply.Past> found = new LinkedHashMap<>();
@@ -132,7 +134,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
           }
         }
       } catch (DocumentFile.Damaged | IOException e) {
-        continue; // deleted meanwhile, or damaged: the service reports that when it starts
+        continue; // deleted concurrently, or corrupt; the service reports corruption at startup
       }
     }
     return List.copyOf(found.values());
@@ -163,7 +165,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
     }
   }
 
-  /** Returns all versions, damaged or not, newest first. */
+  /** Returns all versions, including corrupt ones, newest first. */
   private List<Version> versions() throws StoreException {
     List<Version> versions = new ArrayList<>();
     try {

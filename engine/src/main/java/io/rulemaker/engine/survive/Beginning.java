@@ -12,7 +12,9 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.simulate.StatusDocument;
 import java.util.List;
 
-/** Runs a simulated cluster until it is at rest, before losses are simulated. */
+/**
+ * Runs a simulated cluster until it converges, to get the baseline on which failures are simulated.
+ */
 final class Beginning {
   private final Scheduler scheduler;
   private final Element cib;
@@ -20,10 +22,10 @@ final class Beginning {
   private final EstimatedDurations durations;
 
   /**
-   * For a document.
+   * Creates an instance for one CIB.
    *
-   * @param cib of the newest schema, changed in place
-   * @param now the time of all decisions, epoch seconds
+   * @param cib a CIB of the latest schema version; it is modified in place
+   * @param now the time of all scheduler runs in epoch seconds
    */
   Beginning(Scheduler scheduler, Element cib, long now, EstimatedDurations durations) {
     this.scheduler = scheduler;
@@ -32,7 +34,7 @@ final class Beginning {
     this.durations = durations;
   }
 
-  /** Runs it, and returns the cluster at rest. */
+  /** Runs the simulation and returns the converged cluster. */
   Cluster settle() {
     boolean[] history = new boolean[1];
     cib.childOrNew("status").walk(each -> history[0] |= each.is("lrm_rsc_op"));
@@ -52,7 +54,10 @@ final class Beginning {
     new LossSimulation(now, durations).run(new SchedulerSession(scheduler), cib, observed, event);
   }
 
-  /** For a cluster that never ran: brings all nodes up, and grants all tickets. */
+  /**
+   * Returns the startup event for a cluster without history: it brings all nodes up and grants all
+   * tickets.
+   */
   private static Loss beginning(Cluster idle) {
     boolean down = idle.nodes.stream().noneMatch(node -> node.online());
     return new Loss(
@@ -71,7 +76,8 @@ final class Beginning {
 
   /**
    * Sets the attributes that agents would set in a new cluster: every node reaches all ping
-   * targets, and promotable instances may be promoted. Returns whether there were any to set.
+   * targets, and promotable instances are eligible for promotion. Returns whether any attribute was
+   * set.
    */
   private boolean measure(Cluster begun) {
     List<PingTargets> pings = PingTargets.of(begun);

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Predicts the effects of changes: applies them to a copy of a cluster, which then runs until
- * nothing is left to do.
+ * Predicts the effects of changes by applying them to a copy of the cluster and simulating it until
+ * it converges.
  */
 public final class ChangeSimulation {
   private final Element cib;
@@ -42,22 +42,21 @@ public final class ChangeSimulation {
   /**
    * The effect on a service.
    *
-   * @param service its name; in its promoted role {@code NAME (promoted)}
+   * @param service the service name; {@code NAME (promoted)} for its promoted role
    * @param change {@code starts}, {@code stops}, {@code moves}, {@code restarts} or {@code spreads}
-   *     (it runs on other nodes than before, and never stopped everywhere)
-   * @param from the nodes that it runs on now
-   * @param to the nodes that it would run on
-   * @param awaySeconds how long it would run on no node, as an estimate; 0 for one that starts or
-   *     stops
+   *     (its set of nodes changes without it ever being stopped everywhere)
+   * @param from the nodes on which it runs now
+   * @param to the nodes on which it would run
+   * @param awaySeconds the estimated downtime; 0 for a service that starts or stops
    */
   public record Effect(
       String service, String change, List<String> from, List<String> to, long awaySeconds) {}
 
   /**
-   * Begins with the present state of a cluster.
+   * Creates a simulation that starts from the current state of a cluster.
    *
-   * @param cib of the newest schema, with status; not changed
-   * @param now the time of all decisions, epoch seconds
+   * @param cib a CIB of the latest schema version, including status; it is not modified
+   * @param now the time of all scheduler runs in epoch seconds
    */
   public ChangeSimulation(Element cib, long now, PolicySet policies, RuntimeFacts surroundings) {
     this.cib = cib.copy();
@@ -72,9 +71,9 @@ public final class ChangeSimulation {
   }
 
   /**
-   * Applies an event, and lets the cluster react.
+   * Applies an event and simulates the cluster's reaction.
    *
-   * @param policies in force after the event
+   * @param policies the policies that are active after the event
    */
   public void happen(Event event, PolicySet policies) {
     if (event instanceof Event.FencingFinished fencing) {
@@ -86,7 +85,10 @@ public final class ChangeSimulation {
     play(scheduler);
   }
 
-  /** Forgets the failures that a leader forgets first of all, so that resources may start there. */
+  /**
+   * Clears the fail counts that the leader would clear first, so that resources can start on those
+   * nodes.
+   */
   private void forgetFailures(Decision decision) {
     StatusDocument status = new StatusDocument(cib);
     for (Synapse synapse : decision.graph().synapses()) {
@@ -98,7 +100,7 @@ public final class ChangeSimulation {
     }
   }
 
-  /** Applies an event to the document; the decisions of this controller are not needed. */
+  /** Applies an event to the CIB using a temporary controller, whose decisions are discarded. */
   private void record(Event event, PolicySet policies) {
     new Controller(snapshot -> null, policies, new Controller.Identity("rehearsal", "-", 1), cib)
         .step(event, now * 1000);
@@ -123,12 +125,15 @@ public final class ChangeSimulation {
     return decision;
   }
 
-  /** Returns why the cluster would begin to act, with the rules behind it, a sentence for each. */
+  /**
+   * Returns the reasons for the cluster's initial actions, one sentence each, including the rules
+   * responsible.
+   */
   public List<String> reasons() {
     return List.copyOf(reasons);
   }
 
-  /** Returns the resulting state of the cluster; not to be changed. */
+  /** Returns the resulting CIB, which must not be modified. */
   public Element cib() {
     return cib;
   }

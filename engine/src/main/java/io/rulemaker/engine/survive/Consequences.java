@@ -12,16 +12,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Determines the consequences of a simulated loss for the services of a cluster.
+ * Determines the consequences of a simulated failure for the services of a cluster.
  *
- * @param cluster before the loss
- * @param services the nodes of each service before the loss
+ * @param cluster the cluster before the failure
+ * @param services the nodes of each service before the failure
  * @param disks see {@link SharedDisks}
  */
 record Consequences(Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks) {
 
   /**
-   * Returns the forecast for failures that no monitor notices, so that the cluster does nothing.
+   * Returns the forecast for failures that no monitor detects, to which the cluster does not react.
    */
   Forecast unseen(Loss loss) {
     Map<Boolean, List<String>> gone =
@@ -42,10 +42,10 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
   }
 
   /**
-   * Compares the places of services before and after.
+   * Builds a forecast by comparing the locations of services before and after a failure.
    *
    * @param touched the services to compare
-   * @param after the nodes of each service after the loss
+   * @param after the nodes of each service after the failure
    */
   Forecast of(
       Loss loss, LossSimulation play, Collection<String> touched, Map<String, Set<String>> after) {
@@ -94,7 +94,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
         advice(loss, play));
   }
 
-  /** Adds the resources that mount one disk on several nodes. */
+  /** Adds the resources that would mount the same disk on several nodes to {@code twice}. */
   private void addShared(Map<String, Set<String>> after, List<String> twice) {
     for (List<String> disk : disks) {
       Set<String> mounted = new TreeSet<>();
@@ -105,7 +105,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
     }
   }
 
-  /** Returns a remedy that is no change of the configuration. */
+  /** Returns a remedy that is not a configuration change, or null if there is none. */
   private String advice(Loss loss, LossSimulation play) {
     if (loss.name().startsWith(Losses.ONLY_LINK)) {
       return "give each member an address in a second network: 'More than one link' in"

@@ -6,9 +6,11 @@ import io.rulemaker.engine.value.Task;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Estimates how long actions take: as long as before, if the history has a time. */
+/**
+ * Estimates action durations, using the execution times recorded in the history where available.
+ */
 final class EstimatedDurations {
-  /** Defaults for actions that never ran, in seconds. */
+  /** The default durations in seconds for actions that have never run. */
   private static final Map<String, Double> USUAL =
       Map.of("start", 2.0, "stop", 1.0, "promote", 1.0, "demote", 1.0);
 
@@ -21,7 +23,7 @@ final class EstimatedDurations {
 
   private final RuntimeFacts surroundings;
 
-  /** Reads the histories of a document. */
+  /** Reads the recorded execution times from a CIB. */
   EstimatedDurations(Element cib, RuntimeFacts surroundings) {
     this.surroundings = surroundings;
     cib.childOrNew("status")
@@ -42,19 +44,19 @@ final class EstimatedDurations {
     return Services.name(String.valueOf(resource)) + " " + task;
   }
 
-  /** Returns how long a fencing takes, in seconds. */
+  /** Returns the duration of a fencing operation in seconds. */
   double ofFencing() {
     return surroundings.fencingMs() / 1000.0;
   }
 
-  /** Returns how long the loss of a node is not noticed, in seconds. */
+  /** Returns the time to detect a node failure in seconds. */
   double ofDetection() {
     return surroundings.detectionMs() / 1000.0;
   }
 
   /**
-   * Returns how long an action takes after a loss, in seconds. A stop is quick if the resource does
-   * not run any more, and was not started since.
+   * Returns the duration of an action after a failure, in seconds. A stop is fast if the resource
+   * is no longer running and has not been restarted since.
    */
   double of(GraphAction action, Loss loss) {
     if (action.isPseudo()) {

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Determines which failures a cluster survives: it simulates each loss on a copy, with the real
+ * Determines which failures a cluster survives by simulating each one on a copy, using the real
  * scheduler.
  */
 public final class FailureReport {
@@ -41,11 +41,11 @@ public final class FailureReport {
   private final Consequences consequences;
 
   /**
-   * Runs a copy of the cluster until it is at rest.
+   * Creates a report by simulating a copy of the cluster until it converges.
    *
-   * @param cib with status; not changed
-   * @param now the time of all decisions, epoch seconds
-   * @throws CibException if no decision is possible
+   * @param cib a CIB including status; it is not modified
+   * @param now the time of all scheduler runs in epoch seconds
+   * @throws CibException if the CIB cannot be scheduled
    */
   public FailureReport(Element cib, long now, PolicySet policies, RuntimeFacts surroundings)
       throws CibException {
@@ -66,12 +66,15 @@ public final class FailureReport {
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }
 
-  /** Returns the facts about the cluster that are not in its document. */
+  /** Returns the facts about the cluster that are not in its CIB. */
   RuntimeFacts surroundings() {
     return surroundings;
   }
 
-  /** Returns the services that run on no node from the beginning, so that they cannot be lost. */
+  /**
+   * Returns the services that are not running in the baseline and so cannot be affected by a
+   * failure.
+   */
   public List<String> idle() {
     return cluster.resources.stream()
         .flatMap(resource -> resource.primitives().stream())
@@ -83,12 +86,15 @@ public final class FailureReport {
         .toList();
   }
 
-  /** Returns the forecasts for all single losses, the most harmful first. */
+  /** Returns the forecasts for all single failures, most severe first. */
   public List<Forecast> singles() {
     return forecasts(losses.all());
   }
 
-  /** Returns the forecast for a node without power, or a failed resource; empty if unknown. */
+  /**
+   * Returns the forecast for a power failure of the named node or a failure of the named resource;
+   * empty if the name is unknown.
+   */
   public Optional<Forecast> single(String subject) {
     List<Loss> found =
         losses.all().stream()
@@ -99,12 +105,14 @@ public final class FailureReport {
   }
 
   /**
-   * Returns the losses that do more harm than before a change, those of nodes first, each with the
-   * services that it harms only now. Services that did not run before are left out.
+   * Returns the failures whose impact is worse than before a change, node failures first. Each
+   * forecast lists only the newly affected services. Services that were not running before the
+   * change are excluded.
    *
-   * @param before the same cluster at the same time, without the change
-   * @param most how many of the losses that the change may affect are simulated
-   * @param inTime asked before each simulation; after {@code false} the other losses are left out
+   * @param before the report for the same cluster at the same time, without the change
+   * @param most the maximum number of failures to simulate among those that the change may affect
+   * @param inTime checked before each simulation; once it returns {@code false}, the remaining
+   *     failures are skipped
    */
   public List<Forecast> worseThan(FailureReport before, int most, BooleanSupplier inTime) {
     Map<String, Loss> known = new HashMap<>();
@@ -124,14 +132,20 @@ public final class FailureReport {
         .toList();
   }
 
-  /** Returns whether the change does not affect a loss; the losses of nodes cover fencing. */
+  /**
+   * Returns whether the change is irrelevant to a failure. Effects on fencing are covered by the
+   * node failures.
+   */
   private boolean meetsTheSame(Loss loss, FailureReport before) {
     Set<String> touched = parts.touchedBy(loss);
     return touched.equals(before.parts.touchedBy(loss))
         && parts.excerpt(touched).sameAs(before.parts.excerpt(touched));
   }
 
-  /** Returns the forecasts for every two losses at once, most harmful first, without remedies. */
+  /**
+   * Returns the forecasts for all pairs of simultaneous failures, most severe first, without
+   * remedies.
+   */
   public List<Forecast> pairs() {
     List<SimulatedLoss> singles = played();
     Stream<Forecast> pairs =
@@ -147,19 +161,22 @@ public final class FailureReport {
         .toList();
   }
 
-  /** Returns the forecast for two losses at once; simulated only if they affect each other. */
+  /**
+   * Returns the forecast for two simultaneous failures. The pair is simulated only if the two can
+   * interact.
+   */
   Forecast both(SimulatedLoss one, SimulatedLoss other) {
     return one.isIndependentOf(other)
         ? one.forecast().and(other.forecast())
         : play(one.loss().and(other.loss())).forecast();
   }
 
-  /** Returns every single loss with its result. */
+  /** Returns every single failure with its simulated result. */
   List<SimulatedLoss> played() {
     return losses.all().parallelStream().map(this::play).toList();
   }
 
-  /** Simulates each loss on a copy of its own, so that all processors can be used. */
+  /** Simulates the failures in parallel, each on its own copy of the cluster. */
   private List<Forecast> forecasts(List<Loss> some) {
     List<Remedy> remedies = Remedy.of(cluster, serviceFailures.unmonitored());
     Map<Remedy.Change, Optional<FailureReport>> mended = new ConcurrentHashMap<>();
@@ -193,7 +210,10 @@ public final class FailureReport {
         .orElse(null);
   }
 
-  /** Returns the report for the cluster with a remedy; empty if it cannot be applied here. */
+  /**
+   * Returns the report for the cluster with a remedy applied, or empty if the remedy is not
+   * applicable.
+   */
   private Optional<FailureReport> after(Remedy.Change change) {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
     try {
@@ -211,13 +231,16 @@ public final class FailureReport {
     }
   }
 
-  /** Simulates a loss; if it may be one of the network, on both sides. */
+  /** Simulates a failure. If it could be a network partition, simulates both sides. */
   SimulatedLoss play(Loss loss) {
     SimulatedLoss played = playHere(loss);
     return votes.otherSide(loss).map(other -> played.beside(playHere(other))).orElse(played);
   }
 
-  /** Simulates a loss with the parts that it affects, and those on fenced nodes. */
+  /**
+   * Simulates a failure on the parts of the cluster that it affects, including those on nodes that
+   * get fenced.
+   */
   private SimulatedLoss playHere(Loss loss) {
     if (loss.nodes().isEmpty()
         && loss.touches().isEmpty()

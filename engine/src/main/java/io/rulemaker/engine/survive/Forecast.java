@@ -7,17 +7,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The consequences of a loss.
+ * The predicted consequences of a failure.
  *
- * @param loss what is lost
- * @param stops services that run on no node afterwards
- * @param away services that come back, with the estimated seconds without them
- * @param restarted those of {@link #away} that neither were lost nor run elsewhere afterwards
- * @param degraded services that run on fewer nodes afterwards
- * @param twice services that may run twice if the lost nodes only lost their network
- * @param unfenceable nodes that have to be fenced, and that no device reaches
- * @param remedy a command that reduces the harm; null if none was found
- * @param advice a remedy that is no command; null if none is known
+ * @param loss a description of the failure
+ * @param stops the services that run on no node afterwards
+ * @param away the services that recover, with their estimated downtime in seconds
+ * @param restarted the services in {@link #away} that did not fail themselves but are restarted in
+ *     place
+ * @param degraded the services that run on fewer nodes afterwards
+ * @param twice the services that may be multiple active if the failed nodes only lost network
+ *     connectivity
+ * @param unfenceable the nodes that must be fenced but that no device can fence
+ * @param remedy a command that reduces the impact; null if none was found
+ * @param advice a remedy that is not a command; null if none is known
  */
 public record Forecast(
     String loss,
@@ -31,12 +33,15 @@ public record Forecast(
     String advice)
     implements Comparable<Forecast> {
 
-  /** Returns whether every service goes on, or recovers by itself, and none can run twice. */
+  /**
+   * Returns whether every service keeps running or recovers automatically, and none can be multiple
+   * active.
+   */
   public boolean survived() {
     return stops.isEmpty() && twice.isEmpty();
   }
 
-  /** Returns this forecast with more services that may run twice. */
+  /** Returns a copy with additional services that may be multiple active. */
   Forecast withTwice(List<String> more) {
     List<String> all = Stream.concat(twice.stream(), more.stream()).distinct().sorted().toList();
     return new Forecast(loss, stops, away, restarted, degraded, all, unfenceable, remedy, advice);
@@ -47,7 +52,7 @@ public record Forecast(
         loss, stops, away, restarted, degraded, twice, unfenceable, command, advice);
   }
 
-  /** Returns the consequences of both losses at once, if they do not affect each other. */
+  /** Returns the combined consequences of two simultaneous, independent failures. */
   Forecast and(Forecast other) {
     Map<String, Long> bothAway = new TreeMap<>(away);
     bothAway.putAll(other.away);
@@ -64,8 +69,8 @@ public record Forecast(
   }
 
   /**
-   * Returns only the harm that this forecast has and another one does not. A service that may run
-   * twice instead of being stopped is no new harm.
+   * Returns only the impact that this forecast has in addition to another. A service that may be
+   * multiple active here but stops in the other does not count as additional impact.
    */
   Forecast beyond(Forecast other) {
     return harm(
@@ -75,7 +80,7 @@ public record Forecast(
             .toList());
   }
 
-  /** Returns only the harm to some services. */
+  /** Returns only the impact on the given services. */
   Forecast harming(Set<String> services) {
     return harm(
         stops.stream().filter(services::contains).toList(),
@@ -97,7 +102,7 @@ public record Forecast(
     return away.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** The most harm first. */
+  /** Orders forecasts by severity, most severe first. */
   @Override
   public int compareTo(Forecast other) {
     int[] order = {
@@ -114,7 +119,10 @@ public record Forecast(
     return loss.compareTo(other.loss);
   }
 
-  /** Returns whether fewer services stop, restart or run twice than with another forecast. */
+  /**
+   * Returns whether fewer services stop, restart or may be multiple active than in another
+   * forecast.
+   */
   boolean isBetterThan(Forecast other) {
     int harm = stops.size() + twice.size() + restarted.size();
     return harm < other.stops.size() + other.twice.size() + other.restarted.size();

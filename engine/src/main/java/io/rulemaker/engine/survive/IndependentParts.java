@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Divides the resources of a cluster into parts that no constraint connects. A loss in one part
- * does not affect the others, so only the affected parts need to be simulated. Each part has the
- * name of one of its resources.
+ * Partitions the resources of a cluster into parts that are not connected by any constraint. A
+ * failure in one part does not affect the others, so only the affected parts need to be simulated.
+ * Each part is named after one of its resources.
  */
 final class IndependentParts {
   private static final List<String> NAMING = List.of("rsc", "with-rsc", "first", "then");
@@ -34,19 +34,19 @@ final class IndependentParts {
   private final Set<String> devices = new HashSet<>();
   private final Set<String> all = new TreeSet<>();
 
-  /** The content of each part, for resources and constraints. */
+  /** The elements of the resources and constraints sections, grouped by part. */
   private final Map<Element, Members> members = new HashMap<>();
 
-  /** The histories of each part, by the state of a node. */
+  /** The resource histories by node state element and part. */
   private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
 
   /**
-   * For a cluster.
+   * Computes the parts of a cluster.
    *
-   * @param cluster after a decision
-   * @param cib that it was observed from; which must not change
-   * @param running the services that run
-   * @param together resources that affect each other without a constraint
+   * @param cluster the cluster after scheduling
+   * @param cib the CIB that it was observed from; it must not be modified afterwards
+   * @param running the running services
+   * @param together groups of resources that affect each other without a constraint
    */
   IndependentParts(
       Cluster cluster, Element cib, Collection<String> running, Collection<List<String>> together) {
@@ -93,7 +93,7 @@ final class IndependentParts {
           });
       histories.put(state, ofNode);
     }
-    // From now on several threads only read them.
+    // Compress all paths now, so that concurrent lookups only read the map.
     List.copyOf(parents.keySet()).forEach(this::part);
     for (String section : List.of("resources", "constraints")) {
       Element element = configuration.childOrNew(section);
@@ -101,7 +101,7 @@ final class IndependentParts {
     }
   }
 
-  /** Returns whether any resource may affect any other, so that all are one part. */
+  /** Returns whether any resource may affect any other, so that all of them form a single part. */
   private static boolean isOne(Cluster cluster) {
     boolean[] any = {
       cluster.policies.user().isPresent()
@@ -124,7 +124,10 @@ final class IndependentParts {
     return any[0];
   }
 
-  /** Returns whether only the number of resources on each node decides where it runs. */
+  /**
+   * Returns whether the primitive's placement is decided only by the number of resources on each
+   * node.
+   */
   private static boolean movesForBalance(Primitive primitive) {
     Node chosen = primitive.placement.assigned();
     NodeTable table = primitive.placement.allowed();
@@ -147,7 +150,10 @@ final class IndependentParts {
     };
   }
 
-  /** The resources, tags and templates that a constraint names; none if it has a pattern. */
+  /**
+   * Returns the resources, tags and templates that a constraint refers to; none if it uses a
+   * pattern.
+   */
   private static List<String> named(Element constraint) {
     List<String> names = new ArrayList<>();
     constraint.walk(
@@ -178,10 +184,10 @@ final class IndependentParts {
     return last;
   }
 
-  /** Returns the parts that a loss affects directly. */
+  /** Returns the parts that a failure affects directly. */
   Set<String> touchedBy(Loss loss) {
     if (one || loss.touches().contains(Loss.EVERYWHERE)) {
-      return all; // where all is one part, a mere fence device that moves may displace a service
+      return all; // with a single part, even moving a fence device may displace a service
     }
     Set<String> touched = on(loss.nodes());
     touched.addAll(on(loss.touches()));
@@ -189,14 +195,14 @@ final class IndependentParts {
     return touched;
   }
 
-  /** Returns the parts with services on some of these nodes. */
+  /** Returns the parts that have services on any of the given nodes. */
   Set<String> on(Collection<String> nodes) {
     Set<String> parts = new TreeSet<>();
     nodes.forEach(node -> parts.addAll(onNodes.getOrDefault(node, Set.of())));
     return parts;
   }
 
-  /** Returns the parts of the fence devices. */
+  /** Returns the parts that contain fence devices. */
   Set<String> devices() {
     return devices;
   }
@@ -206,7 +212,7 @@ final class IndependentParts {
     return all;
   }
 
-  /** The running services of some parts. */
+  /** Returns the running services in the given parts. */
   List<String> services(Set<String> parts) {
     return parts.stream()
         .flatMap(part -> services.getOrDefault(part, List.of()).stream())
@@ -214,7 +220,7 @@ final class IndependentParts {
         .toList();
   }
 
-  /** Returns a copy of the document with only some parts and the fence devices. */
+  /** Returns a copy of the CIB that contains only the given parts and the fence devices. */
   Element excerpt(Set<String> parts) {
     Set<String> kept = new HashSet<>(parts);
     kept.addAll(devices);
@@ -233,7 +239,7 @@ final class IndependentParts {
     return excerpt;
   }
 
-  /** Returns the elements of a section by part; those without a part belong to all. */
+  /** Groups the elements of a section by part. Elements without a part belong to all parts. */
   private Members membersOf(Element section) {
     Members members = new Members(new HashMap<>(), new HashMap<>());
     for (Element element : section.children()) {
@@ -249,14 +255,14 @@ final class IndependentParts {
   }
 
   /**
-   * The elements of a section.
+   * The elements of a section, grouped by part.
    *
-   * @param places their positions
+   * @param places the position of each element in the section
    */
   private record Members(Map<String, List<Element>> byPart, Map<Element, Integer> places) {
     static final String OF_ALL = "*";
 
-    /** Returns the elements of some parts, in their order. */
+    /** Returns the elements of the given parts in their original order. */
     List<Element> of(Set<String> parts) {
       return Stream.concat(Stream.of(OF_ALL), parts.stream())
           .flatMap(part -> byPart.getOrDefault(part, List.of()).stream())

@@ -6,15 +6,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A failure that a cluster may suffer.
+ * A failure scenario for a cluster.
  *
- * @param name for operators, such as {@code node s1 loses power}
- * @param nodes that lose their power
- * @param failed the services that fail themselves
- * @param broken those of them that cannot run any more, so that their stop is expected
- * @param hanging actions that end only with their timeout, such as {@code web stop}
- * @param touches other nodes whose services it affects, or {@link #EVERYWHERE}
- * @param effect its effect on the document
+ * @param name a description for operators, such as {@code node s1 loses power}
+ * @param nodes the nodes that lose power
+ * @param failed the services that fail
+ * @param broken the failed services that can no longer run, so that they are expected to stop
+ * @param hanging the actions that hang until their timeout, such as {@code web stop}
+ * @param touches other nodes whose services are affected, or {@link #EVERYWHERE}
+ * @param effect applies the failure to the CIB
  */
 public record Loss(
     String name,
@@ -25,20 +25,20 @@ public record Loss(
     Set<String> touches,
     Effect effect) {
 
-  /** In place of nodes: the loss may affect any resource. */
+  /** A wildcard node name, meaning that the failure may affect any resource. */
   static final String EVERYWHERE = "*";
 
-  /** No loss: the cluster goes on. */
+  /** No failure: the cluster just continues. */
   static final Loss NOTHING = new Loss("nothing", (cib, request) -> {});
 
-  /** Applies a loss to the document and the request of a simulation. */
+  /** Applies a failure to the CIB and request of a simulation. */
   @FunctionalInterface
   interface Effect {
     /**
-     * Applies the loss.
+     * Applies the failure.
      *
-     * @param cib the document, changed in place
-     * @param request of the first decision after it
+     * @param cib the CIB, which is modified in place
+     * @param request the request for the first scheduler run after the failure
      */
     void apply(Element cib, SimulationRequest request);
   }
@@ -51,32 +51,32 @@ public record Loss(
     touches = Set.copyOf(touches);
   }
 
-  /** A loss that does not directly stop any node or service. */
+  /** Creates a failure that does not directly stop any node or service. */
   Loss(String name, Set<String> touches, Effect effect) {
     this(name, Set.of(), Set.of(), Set.of(), Set.of(), touches, effect);
   }
 
-  /** A loss that does not directly stop any node, and may affect any resource. */
+  /** Creates a failure that does not directly stop any node and may affect any resource. */
   Loss(String name, Effect effect) {
     this(name, Set.of(EVERYWHERE), effect);
   }
 
-  /** Nodes that are gone. */
+  /** Creates a failure in which the given nodes are lost. */
   static Loss ofNodes(String name, Set<String> nodes, Effect effect) {
     return new Loss(name, nodes, Set.of(), Set.of(), Set.of(), Set.of(), effect);
   }
 
-  /** Nodes that lose their power. */
+  /** Creates a power failure of the given nodes. */
   static Loss ofPower(String name, Set<String> nodes) {
     return ofNodes(name, nodes, (cib, request) -> request.injections().nodesFailed().addAll(nodes));
   }
 
-  /** Services that fail by themselves, see {@link #failed} and {@link #hanging}. */
+  /** Creates a failure of the given services; see {@link #failed} and {@link #hanging}. */
   static Loss ofServices(String name, Set<String> failed, Set<String> hanging, Effect effect) {
     return new Loss(name, Set.of(), failed, Set.of(), hanging, Set.of(), effect);
   }
 
-  /** Returns both losses at once. */
+  /** Returns the scenario in which both failures occur simultaneously. */
   Loss and(Loss other) {
     return new Loss(
         name + ", and " + other.name,

@@ -24,11 +24,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Simulates a cluster after a loss: it decides and carries out transitions until nothing is left to
- * do. The critical path of each transition gives the time.
+ * Simulates a cluster after a failure, scheduling and executing transitions until it converges. The
+ * critical path of each transition determines the elapsed time.
  */
 final class LossSimulation implements SimulationListener {
-  /** A cluster that still acts after so many transitions never comes to rest. */
+  /** A cluster that still has actions after this many transitions is assumed not to converge. */
   private static final int MOST_TRANSITIONS = 8;
 
   private final long now;
@@ -37,7 +37,10 @@ final class LossSimulation implements SimulationListener {
   private final Map<String, Double> stopped = new HashMap<>();
   private final Map<String, Double> back = new HashMap<>();
 
-  /** When a recovered service stopped again, and its total time away because of that. */
+  /**
+   * The time at which a recovered service stopped again. {@code awayAgain} holds the resulting
+   * additional downtime.
+   */
   private final Map<String, Double> stoppedAgain = new HashMap<>();
 
   private final Map<String, Double> awayAgain = new HashMap<>();
@@ -57,7 +60,7 @@ final class LossSimulation implements SimulationListener {
     this(now, durations, decision -> {});
   }
 
-  /** Passes each decision to a listener before it is carried out. */
+  /** Creates a simulation that passes each decision to a listener before executing it. */
   LossSimulation(long now, EstimatedDurations durations, Consumer<Decision> listener) {
     this.listener = listener;
     this.now = now;
@@ -65,13 +68,13 @@ final class LossSimulation implements SimulationListener {
   }
 
   /**
-   * Simulates a loss; continues from the end of an earlier one.
+   * Simulates a failure, continuing from the end of any earlier run.
    *
-   * @param session makes the decisions
-   * @param cib changed in place
-   * @param observed the cluster as it stands in the document
-   * @param loss the loss
-   * @return the nodes of each service afterwards, see {@link Services}
+   * @param session the scheduler session
+   * @param cib the CIB, which is modified in place
+   * @param observed the cluster as observed from that CIB
+   * @param loss the failure
+   * @return the nodes of each service afterwards; see {@link Services}
    */
   Map<String, Set<String>> run(SchedulerSession session, Element cib, Cluster observed, Loss loss) {
     clock += loss.nodes().isEmpty() ? 0 : durations.ofDetection();
@@ -110,7 +113,7 @@ final class LossSimulation implements SimulationListener {
           ends.put(action.id(), end);
           clock = Math.max(clock, end);
           boolean works = !fails(action);
-          // the service was away, whatever the result of its stop
+          // the service is down whether or not its stop succeeded
           if (works || action.is(Task.STOP)) {
             note(action, begin, end, reach, decision.cluster());
           }
@@ -130,7 +133,7 @@ final class LossSimulation implements SimulationListener {
     if (action.is(Task.STONITH)) {
       Node node = cluster.nodes.named(action.node());
       if (node != null && !"on".equals(action.meta().get("stonith_action"))) {
-        // The fencing of a guest is only an event: the guest ended with its host.
+        // Fencing a guest is only a pseudo-action: the guest went down with its host.
         fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);
         if (action.isFencing() && reach.isOutOfReach(node)) {
           unfenceable.add(node.name);
@@ -167,7 +170,7 @@ final class LossSimulation implements SimulationListener {
     }
   }
 
-  /** Adds a node that another member fences now. */
+  /** Records that another member fences a node at the current simulated time. */
   void fence(String node) {
     fenced.merge(node, clock, Math::min);
     clock += durations.ofFencing();
@@ -178,12 +181,12 @@ final class LossSimulation implements SimulationListener {
     return fenced.keySet();
   }
 
-  /** Returns the nodes with actions other than stops. */
+  /** Returns the nodes that ran actions other than stops. */
   Set<String> needed() {
     return needed;
   }
 
-  /** Returns the nodes that had to be fenced, but that no device reaches. */
+  /** Returns the nodes that had to be fenced but that no device can fence. */
   Set<String> unfenceable() {
     return unfenceable;
   }
@@ -194,10 +197,10 @@ final class LossSimulation implements SimulationListener {
   }
 
   /**
-   * Returns how long a service was away, in seconds.
+   * Returns the downtime of a service in seconds.
    *
-   * @param before the nodes on which it ran
-   * @param lost whether it was lost at the very beginning
+   * @param before the nodes on which it was running
+   * @param lost whether it was down from the moment of the failure
    */
   double secondsAway(String service, Set<String> before, boolean lost) {
     double from = lost ? 0 : stopped.getOrDefault(service, clock);

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Lists the losses that a cluster may suffer. */
+/** Enumerates the failure scenarios of a cluster. */
 final class Losses {
   static final String ONLY_LINK = "the only link between members fails";
 
-  /** Node attributes with the condition of a node, not its place. */
+  /** Node attributes that describe a node's state rather than its location. */
   private static final Set<String> CONDITIONS =
       Set.of("standby", "maintenance", "terminate", "shutdown");
 
@@ -25,7 +25,7 @@ final class Losses {
   private final ServiceFailures serviceFailures;
 
   /**
-   * For a cluster.
+   * Creates the scenarios for a cluster.
    *
    * @param links the number of networks between members; 0 if unknown
    */
@@ -36,7 +36,7 @@ final class Losses {
     this.serviceFailures = serviceFailures;
   }
 
-  /** Returns losses that take two failures of the same kind at once. */
+  /** Returns the scenarios that require two simultaneous failures of the same kind. */
   List<Loss> beyondOne() {
     List<Loss> losses = new ArrayList<>();
     if (links == 2) {
@@ -48,7 +48,7 @@ final class Losses {
     return losses;
   }
 
-  /** Returns all single losses. */
+  /** Returns all single-failure scenarios. */
   List<Loss> all() {
     List<Loss> losses = new ArrayList<>();
     List<String> nodes = votes.nodes();
@@ -77,7 +77,10 @@ final class Losses {
     return losses;
   }
 
-  /** Returns racks, sites and the like: some nodes, not all, with the same attribute value. */
+  /**
+   * Returns failure domains such as racks and sites: sets of at least two, but not all, nodes that
+   * share an attribute value.
+   */
   private Map<String, Set<String>> placesOfNodes() {
     Map<String, Set<String>> places = new TreeMap<>();
     List<String> online = votes.nodes();

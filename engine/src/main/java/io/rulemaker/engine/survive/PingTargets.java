@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The machines that an {@code ocf:pacemaker:ping} resource pings, and the node attribute with the
- * number that a node reaches.
+ * The hosts that an {@code ocf:pacemaker:ping} resource pings, and the node attribute that records
+ * how many of them a node can reach.
  *
- * @param resource that pings them
- * @param attribute its name
- * @param multiplier the value of each machine
+ * @param resource the ping resource
+ * @param attribute the name of the node attribute
+ * @param multiplier the value added for each reachable host
  */
 record PingTargets(String resource, String attribute, int multiplier, List<String> hosts) {
 
@@ -27,7 +27,7 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
     hosts = List.copyOf(hosts);
   }
 
-  /** Returns the targets of all such resources of a cluster. */
+  /** Returns the targets of all ping resources in a cluster. */
   static List<PingTargets> of(Cluster cluster) {
     List<PingTargets> all = new ArrayList<>();
     for (Resource top : cluster.resources) {
@@ -50,7 +50,7 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
     return all;
   }
 
-  /** Sets how many of the machines nodes reach. */
+  /** Sets the number of hosts that the given nodes can reach. */
   void reached(Element cib, Collection<String> nodes, int count) {
     StatusDocument status = new StatusDocument(cib);
     for (String node : nodes) {
@@ -60,8 +60,9 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
   }
 
   /**
-   * Returns the loss of one of the machines for all nodes, and the loss of all for each node. The
-   * machines are not named: not every reader of the report may see parameters.
+   * Returns the scenario in which one host is unreachable from all nodes, and for each node the
+   * scenario in which it reaches no host. The hosts are not named, because not every reader of the
+   * report may view parameters.
    */
   List<Loss> losses(Collection<String> nodes) {
     List<Loss> losses = new ArrayList<>();

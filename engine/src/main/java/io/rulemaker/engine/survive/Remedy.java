@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A small change that may make a loss less harmful; proposed only if the simulation confirms that.
+ * A small change that may reduce the impact of a failure. It is suggested only if a simulation
+ * confirms the improvement.
  *
- * @param command for the operator
- * @param service the only service whose failures it affects; null if it may help with any loss
- * @param change the change of the configuration; if several remedies share one, it is simulated
+ * @param command the command for the operator to run
+ * @param service the only service whose failures it affects; null if it may help with any failure
+ * @param change the configuration change; a change shared by several remedies is simulated only
  *     once
  */
 record Remedy(String command, String service, Change change) {
@@ -29,7 +30,7 @@ record Remedy(String command, String service, Change change) {
     this(command, null, change);
   }
 
-  /** Makes a remedy from a statement of {@code configure}. */
+  /** Creates a remedy from a {@code configure} statement. */
   private static Remedy configure(String statement) {
     return new Remedy("configure " + statement, edit -> carryOut(statement, edit));
   }
@@ -38,7 +39,7 @@ record Remedy(String command, String service, Change change) {
     new CrmshLoader(edit.result(), false).statement(List.of(statement.split(" ")));
   }
 
-  /** Returns whether the remedy may make a loss less harmful. */
+  /** Returns whether the remedy may reduce the impact of a failure. */
   boolean concerns(Loss loss) {
     return service == null || loss.failed().contains(service);
   }
@@ -50,9 +51,9 @@ record Remedy(String command, String service, Change change) {
   }
 
   /**
-   * Returns all possible remedies for a cluster.
+   * Returns all candidate remedies for a cluster.
    *
-   * @param unmonitored services without a monitor, with their role if it is not the usual one
+   * @param unmonitored the services without a monitor, including the role if it is not the default
    */
   static List<Remedy> of(Cluster cluster, Map<String, String> unmonitored) {
     List<Remedy> remedies = new ArrayList<>();
@@ -109,7 +110,8 @@ record Remedy(String command, String service, Change change) {
             .toList();
     for (Resource resource : cluster.resources) {
       String hosts = hosts(cluster, resource);
-      if (!uncovered.isEmpty() && hosts.contains(",")) { // a device for one host reaches no other
+      if (!uncovered.isEmpty()
+          && hosts.contains(",")) { // a device with a single host cannot fence other hosts
         String all = hosts + "," + String.join(",", uncovered);
         remedies.add(
             new Remedy(
@@ -129,7 +131,10 @@ record Remedy(String command, String service, Change change) {
     return remedies;
   }
 
-  /** Returns the hosts that a fence device lists, separated by commas; empty for others. */
+  /**
+   * Returns the comma-separated host list of a fence device, or an empty string for other
+   * resources.
+   */
   private static String hosts(Cluster cluster, Resource resource) {
     return resource instanceof Primitive device && device.config.fenceDevice()
         ? Parameters.of(cluster, device, null)

@@ -3,14 +3,14 @@ package io.rulemaker.engine.survive;
 import io.rulemaker.engine.port.Require;
 
 /**
- * Facts that only a running cluster knows, and no document contains.
+ * Facts that are available only from a running cluster and are not in the CIB.
  *
  * @param links the number of networks between members; 0 if unknown
- * @param detectionMs how long the loss of a node is not noticed, in ms
- * @param fencingMs how long a fencing takes, in ms
+ * @param detectionMs the time to detect a node failure, in ms
+ * @param fencingMs the duration of a fencing operation, in ms
  */
 public record RuntimeFacts(int links, long detectionMs, long fencingMs) {
-  /** Typical values for a cluster that cannot be asked. */
+  /** Typical values, used when no running cluster can be queried. */
   public static final RuntimeFacts UNKNOWN = new RuntimeFacts(0, 2_000, 5_000);
 
   public RuntimeFacts {
@@ -20,9 +20,9 @@ public record RuntimeFacts(int links, long detectionMs, long fencingMs) {
   }
 
   /**
-   * Returns these facts with a measured duration of fencings.
+   * Returns a copy with a measured fencing duration.
    *
-   * @param recordedMs the duration of recent fencings, in ms; 0 if there were none
+   * @param recordedMs the duration of recent fencing operations in ms; 0 if there were none
    */
   public RuntimeFacts with(long recordedMs) {
     return recordedMs == 0 ? this : new RuntimeFacts(links, detectionMs, recordedMs);

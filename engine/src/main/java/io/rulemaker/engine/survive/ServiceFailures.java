@@ -17,28 +17,33 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The ways in which a service fails by itself, and whether a monitor notices. */
+/**
+ * Enumerates the failure scenarios of individual services, and determines whether a monitor detects
+ * them.
+ */
 final class ServiceFailures {
-  /** The key of a recurring monitor, with any interval. */
+  /** The key fragment for a recurring monitor. The interval is arbitrary. */
   private static final String MONITOR = "_monitor_10000@";
 
-  /** Number of other nodes on which a resource that cannot run is tried. */
+  /** The number of other nodes on which a permanently failed resource is tried. */
   private static final int TRIED = 4;
 
   private final Cluster cluster;
   private final Map<String, Set<String>> services;
   private final List<String> nodes;
 
-  /** One running instance of each service that can fail, a promoted one if there is any. */
+  /**
+   * For each service, the running instance that is made to fail: a promoted one if there is any.
+   */
   private final Map<String, Primitive> running = new TreeMap<>();
 
   private final Map<String, String> unmonitored = new TreeMap<>();
 
   /**
-   * For a cluster.
+   * Creates the scenarios for a cluster.
    *
    * @param services the nodes of each service
-   * @param nodes that are up
+   * @param nodes the nodes that are up
    */
   ServiceFailures(Cluster cluster, Map<String, Set<String>> services, List<String> nodes) {
     this.cluster = cluster;
@@ -67,7 +72,7 @@ final class ServiceFailures {
     return primitive.role() == Role.PROMOTED;
   }
 
-  /** Returns whether the history has a recurring monitor for the present role. */
+  /** Returns whether the history has a recurring monitor for the current role. */
   private static boolean isMonitored(Primitive primitive, List<Element> history) {
     return history.stream()
         .filter(each -> "monitor".equals(each.get("operation")))
@@ -89,20 +94,23 @@ final class ServiceFailures {
   }
 
   /**
-   * Returns the services without a monitor, whose failures would not be noticed. Each has the name
-   * under which a monitor is created, such as {@code db:Promoted}.
+   * Returns the services without a monitor, whose failures would go undetected. Each maps to the
+   * name to use when creating a monitor, such as {@code db:Promoted}.
    */
   Map<String, String> unmonitored() {
     return unmonitored;
   }
 
-  /** Returns whether no monitor notices these failures. */
+  /** Returns whether no monitor detects any of these failures. */
   boolean areUnseen(Collection<String> failed) {
     return !failed.isEmpty()
         && failed.stream().allMatch(each -> unmonitored.containsKey(each.split(" ")[0]));
   }
 
-  /** Returns each failure of each service; one without a monitor is never noticed. */
+  /**
+   * Returns all failure scenarios of all services. An unmonitored service has only one, because its
+   * failure is never detected.
+   */
   List<Loss> all() {
     List<Loss> losses = new ArrayList<>();
     for (String name : services.keySet()) {
@@ -150,7 +158,10 @@ final class ServiceFailures {
         });
   }
 
-  /** Returns a failed stop, which leads to the fencing of the node. */
+  /**
+   * Returns the scenario in which a service fails and its stop hangs, which causes the node to be
+   * fenced.
+   */
   private Loss hanging(String service) {
     return Loss.ofServices(
         "resource " + service + " fails, and its stop hangs",
@@ -173,7 +184,10 @@ final class ServiceFailures {
     request.injections().operations().add(primitive.historyId() + MONITOR + node.name + "=7");
   }
 
-  /** Marks a service as already tried on all but some other nodes, if that has no other effect. */
+  /**
+   * Marks the service's start as already failed on all but a few other nodes. Does nothing if the
+   * start has an {@code on-fail} setting, because each failure could then have other effects.
+   */
   private void giveUp(String service, Element cib) {
     Primitive primitive = running.get(service);
     for (Element operation : primitive.config.definition().children("operations")) {
@@ -195,7 +209,10 @@ final class ServiceFailures {
     }
   }
 
-  /** Adds a node to the configuration: an injection treats an unlisted one as a new member. */
+  /**
+   * Adds a remote node to the configuration, because an injection would treat an unlisted node as a
+   * new member.
+   */
   private static void enter(Element cib, Node node) {
     Element nodes = cib.childOrNew("configuration").childOrNew("nodes");
     if (nodes.children("node").stream().noneMatch(each -> node.name.equals(each.get("uname")))) {

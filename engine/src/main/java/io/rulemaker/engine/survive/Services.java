@@ -10,13 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds the nodes of services, under the names in the configuration. */
+/** Finds the nodes on which services run. Services are identified by their configured names. */
 public final class Services {
   private Services() {}
 
   /**
-   * Returns the nodes of each running service. A promoted role is a service of its own, {@code NAME
-   * (promoted)}. Fence devices and implied resources of bundles are left out.
+   * Returns the nodes of each running service. A promoted role counts as a separate service, {@code
+   * NAME (promoted)}. Fence devices and the implicit resources of bundles are excluded.
    */
   public static Map<String, Set<String>> of(Cluster cluster) {
     Map<String, Set<String>> places = new TreeMap<>();
@@ -28,7 +28,7 @@ public final class Services {
         String name = name(primitive.id);
         for (Node node : primitive.seen.activeOn) {
           if (!node.online()) {
-            continue; // lost, and not fenced yet
+            continue; // lost but not yet fenced
           }
           places.computeIfAbsent(name, each -> new TreeSet<>()).add(node.name);
           if (primitive.role() == Role.PROMOTED) {
@@ -41,9 +41,9 @@ public final class Services {
   }
 
   /**
-   * Returns the services that are to run: those that are neither stopped on request nor unmanaged.
+   * Returns the services that should be running: those that are neither disabled nor unmanaged.
    *
-   * @param cluster its configuration is enough
+   * @param cluster the cluster; only its configuration needs to have been read
    */
   public static Set<String> wanted(Cluster cluster) {
     Set<String> wanted = new TreeSet<>();
@@ -64,12 +64,15 @@ public final class Services {
     return wanted;
   }
 
-  /** Returns whether it is a service: fence devices and implied resources of bundles are none. */
+  /**
+   * Returns whether the primitive is a service. Fence devices and the implicit resources of bundles
+   * are not.
+   */
   static boolean counts(Primitive primitive) {
     return !primitive.config.internal() && !primitive.config.fenceDevice();
   }
 
-  /** The name of a service from the id of an instance. */
+  /** Returns the service name for an instance id. */
   public static String name(String instance) {
     int colon = instance.lastIndexOf(':');
     boolean numbered =
@@ -79,7 +82,7 @@ public final class Services {
     return numbered ? instance.substring(0, colon) : instance;
   }
 
-  /** The name of a service in its promoted role. */
+  /** Returns the name of a service in its promoted role. */
   public static String promoted(String name) {
     return name + " (promoted)";
   }

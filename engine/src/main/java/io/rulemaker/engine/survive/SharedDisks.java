@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** File systems on one disk that only one node at a time may mount. */
+/** Finds file system resources that share a disk which only one node may mount at a time. */
 final class SharedDisks {
   private SharedDisks() {}
 
-  /** Returns the resources of each disk that several resources mount. */
+  /** Returns the resource ids for each disk that more than one resource mounts. */
   static List<List<String>> of(Cluster cluster) {
     Map<String, List<String>> disks = new TreeMap<>();
     for (Resource top : cluster.resources) {
@@ -36,7 +36,10 @@ final class SharedDisks {
     return Services.name(primitive.id);
   }
 
-  /** Returns whether several nodes may mount it at once: over a network, or with locks. */
+  /**
+   * Returns whether several nodes may mount the file system at once, as with network and cluster
+   * file systems.
+   */
   private static boolean isForMany(String device, String type) {
     return switch (type.toLowerCase(Locale.ROOT)) {
       case "nfs", "nfs4", "cifs", "gfs2", "ocfs2", "glusterfs", "ceph", "lustre", "tmpfs", "none" ->

@@ -4,16 +4,18 @@ import java.util.Collections;
 import java.util.Set;
 
 /**
- * A simulated loss.
+ * The result of simulating a failure.
  *
- * @param parts of the cluster that it affected, see {@link IndependentParts}
+ * @param parts the affected parts of the cluster; see {@link IndependentParts}
  * @param gone the nodes that were lost, fenced or put in standby
- * @param needed the nodes with actions
+ * @param needed the nodes that ran actions
  */
 record SimulatedLoss(
     Loss loss, Forecast forecast, Set<String> parts, Set<String> gone, Set<String> needed) {
 
-  /** Adds the result for the lost nodes, if they are alive on their side. */
+  /**
+   * Merges in the result for the other side of a partition, where the lost nodes are still running.
+   */
   SimulatedLoss beside(SimulatedLoss other) {
     return new SimulatedLoss(
         loss,
@@ -23,7 +25,7 @@ record SimulatedLoss(
         Loss.union(needed, other.needed));
   }
 
-  /** Returns whether two losses at once have the effects of each alone. */
+  /** Returns whether two simultaneous failures have the same effects as each has alone. */
   boolean isIndependentOf(SimulatedLoss other) {
     return Collections.disjoint(parts, other.parts)
         && Collections.disjoint(gone, other.needed)

@@ -6,12 +6,12 @@ import java.util.List;
 /**
  * A summary of the failures that a cluster survives.
  *
- * @param version of the configuration that was used, {@code A.E}
- * @param surroundings further facts about the cluster
- * @param losses the number of simulated single losses
- * @param exceptions how many of them stop a service, or may have it run twice
- * @param idle services that ran on no node, and were left out
- * @param forecasts the consequences of the most harmful losses, the worst first
+ * @param version the version of the analyzed configuration, as {@code A.E}
+ * @param surroundings the runtime facts about the cluster
+ * @param losses the number of simulated single failures
+ * @param exceptions how many of them stop a service or may leave it multiple active
+ * @param idle the services that were not running and were excluded
+ * @param forecasts the consequences of the most severe failures, worst first
  */
 public record Survival(
     String version,
@@ -20,25 +20,25 @@ public record Survival(
     int exceptions,
     List<String> idle,
     List<Forecast> forecasts) {
-  /** Number of forecasts that are kept: they are sent to every member. */
+  /** The maximum number of forecasts to keep, because they are sent to every member. */
   private static final int MOST = 200;
 
   public Survival {
     Require.present(version, "version");
-    // null from an older leader
+    // null if sent by a leader running an older version
     surroundings = surroundings == null ? RuntimeFacts.UNKNOWN : surroundings;
     idle = Require.all(idle, "idle");
     forecasts = Require.all(forecasts, "forecasts");
   }
 
-  /** The answer in a few words, such as {@code no, 2 exceptions}. */
+  /** Returns a short verdict, such as {@code no, 2 exceptions}. */
   public String answer() {
     return exceptions == 0
         ? "yes"
         : "no, " + exceptions + (exceptions == 1 ? " exception" : " exceptions");
   }
 
-  /** Simulates every single loss. */
+  /** Simulates all single failures and summarizes the results. */
   public static Survival of(FailureReport report, String version) {
     List<Forecast> forecasts = report.singles();
     return new Survival(

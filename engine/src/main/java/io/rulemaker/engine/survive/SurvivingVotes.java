@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Determines which members go on when others are lost, or when members lose contact. */
+/** Determines which members keep running after other members fail or the network partitions. */
 final class SurvivingVotes {
-  /** The name of the witness among the names of nodes: it has a vote. */
+  /** The pseudo node name of the witness, which has a vote. */
   static final String WITNESS = "the witness";
 
   private final Cluster cluster;
@@ -32,7 +32,7 @@ final class SurvivingVotes {
             || Voters.of(cluster.cib, Set.of()).haveWitness();
   }
 
-  /** The nodes that are up and have a vote. */
+  /** Returns the nodes that are up and have a vote. */
   List<String> nodes() {
     return nodes;
   }
@@ -42,8 +42,8 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns whether the remaining members have quorum, each node and the witness with one vote; of
-   * two one suffices.
+   * Returns whether the remaining members have quorum. Each node and the witness has one vote; with
+   * two votes in total, one is enough.
    */
   boolean isQuorate(Collection<String> lost) {
     long votes = cluster.nodes.stream().filter(node -> !node.remote).count();
@@ -60,8 +60,9 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns losses in which members have no contact. If each of them goes on alone, one fences the
-   * others, or all run everything; otherwise no member has quorum.
+   * Returns the scenarios for a partition that isolates every member. If a member can continue
+   * alone, either it fences the others or all members run every service; otherwise no member has
+   * quorum.
    */
   List<Loss> splits(String name) {
     if (nodes.size() < 2) {
@@ -77,14 +78,15 @@ final class SurvivingVotes {
     return winners.isEmpty() ? List.of(lost(name)) : winners;
   }
 
-  /** No member has quorum. */
+  /** Returns the scenario in which no member has quorum. */
   static Loss lost(String name) {
     return new Loss(name, (cib, request) -> cib.set("have-quorum", "0"));
   }
 
   /**
-   * Returns the loss on the side of lost nodes if only their network failed: they miss the others.
-   * Empty if they cannot go on alone, or one side fences the other.
+   * Returns the same failure as seen by the lost nodes if only their network failed: from their
+   * side, the other nodes are lost. Empty if they cannot continue alone or if one side fences the
+   * other.
    */
   Optional<Loss> otherSide(Loss loss) {
     Set<String> others = allBut(loss.nodes());

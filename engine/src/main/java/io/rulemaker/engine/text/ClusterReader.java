@@ -16,21 +16,22 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Reads a cluster in any common form: a CIB, the output of {@code crm configure show} or {@code pcs
- * config}, in which most configurations are published, or the commands that made it.
+ * Reads a cluster from any common format: CIB XML, the output of {@code crm configure show} or
+ * {@code pcs config} (the usual formats of published configurations), or the commands that create a
+ * configuration.
  */
 public final class ClusterReader {
-  /** Whitespace and a byte order mark may stand before a document. */
+  /** The maximum number of bytes of whitespace and byte order mark to skip when detecting XML. */
   private static final int MOST_BEFORE_DOCUMENT = 4096;
 
-  /** Longest text: a longer file is something else. */
+  /** The maximum size of a text configuration. A larger file is assumed not to be one. */
   private static final int MAX_TEXT_BYTES = 16 << 20;
 
   /** The status to assume for a configuration without one. */
   public enum Status {
-    /** None: no node was seen. */
+    /** Assume no status: no node has been seen. */
     NONE,
-    /** Its nodes are members, and nothing runs yet. */
+    /** Assume that all nodes are members and that no resource is running yet. */
     NODES_UP
   }
 
@@ -42,9 +43,9 @@ public final class ClusterReader {
   }
 
   /**
-   * Reads a stream to its end; the caller closes it.
+   * Reads a stream to its end. The caller must close it.
    *
-   * @param name its name in messages
+   * @param name the name of the source, for messages
    */
   public static Element read(InputStream in, String name, Status unsaid) throws CibException {
     try {
@@ -71,7 +72,7 @@ public final class ClusterReader {
     return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, unsaid);
   }
 
-  /** Returns whether a file contains text, not XML. */
+  /** Returns whether a file contains a text configuration rather than XML. */
   public static boolean isText(Path file) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return isText(new BufferedInputStream(CibReader.decompressed(in)));
@@ -85,7 +86,7 @@ public final class ClusterReader {
     return first < 0;
   }
 
-  /** Returns whether the content does not begin with an element. */
+  /** Returns whether the content does not begin with an XML element. */
   private static boolean isText(BufferedInputStream in) throws IOException {
     in.mark(MOST_BEFORE_DOCUMENT + 1);
     int first = in.read();
@@ -96,13 +97,16 @@ public final class ClusterReader {
     return first > ' ' && first != '<';
   }
 
-  /** Whether a text is in one of the languages. */
+  /** Returns whether the text is in crmsh or pcs syntax. */
   private static boolean isUnderstood(String text) {
     return CrmshLoader.understands(text) || PcsText.understands(text);
   }
 
   private static Element cluster(String written, String name) throws CibException {
-    String plain = written.startsWith("\uFEFF") ? written.substring(1) : written; // editors add it
+    String plain =
+        written.startsWith("\uFEFF")
+            ? written.substring(1)
+            : written; // some editors add a byte order mark
     String cleaned = Paste.clean(plain);
     String text = isUnderstood(cleaned) ? cleaned : Paste.cleanOfRoot(plain);
     Element cib = new Element("cib").set("validate-with", "pacemaker-4.0");
@@ -133,8 +137,8 @@ public final class ClusterReader {
   }
 
   /**
-   * Returns whether a configuration never ran. A recorded cluster, or a document with a time for
-   * the decision, is used as it is: without a status no node was seen.
+   * Returns whether the configuration has never been run. A recorded cluster, or a CIB with an
+   * execution date, is used unchanged; there, a missing status means that no node has been seen.
    */
   private static boolean neverRan(Element cib) {
     return cib.childOrNew("status").children("node_state").isEmpty()

@@ -6,19 +6,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes what terminals, scripts, mails and web pages add to statements: prompts, here documents,
- * quotation marks of mails, typographic quotes. Lines keep their numbers.
+ * Strips artifacts of terminals, scripts, emails and web pages from pasted statements: prompts,
+ * here-document delimiters, email quote markers and typographic quotes. Line numbers are preserved.
  */
 final class Paste {
   private static final String COMMAND = "(?=(?:sudo\\s+)?(?:crm|pcs)\\s)";
 
-  /** Any prompt ends with one of these signs. */
+  /** Matches a shell prompt by its last character. */
   private static final Pattern PROMPT = Pattern.compile("^[^\"'=\\\\]{0,80}?[$%>#]\\s+" + COMMAND);
 
-  /** The root prompt, which also begins a comment. */
+  /** Matches the root prompt, {@code #}, which can also begin a comment. */
   private static final Pattern ROOT = Pattern.compile("(?m)^\\s*#\\s+" + COMMAND);
 
-  /** The second prompt of a shell, or of crm. */
+  /** Matches the continuation prompt of a shell or of crm. */
   private static final Pattern CONTINUED = Pattern.compile("^\\s*>\\s+");
 
   private static final Pattern QUOTED = Pattern.compile("^\\s*(?:>\\s?)+");
@@ -35,7 +35,7 @@ final class Paste {
 
   private Paste() {}
 
-  /** Returns the clean text; lines that begin with {@code #} are comments. */
+  /** Returns the cleaned text, treating lines that begin with {@code #} as comments. */
   static String clean(String text) {
     List<String> lines = new ArrayList<>();
     boolean mail = text.stripLeading().startsWith(">");
@@ -64,7 +64,7 @@ final class Paste {
     return String.join("\n", lines);
   }
 
-  /** Returns the clean text; {@code #} before a command is the prompt of root. */
+  /** Returns the cleaned text, treating {@code #} before a command as the root prompt. */
   static String cleanOfRoot(String text) {
     return clean(ROOT.matcher(text).replaceAll(""));
   }

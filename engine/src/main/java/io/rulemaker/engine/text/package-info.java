@@ -1,2 +1,2 @@
-/** Reads clusters from documents, and from the output of Pacemaker's shells. */
+/** Reads clusters from CIB XML and from the output of Pacemaker's shells. */
 package io.rulemaker.engine.text;

@@ -3,16 +3,17 @@ package io.rulemaker.engine.transition;
 import io.rulemaker.engine.value.Task;
 
 /**
- * Identifies an action, also among the inputs of others.
+ * Identifies an action, including where it is listed as an input of another action.
  *
- * @param id its number among all actions of the decision, from 1
+ * @param id its number among all actions of the decision, starting at 1
  * @param task the operation, such as {@code start}
- * @param key {@code <resource>_<task>_<interval>} as history names it, or the name of an event
- * @param internalKey the key by the id of the instance; null if that is the same
- * @param node the node's name; null if it has none
- * @param nodeId the node's id; null if it has none
- * @param router the cluster node that is connected with the remote node of the action; null for
- *     none
+ * @param key {@code <resource>_<task>_<interval>} as used in the history, or the name of a
+ *     pseudo-action
+ * @param internalKey the key based on the instance id; null if it equals {@code key}
+ * @param node the node name; null if the action has no node
+ * @param nodeId the node id; null if the action has no node
+ * @param router the cluster node that holds the connection to the action's remote node; null if
+ *     there is none
  */
 public record ActionHead(
     int id,
@@ -24,20 +25,20 @@ public record ActionHead(
     String nodeId,
     String router) {
 
-  /** Returns the task; {@link Task#OTHER} if only the agent understands it. */
+  /** Returns the task, or {@link Task#OTHER} for an agent-specific task. */
   Task type() {
     return Task.of(task);
   }
 
-  /** What carries an action out. */
+  /** The kind of an action, which determines the component that executes it. */
   public enum Kind {
-    /** The executor of a node: an operation of a resource agent. */
+    /** A resource agent operation, run by a node's executor. */
     RESOURCE,
-    /** A fencer: a node is fenced or unfenced. */
+    /** Fencing or unfencing of a node, run by a fencer. */
     FENCING,
-    /** The controller itself: it changes the status. */
+    /** A status change, made by the controller itself. */
     CLUSTER,
-    /** Nothing: an event that other actions wait for. */
+    /** A pseudo-action: nothing is executed, but other actions can wait for it. */
     PSEUDO
   }
 }

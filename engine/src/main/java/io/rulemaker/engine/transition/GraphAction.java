@@ -6,16 +6,17 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * An action of a transition, with everything that its execution needs (OG-44, OG-45).
+ * An action in a transition, with all the data needed to execute it (OG-44, OG-45).
  *
  * @param head identifies the action
- * @param primitive the resource; null for actions of nodes and for events
- * @param parameters of the agent and the operation, by name
- * @param meta meta-attributes of the operation, by name without the prefix {@code CRM_meta_}
- * @param lockedSince since when the resource is locked to this node, epoch seconds; 0 if it does
- *     not
- * @param downed ids of the nodes that the action takes down
- * @param maintenance for the event about maintenance: whether nodes are in maintenance, by id
+ * @param primitive the resource; null for node actions and pseudo-actions
+ * @param parameters the parameters of the agent and the operation, by name
+ * @param meta the operation's meta-attributes, by name without the {@code CRM_meta_} prefix
+ * @param lockedSince the time at which the resource was locked to this node, in epoch seconds; 0 if
+ *     it is not locked
+ * @param downed the ids of the nodes that the action takes down
+ * @param maintenance for the maintenance pseudo-action: whether each node is in maintenance, by
+ *     node id
  */
 public record GraphAction(
     ActionHead head,
@@ -27,19 +28,19 @@ public record GraphAction(
     Map<String, Boolean> maintenance) {
 
   /**
-   * A resource as its executor knows it. A part of the agent may be missing, if only the status
-   * knows the resource.
+   * A resource as seen by its executor. Agent fields may be missing if the resource exists only in
+   * the status.
    *
-   * @param id the id, without number for anonymous instances
-   * @param longId another name of it; null if there is none
-   * @param agentClass such as {@code ocf}
-   * @param provider null where the class has none
-   * @param type the agent's name
+   * @param id the resource id, without the instance number for anonymous instances
+   * @param longId an alternative id; null if there is none
+   * @param agentClass the agent class, such as {@code ocf}
+   * @param provider the provider; null if the class has none
+   * @param type the agent name
    */
   public record Instance(
       String id, String longId, String agentClass, String provider, String type) {}
 
-  /** Its number among all actions of the decision, from 1. */
+  /** Returns the action's number among all actions of the decision, starting at 1. */
   public int id() {
     return head.id();
   }
@@ -48,17 +49,17 @@ public record GraphAction(
     return head.kind();
   }
 
-  /** Only an event: nothing is carried out. */
+  /** Returns whether this is a pseudo-action, for which nothing is executed. */
   public boolean isPseudo() {
     return kind() == ActionHead.Kind.PSEUDO;
   }
 
-  /** Carried out by the executor of a node. */
+  /** Returns whether this action is run by a node's executor. */
   public boolean isResourceOperation() {
     return kind() == ActionHead.Kind.RESOURCE;
   }
 
-  /** Fences or unfences a node. */
+  /** Returns whether this action fences or unfences a node. */
   public boolean isFencing() {
     return kind() == ActionHead.Kind.FENCING;
   }
@@ -67,12 +68,12 @@ public record GraphAction(
     return head.task();
   }
 
-  /** Returns the task; {@link Task#OTHER} if only the agent understands it. */
+  /** Returns the task, or {@link Task#OTHER} for an agent-specific task. */
   public Task type() {
     return head.type();
   }
 
-  /** Whether it is the given task. */
+  /** Returns whether this action has the given task. */
   public boolean is(Task wanted) {
     return type() == wanted;
   }
@@ -81,22 +82,25 @@ public record GraphAction(
     return head.key();
   }
 
-  /** The node's name; null if it has none. */
+  /** Returns the node name, or null if the action has no node. */
   public String node() {
     return head.node();
   }
 
-  /** The node's id; null if it has none. */
+  /** Returns the node id, or null if the action has no node. */
   public String nodeId() {
     return head.nodeId();
   }
 
-  /** Returns the node whose executor runs it: for a remote node the one connected with it. */
+  /**
+   * Returns the node whose executor runs the action. For a remote node, this is the node that holds
+   * its connection.
+   */
   public String executor() {
     return head.router() == null ? head.node() : head.router();
   }
 
-  /** A meta-attribute that is a number. */
+  /** Returns a numeric meta-attribute, or {@code absent} if it is missing or not a number. */
   public long metaNumber(String name, long absent) {
     String value = meta.get(name);
     if (value == null) {
@@ -109,22 +113,22 @@ public record GraphAction(
     }
   }
 
-  /** Its interval in ms; 0 for one-time operations. */
+  /** Returns the interval in ms; 0 for non-recurring operations. */
   public long intervalMs() {
     return metaNumber("interval", 0);
   }
 
-  /** Whether history keeps nothing of it. */
+  /** Returns whether this action is omitted from the history. */
   public boolean leavesNoTrace() {
     return is(Task.DELETE) || is(Task.META_DATA);
   }
 
-  /** Looks whether a resource runs, once. */
+  /** Returns whether this is a probe, that is, a non-recurring monitor. */
   public boolean isProbe() {
     return is(Task.MONITOR) && intervalMs() == 0;
   }
 
-  /** The exit code that counts as success. */
+  /** Returns the exit code that counts as success. */
   public int expectedExitCode() {
     return (int) metaNumber("op_target_rc", 0);
   }

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Transition graphs as XML (OG-42 to OG-45). */
+/** Converts transition graphs to and from XML (OG-42 to OG-45). */
 public final class GraphXml {
   private static final String META = "CRM_meta_";
 
   private GraphXml() {}
 
-  /** The element {@code <transition_graph>}. */
+  /** Builds the {@code <transition_graph>} element. */
   public static Element write(TransitionGraph graph) {
     Options options = graph.options();
     Element root =
@@ -116,7 +116,7 @@ public final class GraphXml {
         .forEach(
             (name, value) -> {
               if (!name.isEmpty() && Character.isDigit(name.charAt(0))) {
-                // No name of an attribute may begin with a digit.
+                // XML attribute names cannot begin with a digit.
                 element.add(new Element("param").set("name", name).set("value", value));
               } else {
                 attributes.put(name, value);
@@ -126,7 +126,7 @@ public final class GraphXml {
     attributes.forEach(element::set);
   }
 
-  /** Reads a graph that {@link #write} wrote, in this version or in an older one. */
+  /** Reads a graph written by {@link #write} in this or an older version. */
   public static TransitionGraph read(Element root) {
     List<Synapse> synapses = new ArrayList<>();
     for (Element synapse : root.children("synapse")) {

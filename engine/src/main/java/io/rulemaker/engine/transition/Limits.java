@@ -4,11 +4,9 @@ import io.rulemaker.engine.value.Task;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * How many actions may be under way at once (L-13): in total, per node, and migrations per node.
- */
+/** Limits the number of concurrent actions (L-13): in total, per node, and migrations per node. */
 public final class Limits {
-  /** Job limit of a node that does not report one. */
+  /** The default limit on concurrent actions per node. */
   private static final int DEFAULT_NODE_JOBS = 8;
 
   private final int batch;
@@ -19,11 +17,11 @@ public final class Limits {
   private int total;
 
   /**
-   * Sets limits.
+   * Creates the limits.
    *
-   * @param batch {@code batch-limit}: 0 and less are no limit
-   * @param nodeJobs {@code node-action-limit}: 0 for the default, less for no limit
-   * @param migrations {@code migration-limit}: less than 0 is no limit
+   * @param batch {@code batch-limit}; 0 or less means no limit
+   * @param nodeJobs {@code node-action-limit}; 0 means the default, and a negative value no limit
+   * @param migrations {@code migration-limit}; a negative value means no limit
    */
   public Limits(int batch, int nodeJobs, int migrations) {
     this.batch = batch <= 0 ? Integer.MAX_VALUE : batch;
@@ -31,7 +29,7 @@ public final class Limits {
     this.migrations = migrations < 0 ? Integer.MAX_VALUE : migrations;
   }
 
-  /** Takes a place for an action; returns false if there is none now. */
+  /** Acquires a slot for an action. Returns false if none is currently free. */
   boolean take(GraphAction action) {
     if (total >= batch || count(jobsByNode, action.node()) >= nodeJobs) {
       return false;
@@ -45,7 +43,7 @@ public final class Limits {
     return true;
   }
 
-  /** Gives the place of an action back. */
+  /** Releases the slot of an action. */
   void release(GraphAction action) {
     change(action, -1);
   }

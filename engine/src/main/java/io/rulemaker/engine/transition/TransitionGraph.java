@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The actions of a decision, each with those that it waits for (OG-42 to OG-45). {@link GraphXml}
- * writes and reads it.
+ * The actions of a decision and the dependencies between them (OG-42 to OG-45). Serialized by
+ * {@link GraphXml}.
  *
- * @param options the options for its execution
+ * @param options the options for executing the graph
  * @param synapses the actions with their inputs, in graph order
  */
 public record TransitionGraph(Options options, List<Synapse> synapses) {
@@ -17,11 +17,13 @@ public record TransitionGraph(Options options, List<Synapse> synapses) {
   }
 
   /**
-   * The cluster options that stand in the head of a graph, as configured.
+   * The configured cluster options that are recorded in the graph header.
    *
-   * @param batchLimit how many actions may be under way at once; 0 for no limit
-   * @param migrationLimit how many migrations a node takes part in at once; 0 and less for no limit
-   * @param recheckAt the latest time of the next decision, epoch seconds; 0 if time has no effect
+   * @param batchLimit the maximum number of concurrent actions; 0 for no limit
+   * @param migrationLimit the maximum number of concurrent migrations per node; 0 or less for no
+   *     limit
+   * @param recheckAt the latest time for the next scheduler run, in epoch seconds; 0 if the
+   *     decision does not depend on time
    */
   public record Options(
       String clusterDelay,
@@ -32,9 +34,9 @@ public record TransitionGraph(Options options, List<Synapse> synapses) {
       long recheckAt) {}
 
   /**
-   * An action and those that have to run before it.
+   * An action and the actions that must complete before it.
    *
-   * @param priority INFINITY for actions that run even after a failure: completions and their
+   * @param priority INFINITY for actions that run even after a failure: completion events and their
    *     notifications
    * @param inputs the actions that it waits for
    */
@@ -44,7 +46,7 @@ public record TransitionGraph(Options options, List<Synapse> synapses) {
     }
   }
 
-  /** The actions in graph order. */
+  /** Returns the actions in graph order. */
   public List<GraphAction> actions() {
     return synapses.stream().map(Synapse::action).toList();
   }

@@ -12,26 +12,26 @@ import java.util.PriorityQueue;
 import java.util.function.Predicate;
 
 /**
- * A transition that is being carried out (SO-27 to SO-30, L-13 to L-17): which actions may begin,
- * which are under way, and how it ends. It knows nothing of executors or history: the live cluster,
- * replay and simulation all use it.
+ * The execution state of a transition (SO-27 to SO-30, L-13 to L-17): which actions may start,
+ * which are in progress, and the outcome. It is independent of executors and history, and is shared
+ * by the live cluster, replay and simulation.
  *
- * <p>Passes go over the actions in graph order. An action whose last input is confirmed begins in
- * the same pass if it comes after the current action, or else in the next one.
+ * <p>Actions are processed in passes, in graph order. An action whose last input is confirmed
+ * starts in the same pass if it comes after the current action, and otherwise in the next pass.
  */
 public final class TransitionRun {
 
-  /** The ways in which a transition ends (L-17). */
+  /** The possible outcomes of a transition (L-17). */
   public enum Outcome {
     /** All actions succeeded. */
     COMPLETE,
-    /** An action failed, or the cluster changed: actions that depend on it did not run. */
+    /** An action failed or the cluster changed, so dependent actions did not run. */
     ABORTED,
-    /** The remaining actions wait for each other, or for one that is not in the graph. */
+    /** The remaining actions wait for each other or for an action that is not in the graph. */
     TERMINATED
   }
 
-  /** An action that waits, is under way, or is done. */
+  /** An action that is waiting, in progress or complete. */
   private static final class Item {
     final int position;
     final int priority;
@@ -57,7 +57,7 @@ public final class TransitionRun {
   private PriorityQueue<Item> thisPass = new PriorityQueue<>(IN_GRAPH_ORDER);
   private PriorityQueue<Item> nextPass = new PriorityQueue<>(IN_GRAPH_ORDER);
 
-  /** The position of the current pass; -1 between passes. */
+  /** The graph position of the current pass; -1 between passes. */
   private int position = -1;
 
   private int actions;
@@ -65,7 +65,7 @@ public final class TransitionRun {
   private int abortPriority;
   private boolean aborted;
 
-  /** Prepares; no action begins yet. */
+  /** Creates a run without starting any action. */
   public TransitionRun(TransitionGraph graph, Limits limits) {
     this.limits = limits;
     this.size = graph.synapses().size();
@@ -88,10 +88,11 @@ public final class TransitionRun {
   }
 
   /**
-   * Carries out a whole transition, one action after the other. After a failure only events and
-   * completions follow.
+   * Executes a whole transition sequentially. After a failure, only pseudo-actions and completion
+   * actions run.
    *
-   * @param executor carries an action out, and tells whether it succeeded; events always do
+   * @param executor executes an action and returns whether it succeeded; pseudo-actions always
+   *     succeed
    */
   public static Outcome walk(TransitionGraph graph, Predicate<GraphAction> executor) {
     TransitionRun run = new TransitionRun(graph, new Limits(-1, -1, -1));
@@ -110,14 +111,14 @@ public final class TransitionRun {
     return run.outcome();
   }
 
-  /** Returns the number of actions without events. */
+  /** Returns the number of actions, excluding pseudo-actions. */
   public int actions() {
     return actions;
   }
 
   /**
-   * Returns the actions that begin now. Events are among them and confirmed at once; all others are
-   * under way from now on.
+   * Returns the actions that can start now. Pseudo-actions are included and confirmed immediately;
+   * all others are marked as in progress.
    */
   public List<GraphAction> begin() {
     List<GraphAction> begun = new ArrayList<>();
@@ -127,7 +128,7 @@ public final class TransitionRun {
     return begun;
   }
 
-  /** The next action that begins; null if none can now. */
+  /** Returns the next action to start, or null if none can start now. */
   private GraphAction next() {
     while (true) {
       Item item = thisPass.poll();
@@ -149,7 +150,7 @@ public final class TransitionRun {
         return item.action;
       }
       if (aborted && item.priority < abortPriority) {
-        continue; // aborted: it will never begin
+        continue; // aborted, so it will never start
       }
       if (limits.take(item.action)) {
         underWay.put(item.action.id(), item);
@@ -159,31 +160,34 @@ public final class TransitionRun {
     }
   }
 
-  /** The action under way with that number; null if there is none. */
+  /** Returns the in-progress action with the given id, or null if there is none. */
   public GraphAction underWay(int action) {
     Item item = underWay.get(action);
     return item == null ? null : item.action;
   }
 
-  /** All actions under way, in the order in which they began. */
+  /** Returns all in-progress actions in the order in which they started. */
   public List<GraphAction> underWay() {
     return underWay.values().stream().map(item -> item.action).toList();
   }
 
   /**
-   * Returns whether all operations on a node succeeded: none is under way there, or had an
+   * Returns whether all operations on a node have succeeded, so that none is outstanding or had an
    * unexpected result.
    */
   public boolean isDoneWith(String node) {
     return unfinished.getOrDefault(node, 0) == 0;
   }
 
-  /** An action under way succeeded. */
+  /** Marks an in-progress action as successful. */
   public void confirm(int action) {
     finish(remove(action), true);
   }
 
-  /** Marks an action under way as failed: dependent actions do not run, except its completions. */
+  /**
+   * Marks an in-progress action as failed. Its dependent actions do not run, except for completion
+   * actions.
+   */
   public void fail(int action) {
     Item item = remove(action);
     finish(item, false);
@@ -202,29 +206,36 @@ public final class TransitionRun {
       unfinished.merge(finished.action.node(), -1, Integer::sum);
     }
     for (Item waiting : waitingFor.getOrDefault(finished.action.id(), List.of())) {
-      // Completions and notifications after a failure also report failed members.
+      // Completion events and their notifications also run after a failure, to report the failed
+      // members.
       if ((succeeded || waiting.priority >= Score.INFINITY) && --waiting.unconfirmed == 0) {
         (waiting.position > position ? thisPass : nextPass).add(waiting);
       }
     }
   }
 
-  /** Aborts actions that have not begun and have a lower priority; priorities only ever rise. */
+  /**
+   * Aborts the actions that have not started and have a lower priority. The abort priority never
+   * decreases.
+   */
   public void abort(int priority) {
     aborted = true;
     abortPriority = Math.max(abortPriority, priority);
   }
 
-  /** Whether nothing is under way; asked after {@link #begin} had nothing to begin. */
+  /**
+   * Returns whether no action is in progress. Call this after {@link #begin} has returned no
+   * actions.
+   */
   public boolean over() {
     return underWay.isEmpty();
   }
 
   /**
-   * Lets probes begin if all remaining actions wait for each other: probes change nothing, whenever
-   * they run.
+   * Unblocks the probes if all remaining actions are deadlocked. This is safe because probes have
+   * no side effects.
    *
-   * @return whether there are any
+   * @return whether any probe was unblocked
    */
   public boolean freeProbes() {
     if (outcome() != Outcome.TERMINATED) {
@@ -237,8 +248,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Returns the actions that did not run although none failed, in graph order: each waits for
-   * another one of them. To be called after the end.
+   * Returns the deadlocked actions in graph order: those that did not run although no action
+   * failed, because each waits for another of them. Call this after the transition has ended.
    */
   public List<GraphAction> circular() {
     return stuck().stream().map(item -> item.action).toList();
@@ -253,7 +264,7 @@ public final class TransitionRun {
         .toList();
   }
 
-  /** Returns how the transition ended. */
+  /** Returns the outcome of the transition. */
   public Outcome outcome() {
     if (aborted) {
       return Outcome.ABORTED;

@@ -1,2 +1,2 @@
-/** The transition: as records, as XML, and the state machine that runs it. */
+/** Transition graphs: their records, their XML format, and the state machine that executes them. */
 package io.rulemaker.engine.transition;

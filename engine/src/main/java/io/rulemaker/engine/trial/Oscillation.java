@@ -33,23 +33,25 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Finds operators' policies that move services back and forth without any event. The decision is
- * carried out on a copy of the cluster, and so are the next ones, at the same time of day, until no
- * service moves. If an earlier placement returns, it will return for ever.
+ * Detects user policies that move services back and forth without any external event. The decision
+ * and those that follow are executed on a copy of the cluster, with the clock held fixed, until no
+ * service moves. If an earlier placement recurs, the cycle would repeat forever.
  */
 public final class Oscillation {
-  /** Number of decisions: a service that moves in every other one moves for too long. */
+  /**
+   * The maximum number of scheduler runs to simulate. A service that moves in at least half of them
+   * counts as oscillating.
+   */
   private static final int MOST_DECISIONS = 8;
 
   private Oscillation() {}
 
   /**
-   * Checks a decision before it is carried out. This takes time only if operators' policies are in
-   * force and a running service is to move.
+   * Checks a decision before it is executed. The check is expensive only if user policies are
+   * active and a running service is about to move.
    *
-   * @param snapshot the input of the decision; not changed
-   * @throws PolicyFailure if the cluster would never come to rest, with the rule that moves a
-   *     service
+   * @param snapshot the input of the decision; it is not modified
+   * @throws PolicyFailure if the cluster would never converge; names the rule that moves a service
    */
   public static void check(ClusterSnapshot snapshot, Decision decision) {
     Cluster cluster = decision.cluster();
@@ -61,7 +63,7 @@ public final class Oscillation {
     List<Map<String, Set<String>>> placements = placements(snapshot, policies);
     Set<String> restless = restless(placements);
     if (restless.isEmpty() || !restless(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
-      return; // it comes to rest, or would not without the policies either
+      return; // the cluster converges, or would oscillate even without user policies
     }
     String moved = restless.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
@@ -82,7 +84,7 @@ public final class Oscillation {
         null);
   }
 
-  /** Returns whether a healthy service that could stay is to move or to be demoted. */
+  /** Returns whether a healthy service on an available node is about to be moved or demoted. */
   private static boolean moves(Cluster cluster) {
     return cluster.resources.stream()
         .flatMap(top -> top.primitives().stream())
@@ -98,7 +100,7 @@ public final class Oscillation {
                                         && each.nextRole() != Role.PROMOTED)));
   }
 
-  /** Returns the places of all services, now and after each decision, until none moves. */
+  /** Returns the placement of all services, initially and after each decision, until none moves. */
   private static List<Map<String, Set<String>>> placements(
       ClusterSnapshot snapshot, PolicySet policies) {
     List<Map<String, Set<String>>> all = new ArrayList<>();
@@ -116,7 +118,7 @@ public final class Oscillation {
       for (int i = 0; i < MOST_DECISIONS && restless(all).isEmpty(); i++) {
         cluster = simulation.advance(cluster.get());
         if (cluster.isEmpty()) {
-          return List.of(); // it comes to rest
+          return List.of(); // the cluster converges
         }
         all.add(placement(cluster.get()));
         if (all.get(all.size() - 1).equals(all.get(all.size() - 2))) {
@@ -147,8 +149,9 @@ public final class Oscillation {
   }
 
   /**
-   * Returns the services that moved last, if that restored an earlier placement. After the last
-   * decision, those that moved in at least every other one: others may only wait for their turn.
+   * Returns the oscillating services: those that moved in the latest decision, if it restored an
+   * earlier placement. Once the decision limit is reached, also returns those that moved in at
+   * least half of the decisions; the others may just be waiting for their turn.
    */
   private static Set<String> restless(List<Map<String, Set<String>>> placements) {
     int last = placements.size() - 1;
@@ -178,7 +181,10 @@ public final class Oscillation {
     return nodes.isEmpty() ? "nowhere" : String.join(", ", nodes);
   }
 
-  /** Returns the rule that affects the place of a resource; any rule if none names it. */
+  /**
+   * Returns the rule that affects a resource's placement, or an arbitrary rule if none refers to
+   * it.
+   */
   static Derivation rule(Cluster cluster, String resource, UserPolicies user) {
     Conclusions demands = cluster.userConclusions;
     List<Object> named = new ArrayList<>();

@@ -14,23 +14,26 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Prevents a policy without a necessary condition from stopping most services: they may stop more
- * than a share, in percent, only if the operator raised {@code policy-stop-limit}.
+ * Prevents a policy with a missing condition from stopping most services. Policies may stop more
+ * than a set percentage of services only if the operator raises {@code policy-stop-limit}.
  */
 final class StopLimit {
   static final String OPTION = "policy-stop-limit";
 
   private static final int USUAL_PERCENT = 50;
 
-  /** Number of services that may always be stopped: in a small cluster half is soon reached. */
+  /**
+   * The number of services that may always be stopped, because the percentage is quickly reached in
+   * a small cluster.
+   */
   private static final int FEW = 3;
 
   private StopLimit() {}
 
   /**
-   * Checks a decision before it is carried out.
+   * Checks a decision before it is executed.
    *
-   * @throws PolicyFailure if operators' policies stop too many services, with one of the rules
+   * @throws PolicyFailure if user policies would stop too many services; names one of the rules
    */
   static void check(ClusterSnapshot snapshot, Decision decision) {
     PolicySet policies = decision.cluster().policies;
@@ -50,7 +53,7 @@ final class StopLimit {
     }
     stopped.removeAll(stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot)));
     if (stopped.size() <= limit) {
-      return; // the same happens without the policies
+      return; // the same services stop without user policies
     }
     UserPolicies user = policies.user().get();
     Derivation rule = Oscillation.rule(decision.cluster(), stopped.iterator().next(), user);
@@ -78,7 +81,7 @@ final class StopLimit {
         .orElse(USUAL_PERCENT);
   }
 
-  /** Returns the services that stop and do not start again. */
+  /** Returns the services that are stopped and not started again. */
   private static Set<String> stopped(Decision decision) {
     Set<String> stopped = new TreeSet<>();
     Set<String> started = new TreeSet<>();

@@ -1,2 +1,2 @@
-/** Checks the results of a decision on a copy of the cluster. */
+/** Checks the effects of a decision by simulating it on a copy of the cluster. */
 package io.rulemaker.engine.trial;

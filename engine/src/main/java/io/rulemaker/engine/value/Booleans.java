@@ -3,11 +3,14 @@ package io.rulemaker.engine.value;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Boolean texts of the CIB (CF-4). */
+/** Parses boolean values in the CIB (CF-4). */
 public final class Booleans {
   private Booleans() {}
 
-  /** {@code true on yes y 1} or {@code false off no n 0} in any case; empty for anything else. */
+  /**
+   * Parses {@code true on yes y 1} or {@code false off no n 0}, ignoring case. Returns empty for
+   * anything else.
+   */
   public static Optional<Boolean> parse(String text) {
     if (text == null) {
       return Optional.empty();
@@ -19,12 +22,12 @@ public final class Booleans {
     };
   }
 
-  /** Whether the text is a valid true; absent and invalid texts are not. */
+  /** Returns whether the text is a valid true value. Missing and invalid values are not. */
   public static boolean isTrue(String text) {
     return parse(text).orElse(false);
   }
 
-  /** Whether the text is a valid false; absent and invalid texts are not. */
+  /** Returns whether the text is a valid false value. Missing and invalid values are not. */
   public static boolean isFalse(String text) {
     return !parse(text).orElse(true);
   }

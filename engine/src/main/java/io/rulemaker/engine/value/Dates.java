@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Dates and times of the CIB (CF-9). */
+/** Parses dates and times in the CIB (CF-9). */
 public final class Dates {
   private static final String DATE =
       "epoch|(?<y>\\d{4})(?:-(?<mo>\\d\\d)-(?<d>\\d\\d)|(?<mo2>\\d\\d)(?<d2>\\d\\d)|-(?<yd>\\d{3})"
@@ -29,11 +29,11 @@ public final class Dates {
   private Dates() {}
 
   /**
-   * A date, a date with a time, or a time of today, as epoch seconds; empty if it is absent or
-   * invalid.
+   * Parses a date, a date and time, or a time of the current day into epoch seconds. Returns empty
+   * if the text is null or invalid.
    *
-   * @param now epoch seconds, which day is today
-   * @param zone where times without offset are meant
+   * @param now the current time in epoch seconds, which determines the current day
+   * @param zone the time zone for times without an offset
    */
   public static OptionalLong parse(String text, long now, ZoneId zone) {
     if (text == null) {
@@ -88,7 +88,7 @@ public final class Dates {
     return inYear.with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, week).with(DayOfWeek.of(weekday));
   }
 
-  /** Seconds since midnight; 24:00:00 is the end of the day. */
+  /** Returns the seconds since midnight; 24:00:00 is the end of the day. */
   private static int time(Matcher matcher) {
     int hour = number(matcher, "h");
     int minute = either(matcher, "mi", "mi2");

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * The text whose MD5 is recorded as digest of an operation's parameters (AC-26). Other executors
- * calculate the same, so every byte counts.
+ * Builds the text whose MD5 hash is recorded as the digest of an operation's parameters (AC-26).
+ * Other executors compute the same digest, so the text must match byte for byte.
  */
 public final class DigestText {
   private DigestText() {}
 
-  /** The digest of parameters, hexadecimal. */
+  /** Returns the digest of the parameters in hexadecimal. */
   public static String digest(SortedMap<String, String> parameters) {
     return md5(element(parameters));
   }
 
-  /** A blank, the element with sorted attributes, a newline. */
+  /** Returns the text to hash: a space, the XML element with sorted attributes, and a newline. */
   public static String element(SortedMap<String, String> parameters) {
     StringBuilder text = new StringBuilder(" <parameters");
     for (Map.Entry<String, String> parameter : parameters.entrySet()) {

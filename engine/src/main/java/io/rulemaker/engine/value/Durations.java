@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * Durations of the CIB, in ms. Two syntaxes exist: an <em>interval</em> may be an ISO 8601 duration
- * or a number with a unit, a <em>timeout</em> or start delay only the latter (CF-7).
+ * Parses durations in the CIB into milliseconds. An <em>interval</em> may be an ISO 8601 duration
+ * or a number with a unit; a <em>timeout</em> or start delay may only be the latter (CF-7).
  */
 public final class Durations {
-  /** The longest interval, ms: what an unsigned 32-bit number holds. */
+  /** The maximum interval in ms: the largest unsigned 32-bit value. */
   public static final long MAX_INTERVAL_MS = 4_294_967_295L;
 
   private static final long SECOND_MS = 1000;
@@ -18,7 +18,7 @@ public final class Durations {
 
   private Durations() {}
 
-  /** An interval in ms; empty if it is absent, invalid or negative. */
+  /** Parses an interval into ms. Returns empty if it is missing, invalid or negative. */
   public static OptionalLong interval(String text) {
     OptionalLong ms = text != null && text.startsWith("P") ? iso(text) : timeout(text);
     return ms.isPresent() && ms.getAsLong() < 0
@@ -26,15 +26,15 @@ public final class Durations {
         : ms.isPresent() ? OptionalLong.of(Math.min(ms.getAsLong(), MAX_INTERVAL_MS)) : ms;
   }
 
-  /** An interval in ms; 0 if it is absent, invalid or negative. */
+  /** Parses an interval into ms. Returns 0 if it is missing, invalid or negative. */
   public static long intervalMs(String text) {
     return interval(text).orElse(0);
   }
 
   /**
-   * A number with a unit, in ms; empty if it is absent or invalid. Decimals are cut, and of the
-   * unit only the beginning is compared: {@code s} or nothing, {@code ms}, {@code us}, {@code m},
-   * {@code h}, so {@code 5month} is 5 minutes.
+   * Parses a number with a unit into ms, or returns empty if it is missing or invalid. Decimals are
+   * truncated. The unit is matched by prefix ({@code s} or none, {@code ms}, {@code us}, {@code m},
+   * {@code h}), so {@code 5month} is 5 minutes.
    */
   public static OptionalLong timeout(String text) {
     OptionalLong number = Integers.parse(text);
@@ -58,7 +58,10 @@ public final class Durations {
     return unit.startsWith("h") ? OptionalLong.of(times(value, HOUR_MS)) : OptionalLong.empty();
   }
 
-  /** Milliseconds as seconds: 1 to 999 ms are 1 s, more is rounded half up (CF-8). */
+  /**
+   * Converts milliseconds to seconds. 1 to 999 ms become 1 s; larger values are rounded half up
+   * (CF-8).
+   */
   public static long toSeconds(long ms) {
     if (ms > 0 && ms < 1000) {
       return 1;
@@ -66,7 +69,7 @@ public final class Durations {
     return Math.floorDiv(ms + 500, 1000);
   }
 
-  /** What follows number and decimals, in lower case. */
+  /** Returns the text after the number and its decimals, in lower case. */
   private static String unit(String text) {
     int at = Integers.skipBlanks(text, 0);
     if (text.charAt(at) == '-' || text.charAt(at) == '+') {
@@ -103,8 +106,9 @@ public final class Durations {
   }
 
   /**
-   * The length of a component; 0 if there is no such component. Hours and seconds cannot be
-   * mistaken for anything else, so {@code P30S} without {@code T} occurs and is understood.
+   * Returns the length in ms of an ISO 8601 duration unit, or 0 if the letter is not a unit. Hours
+   * and seconds are unambiguous, so {@code P30S} without {@code T}, which occurs in practice, is
+   * accepted.
    */
   private static long isoUnit(char letter, boolean time) {
     return switch (letter) {

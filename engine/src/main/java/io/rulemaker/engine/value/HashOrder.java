@@ -6,15 +6,15 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The order in which a hash table of GLib with text keys is walked. The C scheduler keeps nodes in
- * such tables: where it finds several of them equally good, or each better than the next in a
- * circle, this order decides (PL-3).
+ * Reproduces the iteration order of a GLib hash table with string keys. The C scheduler stores
+ * nodes in such tables, so this order decides when nodes are tied or their comparison is cyclic
+ * (PL-3).
  */
 public final class HashOrder {
   private static final int LEAST_SHIFT = 3;
   private static final int FACTOR = 11;
 
-  /** The greatest prime number up to each power of two, from 2 to the power of 3 on. */
+  /** The largest prime below each power of two, starting at 2^3. */
   private static final int[] PRIMES = {
     7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093, 8191, 16381, 32749, 65521, 131071, 262139
   };
@@ -25,7 +25,7 @@ public final class HashOrder {
 
   private HashOrder() {}
 
-  /** Sorts keys that differ from each other into that order. */
+  /** Returns distinct keys in hash table iteration order. */
   public static List<String> of(Iterable<String> keys) {
     HashOrder table = new HashOrder();
     keys.forEach(table::add);
@@ -62,7 +62,10 @@ public final class HashOrder {
     return Integer.remainderUnsigned(hash * FACTOR, prime);
   }
 
-  /** Moves each key to its new place at once; the key that was there is the next to be moved. */
+  /**
+   * Resizes the table and rehashes in place. Each key moves directly to its new slot, and the key
+   * it displaces is moved next.
+   */
   private void grow() {
     int shift = Math.max(LEAST_SHIFT, 32 - Integer.numberOfLeadingZeros(used + used / 3));
     String[] old = slots;

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.value;
 
 /**
- * What the words {@code red}, {@code yellow} and {@code green} are worth as scores (CF-27).
+ * The scores of the health values {@code red}, {@code yellow} and {@code green} (CF-27).
  *
  * @param red the score of {@code red}
  * @param yellow the score of {@code yellow}

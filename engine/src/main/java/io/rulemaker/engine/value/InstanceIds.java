@@ -1,10 +1,10 @@
 package io.rulemaker.engine.value;
 
-/** Ids of clone instances: {@code X:3} is the instance number 3 of {@code X}. */
+/** Utilities for clone instance ids. {@code X:3} is instance number 3 of {@code X}. */
 public final class InstanceIds {
   private InstanceIds() {}
 
-  /** The id without a trailing instance number; itself if it has none. */
+  /** Returns the id without its trailing instance number, if it has one. */
   public static String withoutNumber(String id) {
     int colon = id.lastIndexOf(':');
     if (colon < 0 || colon == id.length() - 1) {

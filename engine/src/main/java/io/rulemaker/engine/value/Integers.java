@@ -2,13 +2,16 @@ package io.rulemaker.engine.value;
 
 import java.util.OptionalLong;
 
-/** Integer texts of the CIB: leading digits count, what follows them is ignored (CF-5). */
+/**
+ * Parses integers in the CIB. Only the leading digits count; trailing characters are ignored
+ * (CF-5).
+ */
 public final class Integers {
   private Integers() {}
 
   /**
-   * The integer at the start of a text, after optional white space and a sign, limited to the range
-   * of a long; empty if there is no digit.
+   * Parses the integer at the start of a string, after optional whitespace and a sign, and clamps
+   * it to the range of a long. Returns empty if there are no digits.
    */
   public static OptionalLong parse(String text) {
     if (text == null) {
@@ -27,22 +30,25 @@ public final class Integers {
     return OptionalLong.of(negative ? -magnitude : magnitude);
   }
 
-  /** Like {@link #parse}, limited to the range of an int; a default if it is absent or invalid. */
+  /**
+   * Like {@link #parse}, but clamps to the range of an int and returns a default if the text is
+   * missing or invalid.
+   */
   public static int parse(String text, int otherwise) {
     OptionalLong value = parse(text);
     return value.isPresent() ? limit(value.getAsLong()) : otherwise;
   }
 
   /**
-   * A count: a default if the text is absent, 0 if it is negative or invalid (CL-2).
+   * Parses a count. Negative and invalid values are treated as 0 (CL-2).
    *
-   * @param absent the value of an absent text
+   * @param absent the value to return if the text is null
    */
   public static int count(String text, int absent) {
     return text == null ? absent : Math.max(0, parse(text, 0));
   }
 
-  /** The value limited to the range of an int. */
+  /** Clamps a value to the range of an int. */
   public static int limit(long value) {
     return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, value));
   }
@@ -67,7 +73,7 @@ public final class Integers {
     return end;
   }
 
-  /** The digits from..end as a number; Long.MAX_VALUE if they exceed it. */
+  /** Parses the digits in the given range, saturating at Long.MAX_VALUE. */
   static long magnitude(String text, int from, int end) {
     long value = 0;
     for (int i = from; i < end; i++) {

@@ -3,8 +3,9 @@ package io.rulemaker.engine.value;
 import java.util.Comparator;
 
 /**
- * The order of node names in lists and loops: letters ignore case, runs of digits compare as
- * numbers, and of equal numbers the shorter run comes first (CF-1). {@code node2 < node10}.
+ * The natural sort order of node names, such that {@code node2 < node10} (CF-1). Letters are
+ * compared ignoring case and runs of digits as numbers; for equal numbers, the shorter run comes
+ * first.
  */
 public final class NaturalOrder implements Comparator<String> {
   public static final NaturalOrder INSTANCE = new NaturalOrder();

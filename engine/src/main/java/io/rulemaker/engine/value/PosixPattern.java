@@ -9,13 +9,14 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A POSIX extended regular expression from a configuration: of several matches the longest counts.
- * Matching takes a time linear in the text, or any user who may write a constraint could block the
- * leader with it. So back-references are not supported.
+ * A POSIX extended regular expression from the configuration, with longest-match semantics.
+ * Matching takes linear time in the length of the text; otherwise any user allowed to write a
+ * constraint could stall the leader. Back-references are therefore not supported.
  */
 public final class PosixPattern {
   /**
-   * The longest expression, in characters with repetitions written out: time grows with it, too.
+   * The maximum expression length in characters, with counted repetitions expanded. Matching time
+   * also grows with this length.
    */
   private static final int LONGEST = 4_000;
 
@@ -28,8 +29,8 @@ public final class PosixPattern {
   /**
    * Compiles an expression.
    *
-   * @param anyCase whether upper and lower case are the same
-   * @return null if the expression is invalid or too long
+   * @param anyCase whether matching ignores case
+   * @return the pattern, or null if the expression is invalid or too long
    */
   public static PosixPattern compile(String expression, boolean anyCase) {
     if (expression.length() > LONGEST || length(expression) > LONGEST) {
@@ -43,9 +44,13 @@ public final class PosixPattern {
     }
   }
 
-  /** How long an expression is with {@code x{3}} as {@code xxx}; infinite if that is very long. */
+  /**
+   * Returns the length of an expression with repetitions expanded ({@code x{3}} counts as {@code
+   * xxx}); infinite on overflow.
+   */
   private static double length(String expression) {
-    Deque<double[]> groups = new ArrayDeque<>(); // of each that is open: all, and its last part
+    Deque<double[]> groups =
+        new ArrayDeque<>(); // per open group: its total length and the length of its last element
     groups.push(new double[2]);
     for (int i = 0; i < expression.length(); i++) {
       double[] group = groups.peek();
@@ -71,7 +76,7 @@ public final class PosixPattern {
     return groups.stream().mapToDouble(group -> group[0]).sum();
   }
 
-  /** The largest number in the braces that begin at a position; 1 if there is none. */
+  /** Returns the largest number in the braces that start at a position, or 1 if there is none. */
   private static double most(String expression, int from) {
     double most = 1;
     double number = 0;
@@ -83,14 +88,14 @@ public final class PosixPattern {
     return most;
   }
 
-  /** Whether it matches somewhere in a text. */
+  /** Returns whether the pattern matches anywhere in the text. */
   public boolean finds(String text) {
     return pattern.matcher(text).find();
   }
 
   /**
-   * The first match in a text and its groups, null where a group took no part; null if there is no
-   * match.
+   * Returns the first match followed by its groups (null for an unmatched group), or null if there
+   * is no match.
    */
   public List<String> match(String text) {
     Matcher matcher = pattern.matcher(text);

@@ -4,13 +4,19 @@ import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Arithmetic of scores: integers from -1000000 to 1000000, whose ends are infinite (PL-1). */
+/**
+ * Score arithmetic. Scores are integers from -1000000 to 1000000, and both bounds represent
+ * infinity (PL-1).
+ */
 public final class Score {
   public static final int INFINITY = 1_000_000;
 
   private Score() {}
 
-  /** The sum; -INFINITY beats INFINITY, and an infinite sum is not reduced by finite parts. */
+  /**
+   * Adds two scores. -INFINITY takes precedence over INFINITY, and adding a finite score does not
+   * change an infinite one.
+   */
   public static int add(int a, int b) {
     if (a <= -INFINITY || b <= -INFINITY) {
       return -INFINITY;
@@ -21,16 +27,17 @@ public final class Score {
     return clamp((long) a + b);
   }
 
-  /** The value limited to the range of scores. */
+  /** Clamps a value to the range of scores. */
   public static int clamp(long value) {
     return (int) Math.max(-INFINITY, Math.min(INFINITY, value));
   }
 
   /**
-   * A score text (CF-6): {@code INFINITY}, {@code +INFINITY} or {@code -INFINITY} in this case, a
-   * health word in any case, or leading digits; empty if it is none of these.
+   * Parses a score (CF-6): {@code INFINITY}, {@code +INFINITY} or {@code -INFINITY}
+   * (case-sensitive), a health color (case-insensitive), or leading digits. Returns empty for
+   * anything else.
    *
-   * @param colours what the health words are worth
+   * @param colours the scores of the health colors
    */
   public static OptionalInt parse(String text, HealthColours colours) {
     switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
@@ -45,7 +52,7 @@ public final class Score {
     }
   }
 
-  /** A score text without health words; empty if it is none. */
+  /** Parses a score without accepting health colors. Returns empty if the text is invalid. */
   public static OptionalInt parse(String text) {
     switch (text == null ? "" : text) {
       case "INFINITY", "+INFINITY":
@@ -58,7 +65,7 @@ public final class Score {
     }
   }
 
-  /** The score as it is printed. */
+  /** Formats a score for display. */
   public static String text(int score) {
     if (score >= INFINITY) {
       return "INFINITY";

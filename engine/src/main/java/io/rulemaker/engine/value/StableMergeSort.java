@@ -4,10 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A stable top-down merge sort that accepts any comparator. Some orders of the specification are no
- * consistent total orders (history entries without call ids, instances of clones), and java.util's
- * sort may throw on them; worse, its result would depend on how it happens to merge. Here the
- * result is defined: halves are cut at floor(n/2), and of equal elements the left one comes first.
+ * A stable top-down merge sort that accepts any comparator. Some orders in the specification are
+ * not consistent total orders (history entries without call ids, clone instances). The java.util
+ * sort may throw on these, and its result would depend on its merge strategy. Here the result is
+ * well defined: ranges are split at floor(n/2), and the left of two equal elements comes first.
  */
 public final class StableMergeSort {
   private StableMergeSort() {}
@@ -26,7 +26,10 @@ public final class StableMergeSort {
     }
   }
 
-  /** Sorts from..end of {@code to}; both arrays hold the same elements there. */
+  /**
+   * Sorts the range from {@code start} to {@code end} into {@code to}. Both arrays must initially
+   * hold the same elements in that range.
+   */
   private static <T> void sort(T[] to, T[] from, int start, int end, Comparator<? super T> order) {
     if (end - start < 2) {
       return;

@@ -3,14 +3,16 @@ package io.rulemaker.engine.value;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The task of an action. Its text is the name in histories and graphs, and for executors. */
+/**
+ * The task of an action. Its string form is the name used in histories, in graphs and by executors.
+ */
 public enum Task {
   START("start"),
   STOP("stop"),
   PROMOTE("promote"),
   DEMOTE("demote"),
   MONITOR("monitor"),
-  /** A failure that no monitor reported, as by {@code crm_resource --fail}. */
+  /** A failure reported from outside a monitor, for example by {@code crm_resource --fail}. */
   ASYNCMON("asyncmon"),
   MIGRATE_TO("migrate_to"),
   MIGRATE_FROM("migrate_from"),
@@ -19,17 +21,17 @@ public enum Task {
   META_DATA("meta-data"),
   NOTIFY("notify"),
   CANCEL("cancel"),
-  /** Failures of a resource on a node are forgotten. */
+  /** Clears the fail count of a resource on a node. */
   CLEAR_FAILCOUNT("clear_failcount"),
-  /** The executor of a node forgets a resource. */
+  /** Deletes a resource from a node's executor. */
   DELETE("delete"),
-  /** The history of a resource on a node is forgotten. */
+  /** Deletes the history of a resource on a node. */
   LRM_DELETE("lrm_delete"),
-  /** A node is fenced or unfenced. */
+  /** Fences or unfences a node. */
   STONITH("stonith"),
   DO_SHUTDOWN("do_shutdown"),
 
-  // Events that others wait for: all resources below a collective have finished.
+  // Pseudo-actions that signal that all children of a group, clone or bundle have finished.
   RUNNING("running"),
   STOPPED("stopped"),
   PROMOTED("promoted"),
@@ -37,7 +39,7 @@ public enum Task {
   NOTIFIED("notified"),
   MAINTENANCE_NODES("maintenance_nodes"),
 
-  /** An operation that only its agent understands, or an event with a name of its own. */
+  /** An agent-specific operation, or a pseudo-action with its own name. */
   OTHER("other");
 
   private static final Map<String, Task> BY_TEXT = new HashMap<>();
@@ -54,12 +56,15 @@ public enum Task {
     this.text = text;
   }
 
-  /** The task of that name; {@link #OTHER} if the cluster knows none. */
+  /** Returns the task with the given name, or {@link #OTHER} if the name is unknown. */
   public static Task of(String text) {
     return BY_TEXT.getOrDefault(text, OTHER);
   }
 
-  /** Returns whether the task can make a resource run twice, if another node runs it. */
+  /**
+   * Returns whether the task can make a resource multiple active if another node is still running
+   * it.
+   */
   public boolean isBeginning() {
     return this == START || this == PROMOTE || this == MIGRATE_TO || this == MIGRATE_FROM;
   }

@@ -1,2 +1,2 @@
-/** Value syntax of the CIB: scores, booleans, durations, dates, names (chapter 01 §2). */
+/** The value syntax of the CIB: scores, booleans, durations, dates and names (chapter 01 §2). */
 package io.rulemaker.engine.value;

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks the node attributes in rules of locations: that built-in ones exist, and that connectivity
- * is known, which agents such as {@code ocf:pacemaker:ping} write on the nodes where they run.
+ * Checks the node attributes used in location rules. Built-in attributes must exist, and
+ * connectivity attributes must be set; agents such as {@code ocf:pacemaker:ping} set them only on
+ * the nodes where they run.
  */
 final class AttributeCheck {
   private static final String USUAL = "pingd";
@@ -22,7 +23,10 @@ final class AttributeCheck {
   private final Cluster cluster;
   private final Map<String, Primitive> writers = new TreeMap<>();
 
-  /** Whether the configuration or the status has the usual attribute; null if not yet known. */
+  /**
+   * Whether the default connectivity attribute is set in the configuration or status; null until
+   * computed.
+   */
   private Boolean usualIsSet;
 
   AttributeCheck(Cluster cluster) {

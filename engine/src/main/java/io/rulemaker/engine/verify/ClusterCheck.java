@@ -8,7 +8,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Options.QuorumPolicy;
 import java.util.List;
 
-/** Checks for misspelled options, and for settings with which no cluster is safe. */
+/** Checks for misspelled cluster options and unsafe settings. */
 final class ClusterCheck {
   private static final List<String> OPTIONS =
       List.of(
@@ -94,7 +94,10 @@ final class ClusterCheck {
     TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
   }
 
-  /** A version that is no number counts as 0: any other copy would replace this one. */
+  /**
+   * Checks the CIB version fields. A non-numeric version counts as 0, so any other copy would
+   * replace this one.
+   */
   private void version() {
     for (String name : List.of("admin_epoch", "epoch", "num_updates")) {
       String text = cluster.cib.get(name);

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds mandatory colocations that depend on each other, so that no resource can be placed first,
- * and pairs that must be both together and apart.
+ * Finds cycles of mandatory colocations, in which no resource can be placed first, and pairs of
+ * resources that are required to be both together and apart.
  */
 final class ColocationCycles {
   private record Pair(String dependent, String primary) {}
@@ -36,7 +36,8 @@ final class ColocationCycles {
   void check(Element section) {
     for (Element colocation : section.children("rsc_colocation")) {
       if (colocation.has("rsc-role") || colocation.has("with-rsc-role")) {
-        // With a role it is a preference between instances, which may exist in both directions.
+        // A colocation with a role is a preference between instances, which is valid in both
+        // directions.
         continue;
       }
       if (colocation.child("resource_set") != null) {
@@ -60,7 +61,10 @@ final class ColocationCycles {
     return text == null ? absent : cluster.options().score(text).orElse(0);
   }
 
-  /** Within sequential sets each depends on the one before (PL-23). */
+  /**
+   * Adds the colocations of sequential sets, in which each member depends on its predecessor
+   * (PL-23).
+   */
   private void sets(Element colocation) {
     for (Element written : colocation.children("resource_set")) {
       Element set = cluster.document.resolve(written);
@@ -85,12 +89,15 @@ final class ColocationCycles {
     }
   }
 
-  /** Returns the first member of a group, which depends on the primary; the others follow it. */
+  /**
+   * Returns the id that represents a dependent: for a group its first member, which the others
+   * follow.
+   */
   private String first(Resource dependent) {
     return dependent instanceof Group group ? draw(group).members.get(0).id : dependent.id;
   }
 
-  /** Returns the last member of a group, on which the dependent depends. */
+  /** Returns the id that represents a primary: for a group its last member. */
   private String last(Resource primary) {
     if (!(primary instanceof Group group)) {
       return primary.id;

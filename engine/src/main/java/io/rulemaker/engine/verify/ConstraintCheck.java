@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Checks single constraints: the elements that they name, and their requirements, exist. */
+/**
+ * Checks each constraint for references to missing elements and for missing or invalid attributes.
+ */
 final class ConstraintCheck {
   private static final String ACTIONS = "start stop promote demote";
 
@@ -208,7 +210,10 @@ final class ConstraintCheck {
     }
   }
 
-  /** Only a cluster that has run can know a ticket. */
+  /**
+   * Warns about a ticket that was never granted. Skipped if the cluster has never run, because it
+   * then has no ticket states.
+   */
   private void ticketState(Element constraint, String ticket) {
     Element status = cluster.document.section("status");
     if (status == null || status.children().isEmpty()) {
@@ -228,7 +233,7 @@ final class ConstraintCheck {
         "grant the ticket, or correct its name");
   }
 
-  /** Checks the resource sets of a constraint; false if it has none. */
+  /** Checks the resource sets of a constraint and returns whether it has any. */
   private boolean sets(Element constraint, Consumer<Element> details) {
     boolean any = false;
     for (Element written : constraint.children()) {

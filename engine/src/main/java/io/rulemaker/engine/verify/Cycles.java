@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A directed graph that finds its circles: the sets of vertices of which each is reached from each
- * other (Tarjan's algorithm without recursion, because chains may be long).
+ * A directed graph that finds its cycles, as strongly connected components. Uses an iterative
+ * version of Tarjan's algorithm, because chains may be long.
  *
- * @param <V> a vertex; equal vertices are one
+ * @param <V> the vertex type; equal objects are the same vertex
  */
 final class Cycles<V> {
   private final Map<V, Integer> numbers = new HashMap<>();
@@ -36,7 +36,7 @@ final class Cycles<V> {
     return number;
   }
 
-  /** The circles of more than one vertex, vertices in the order in which they were added. */
+  /** Returns the components with more than one vertex. Their vertices are in insertion order. */
   List<List<V>> find() {
     Search search = new Search();
     for (int start = 0; start < vertices.size(); start++) {

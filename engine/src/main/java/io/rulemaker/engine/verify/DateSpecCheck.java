@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Checks the parts of dates in rules: one that no moment has makes the rule useless. */
+/**
+ * Checks the {@code date_spec} fields in rules. A value that can never match makes the rule
+ * useless.
+ */
 final class DateSpecCheck {
   private static final Pattern RANGE =
       Pattern.compile("\\s*(\\d{1,9})?\\s*(-)?\\s*(\\d{1,9})?\\s*");
 
-  /** The first and last value of each part. */
+  /** The minimum and maximum value of each field. */
   private static final Map<String, int[]> PARTS = new LinkedHashMap<>();
 
   static {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** Checks the defaults of resources and operations: a misspelled one would be silently useless. */
+/** Checks resource and operation defaults, because a misspelled one would be silently ignored. */
 final class DefaultsCheck {
   private static final List<String> OF_OPERATIONS =
       List.of(

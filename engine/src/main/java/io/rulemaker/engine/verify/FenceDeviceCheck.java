@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** Checks for fence devices that would report success without isolating their target. */
 final class FenceDeviceCheck {
-  /** Agents that fence by removing a key, which a node has only after it was unfenced. */
+  /** Agents that fence by removing a key, which a node registers only when it is unfenced. */
   private static final Set<String> NEED_UNFENCING = Set.of("fence_scsi", "fence_mpath");
 
   private final Cluster cluster;
@@ -48,7 +48,7 @@ final class FenceDeviceCheck {
   private void checkFixedPlug(Primitive device) {
     String name = written(device, "plug").isEmpty() ? "port" : "plug";
     String plug = written(device, name);
-    // For a plugin of cluster-glue, "port" is a network port.
+    // For a cluster-glue plugin, "port" is a network port.
     if (plug.isEmpty()
         || !device.config.agent().type().startsWith("fence_")
         || !Set.of("", "plug", "port").contains(written(device, "pcmk_host_argument"))) {

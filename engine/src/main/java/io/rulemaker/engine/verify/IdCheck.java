@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Checks that ids exist, and that no two elements of the configuration have the same. */
+/** Checks that required ids are present and that ids are unique within the configuration. */
 final class IdCheck {
-  /** Elements whose id is that of another one. */
+  /** Elements whose {@code id} attribute refers to another element. */
   private static final Set<String> REFERRING = Set.of("resource_ref", "obj_ref", "role");
 
-  /** Ids of these are numbers or names of the messaging layer, a namespace of their own. */
+  /** Elements whose ids come from the messaging layer and form a separate namespace. */
   private static final Set<String> SEPARATE = Set.of("node");
 
   /** Elements that require an id. */
@@ -108,7 +108,7 @@ final class IdCheck {
     }
   }
 
-  /** The nearest element around that can be told apart. */
+  /** Returns the nearest ancestor that has an id, or the root element. */
   private static Element named(Element element) {
     Element around = element.parent();
     while (around.id() == null && around.parent() != null) {

@@ -14,11 +14,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Mandatory orderings that wait for each other: nothing in such a circle could ever start. Only
- * orderings of what comes up count; symmetric orderings of what goes down count as their inverse.
+ * Finds cycles of mandatory ordering constraints, in which no resource could ever start. Only start
+ * and promote orderings are considered; symmetrical stop and demote orderings are converted to
+ * their inverse.
  */
 final class OrderCycles {
-  /** The beginning or the end of bringing a resource up. */
+  /** The beginning or end of a resource's start or promotion. */
   private record Event(String resource, String action, boolean end) {}
 
   private record Edge(Event first, Event then) {}
@@ -99,7 +100,7 @@ final class OrderCycles {
     if (Booleans.isTrue(set.get("sequential")) && !thens.isEmpty()) {
       thens = thens.subList(0, 1);
     }
-    // One event in between keeps the number of edges linear in the sizes of the sets.
+    // An intermediate event keeps the number of edges linear in the sizes of the sets.
     Event between = new Event(order.id() + "/" + previous.id(), "", false);
     for (Resource first : firsts) {
       Event done = up(first, previous.get("action", "start"), true);
@@ -141,7 +142,10 @@ final class OrderCycles {
     return action.equals("stop") ? "start" : "promote";
   }
 
-  /** The event, with what the structure of the resource implies; null if nothing comes up. */
+  /**
+   * Returns the event for an action and adds the edges implied by the resource's structure. Returns
+   * null for a stop or demote.
+   */
   private Event up(Resource resource, String action, boolean end) {
     if (isDown(action)) {
       return null;
@@ -158,7 +162,10 @@ final class OrderCycles {
     return new Event(resource.id, action, end);
   }
 
-  /** A collective is up once all below it are; what is promoted was started before. */
+  /**
+   * Adds the structural edges: a group, clone or bundle is up once all its children are, and a
+   * start precedes a promotion.
+   */
   private void draw(Resource resource) {
     if (!drawn.add(resource)) {
       return;

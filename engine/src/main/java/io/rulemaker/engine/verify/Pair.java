@@ -7,17 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Two resources that a constraint relates: the two that it names, or neighbours in its sets.
+ * Two resources related by a constraint: either the two that it names, or adjacent members of its
+ * sets.
  *
  * @param constraint the constraint
- * @param left what is written first: {@code first} or {@code rsc}
- * @param leftRole its action or role as written; empty if none is
- * @param right what is written second: {@code then} or {@code with-rsc}
- * @param rightRole its action or role as written; empty if none is
+ * @param left the first resource: {@code first} or {@code rsc}
+ * @param leftRole its configured action or role; empty if there is none
+ * @param right the second resource: {@code then} or {@code with-rsc}
+ * @param rightRole its configured action or role; empty if there is none
  */
 record Pair(Element constraint, Resource left, String leftRole, Resource right, String rightRole) {
 
-  /** The pairs of all orderings. */
+  /** Returns the pairs of all ordering constraints. */
   static List<Pair> ordered(Cluster cluster, ResourceNames names, Element section) {
     List<Pair> pairs = new ArrayList<>();
     for (Element order : section.children("rsc_order")) {
@@ -30,7 +31,7 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     return pairs;
   }
 
-  /** The pairs of all colocations. */
+  /** Returns the pairs of all colocation constraints. */
   static List<Pair> colocated(Cluster cluster, ResourceNames names, Element section) {
     List<Pair> pairs = new ArrayList<>();
     for (Element colocation : section.children("rsc_colocation")) {
@@ -42,7 +43,7 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     return pairs;
   }
 
-  /** Whether the constraint names two resources, and no sets. */
+  /** Returns whether the constraint names two resources directly, without sets. */
   boolean isPlain() {
     return constraint.child("resource_set") == null;
   }

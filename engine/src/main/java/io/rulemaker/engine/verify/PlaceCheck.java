@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Checks that each resource may run on some node, and that each node can be fenced. */
+/** Checks that each resource is allowed to run on some node and that each node can be fenced. */
 final class PlaceCheck {
   private final Cluster cluster;
   private final ResourceNames names;
@@ -94,7 +94,7 @@ final class PlaceCheck {
       return Pattern.compile(inverted ? pattern.substring(1) : pattern).matcher(id).find()
           != inverted;
     } catch (PatternSyntaxException e) {
-      return true; // the check of constraints reports it
+      return true; // reported by ConstraintCheck
     }
   }
 
@@ -144,7 +144,10 @@ final class PlaceCheck {
     return allowed.contains(resource) || resource.children().stream().anyMatch(this::isAllowed);
   }
 
-  /** A managed member of an unmanaged collective is neither started nor left alone. */
+  /**
+   * Warns about a managed child of an unmanaged parent, which is neither started nor fully
+   * unmanaged.
+   */
   private void management(Resource resource) {
     if (resource.config.managed() || cluster.options().maintenanceMode) {
       return;

@@ -7,30 +7,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The relation of a resource to another one by a constraint.
+ * A relation between two resources that is defined by a constraint.
  *
  * @param kind the kind of relation
- * @param resource the other one
- * @param constraint its id
+ * @param resource the id of the other resource
+ * @param constraint the id of the constraint
  */
 public record Relation(Kind kind, String resource, String constraint) {
 
   /** The kinds of relations. */
   public enum Kind {
-    /** Both run on one node. */
+    /** Both resources run on the same node. */
     WITH,
-    /** They run on different nodes. */
+    /** The resources run on different nodes. */
     APART,
-    /** The other one starts, or is promoted, before. */
+    /** The other resource is started or promoted first. */
     AFTER,
-    /** The other one starts, or is promoted, afterwards. */
+    /** The other resource is started or promoted afterwards. */
     BEFORE
   }
 
   /**
-   * Returns the relations of a resource and of the collectives around it; colocations first.
+   * Returns the relations of a resource and its ancestors, colocations first.
    *
-   * @param cluster after its configuration was read
+   * @param cluster a cluster whose configuration has been read
    */
   public static List<Relation> of(Cluster cluster, Resource resource) {
     Element section = cluster.document.configuration("constraints");

@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds constraints that are valid one by one, but probably have an unintended effect together. */
+/**
+ * Finds constraints that are valid individually but probably have an unintended effect in
+ * combination.
+ */
 final class RelationCheck {
   private static final Set<String> ADDRESSES = Set.of("IPaddr", "IPaddr2", "IPv6addr", "IPsrcaddr");
 
   private static final Set<String> STORAGE =
       Set.of("Filesystem", "LVM", "LVM-activate", "ZFS", "Raid1", "mdraid");
 
-  /** The actions of an ordering that bring something up; without any it means start. */
+  /** The ordering actions that bring a resource up. An empty action means start. */
   private static final Set<String> STARTS = Set.of("", "start", "promote");
 
   private final Cluster cluster;
@@ -60,7 +63,7 @@ final class RelationCheck {
     return cluster.options().score(constraint.get("score", "INFINITY")).orElse(0) > 0;
   }
 
-  /** Returns one resource that represents all that run together with this one. */
+  /** Returns the representative of the set of resources that are colocated with the given one. */
   private Resource group(Resource resource) {
     Resource top = resource.topWithBundle();
     while (together.containsKey(top) && together.get(top) != top) {
@@ -69,7 +72,10 @@ final class RelationCheck {
     return top;
   }
 
-  /** An instance depends on all instances of the other clone, unless the clone is interleaved. */
+  /**
+   * Warns about an ordering between clones without interleave, where each instance depends on all
+   * instances of the other clone.
+   */
   private void interleave(Pair order) {
     if (order.left() instanceof Clone first
         && order.right() instanceof Clone then
@@ -90,7 +96,10 @@ final class RelationCheck {
     }
   }
 
-  /** An address or a mount is useful only on the node of the service that needs it. */
+  /**
+   * Warns about an address or mount that is ordered but not colocated with a service. It is useful
+   * only on the service's node.
+   */
   private void apart(Pair order) {
     boolean serves = all(order.left(), ADDRESSES) || all(order.left(), STORAGE);
     if ((serves || all(order.right(), ADDRESSES))
@@ -116,7 +125,10 @@ final class RelationCheck {
             .allMatch(p -> agents.contains(String.valueOf(p.config.agent().type())));
   }
 
-  /** Of two orderings of the same actions the first counts, and that of stops is weaker. */
+  /**
+   * Warns about a stop ordering that precedes the equivalent start ordering. Only the first of the
+   * two takes effect, and the stop ordering is weaker.
+   */
   private void stopsWrittenFirst(List<Pair> orders) {
     for (int i = 0; i < orders.size(); i++) {
       Pair down = orders.get(i);
@@ -144,7 +156,7 @@ final class RelationCheck {
     }
   }
 
-  /** A resource that runs with a promoted instance should start after the promotion. */
+  /** Checks that a resource colocated with a promoted instance starts after the promotion. */
   private void promotion(Pair colocation, List<Pair> orders) {
     Resource dependent = colocation.left();
     Resource primary = colocation.right();

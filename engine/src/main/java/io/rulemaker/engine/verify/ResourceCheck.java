@@ -34,7 +34,7 @@ final class ResourceCheck {
           "migrate",
           "restart-container");
 
-  /** The operations that the cluster runs, or that tools read. */
+  /** The operation names that the cluster runs or that tools read. */
   private static final List<String> OPERATIONS =
       List.of(
           "start",
@@ -53,7 +53,7 @@ final class ResourceCheck {
           "methods",
           "status");
 
-  /** Parameters without which the commonest agents refuse to start. */
+  /** The required parameters of the most common agents. */
   private static final Map<String, List<String>> REQUIRED =
       Map.of(
           "IPaddr2", List.of("ip"),
@@ -125,7 +125,7 @@ final class ResourceCheck {
       parameters(primitive);
       monitor(primitive);
     } else if (resource instanceof Clone clone) {
-      // All instances are alike.
+      // All instances have the same configuration.
       check(clone.instances.get(0));
       notifications(clone);
       mounts(clone);
@@ -168,7 +168,7 @@ final class ResourceCheck {
                 + " ms] occurs twice; only the first counts",
             "give it another interval, also for another role");
       }
-      // Agents may have operations of their own.
+      // Agents may define custom operations, so report only likely misspellings.
       String meant = Spelling.nearest(operation.name(), OPERATIONS);
       if (meant != null) {
         cluster.warn(
@@ -194,13 +194,13 @@ final class ResourceCheck {
         cluster.error(
             operation.xml(), "enabled [" + enabled + "] is no boolean", "use true or false");
       }
-      // Reports invalid timeouts, delays and reactions.
+      // Called for its side effect of reporting invalid timeouts, delays and failure reactions.
       OperationSettings.meta(
           cluster, primitive, operation, operation.name(), operation.intervalMs());
     }
   }
 
-  /** A resource without a monitor is "Started" for ever. */
+  /** Warns about a resource without a monitor, which would be shown as "Started" forever. */
   private void monitor(Primitive primitive) {
     boolean looked =
         primitive.operations.stream()
@@ -214,8 +214,8 @@ final class ResourceCheck {
   }
 
   /**
-   * An address without a netmask gets that of the network in which the agent finds it, which may
-   * differ between nodes.
+   * Checks for missing required parameters, duplicate addresses and missing netmasks. Without a
+   * netmask, the agent uses that of the matching network, which may differ between nodes.
    */
   private void parameters(Primitive primitive) {
     String type = primitive.config.agent().type();
@@ -251,7 +251,9 @@ final class ResourceCheck {
     return primitive.config.definition().id();
   }
 
-  /** A file system that knows of one host only is destroyed by the second one. */
+  /**
+   * Warns about a cloned single-host file system, which is corrupted if a second node mounts it.
+   */
   private void mounts(Clone clone) {
     if (clone.settings.max() < 2) {
       return;
@@ -271,7 +273,10 @@ final class ResourceCheck {
     }
   }
 
-  /** The instances of DRBD learn about each other only from notifications. */
+  /**
+   * Warns about a DRBD clone without notifications, which its instances need to discover each
+   * other.
+   */
   private void notifications(Clone clone) {
     boolean drbd =
         clone.primitives().stream()

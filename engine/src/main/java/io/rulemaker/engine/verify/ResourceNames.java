@@ -34,24 +34,24 @@ final class ResourceNames {
     }
   }
 
-  /** Whether a constraint may use the name. */
+  /** Returns whether a constraint may refer to the name. */
   boolean known(String name) {
     return cluster.resource(name) != null
         || cluster.tags.containsKey(name)
         || cluster.templates.containsKey(name);
   }
 
-  /** Returns the clone or bundle around the resource with this name; null if there is none. */
+  /** Returns the clone or bundle that contains the named resource, or null if there is none. */
   Resource collectiveOf(String name) {
     return collectiveByChild.get(name);
   }
 
-  /** Whether the name is a template or tag, and not also a resource. */
+  /** Returns whether the name refers to a template or tag and not also to a resource. */
   boolean several(String name) {
     return cluster.resource(name) == null && known(name);
   }
 
-  /** The resources that a name stands for; none if it is unknown. */
+  /** Returns the resources that a name refers to; empty if the name is unknown. */
   List<Resource> resources(String name) {
     Resource resource = cluster.resource(name);
     if (resource != null) {
@@ -69,7 +69,7 @@ final class ResourceNames {
     return resources;
   }
 
-  /** The resources that the references of a set stand for. */
+  /** Returns the resources that a set refers to. */
   List<Resource> members(Element set) {
     List<Resource> members = new ArrayList<>();
     set.children("resource_ref").forEach(each -> members.addAll(resources(each.id())));

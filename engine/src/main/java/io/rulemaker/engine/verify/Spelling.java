@@ -2,13 +2,16 @@ package io.rulemaker.engine.verify;
 
 import java.util.List;
 
-/** Finds the name that was probably meant by a misspelled one. */
+/** Suggests corrections for misspelled names. */
 final class Spelling {
   private static final int TYPOS = 2;
 
   private Spelling() {}
 
-  /** Returns the known name within two typing errors of an unknown one; null if there is none. */
+  /**
+   * Returns the closest known name within an edit distance of two. Returns null if there is none or
+   * the name itself is known.
+   */
   static String nearest(String name, List<String> known) {
     if (known.contains(name)) {
       return null;
@@ -25,13 +28,13 @@ final class Spelling {
     return best;
   }
 
-  /** What to write instead of an unknown name. */
+  /** Returns a suggestion for replacing an unknown name. */
   static String proposal(String name, List<String> known) {
     String meant = nearest(name, known);
     return meant == null ? "use one of " + String.join(" ", known) : "did you mean " + meant + "?";
   }
 
-  /** How many letters differ, are missing or too many; the bound if it is at least that. */
+  /** Returns the Levenshtein distance, capped at the given bound. */
   private static int distance(String a, String b, int bound) {
     if (Math.abs(a.length() - b.length()) >= bound) {
       return bound;

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Checks that utilization has an effect, and the one that was meant. */
+/** Checks that utilization settings take effect as intended. */
 final class UtilizationCheck {
   private final Cluster cluster;
 
@@ -39,7 +39,8 @@ final class UtilizationCheck {
         }
       }
     }
-    // Some agents write what they need by themselves; without capacities nobody meant it to count.
+    // Some agents set their utilization automatically. Without node capacities, it was not meant to
+    // have an effect.
     boolean offered = cluster.nodes.stream().anyMatch(node -> !node.utilization.isEmpty());
     if (consumed && offered && !used) {
       cluster.warn(
@@ -53,7 +54,10 @@ final class UtilizationCheck {
     }
   }
 
-  /** Of {@code 4GB} the 4 counts, beside which 4096 is much. */
+  /**
+   * Warns about values with a unit suffix: {@code 4GB} is read as 4, far less than a value of 4096
+   * elsewhere.
+   */
   private void amounts(Element owner) {
     for (Element block : owner.children("utilization")) {
       for (Element pair : block.children("nvpair")) {

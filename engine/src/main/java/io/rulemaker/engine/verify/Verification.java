@@ -12,9 +12,12 @@ import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks a whole configuration. */
+/** Validates a complete configuration. */
 public final class Verification {
-  /** The configuration does not show whether the nodes are virtual machines. */
+  /**
+   * Reported whenever watchdog fencing is enabled, because the configuration does not show whether
+   * the nodes are virtual machines.
+   */
   private static final Problem PAUSED_WATCHDOG =
       new Problem(
           Problem.Severity.WARNING,
@@ -27,14 +30,14 @@ public final class Verification {
   private Verification() {}
 
   /**
-   * Returns all problems of a document: those found while reading it, and those of its ids, rules,
+   * Returns all problems in a CIB: those found while reading it, and those in its ids, rules,
    * resources and constraints.
    *
-   * @param cib the root element, upgraded to the newest schema; it is not changed
-   * @return each problem once: those from reading first, then check by check in document order
+   * @param cib the root element, upgraded to the latest schema version; it is not modified
+   * @return each problem once: first those from reading, then those of each check in CIB order
    */
   public static List<Problem> verify(Element cib) {
-    // No problem depends on the time.
+    // No problem depends on the current time.
     Cluster cluster = new Cluster(cib, 0, PolicySet.builtIn());
     ConfigurationReader.read(cluster);
     Element configuration = cib.child("configuration");
@@ -62,8 +65,8 @@ public final class Verification {
   }
 
   /**
-   * Returns all problems of a document, and leftovers of commands: constraints that are right when
-   * a resource is moved, but hold it there until an operator removes them.
+   * Returns all problems in a CIB plus advisory warnings: for watchdog fencing, and for constraints
+   * left by commands such as move or ban, which pin a resource until an operator removes them.
    */
   public static List<Problem> review(Element cib) {
     List<Problem> problems = new ArrayList<>(verify(cib));

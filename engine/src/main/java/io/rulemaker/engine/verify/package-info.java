@@ -1,4 +1,4 @@
 /**
- * Finds errors and risks in a configuration, while reading it and by checks of the document itself.
+ * Finds errors and risks in a configuration, both while reading it and by checking the CIB itself.
  */
 package io.rulemaker.engine.verify;

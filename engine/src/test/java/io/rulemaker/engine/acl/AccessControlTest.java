@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The permissions to see and change a document (L-37). */
+/** Tests the permissions to read and change the CIB (L-37). */
 class AccessControlTest {
   private static final String CIB =
       """
@@ -82,13 +82,13 @@ class AccessControlTest {
   }
 
   @Test
-  void whoIsNotNamedSeesNothing() {
+  void hidesEverythingFromUserWithoutValidPermissions() {
     assertEquals(Optional.empty(), of("joe").readable(read(CIB)));
     assertEquals(Optional.empty(), of("eve").readable(read(CIB)), "a broken denial denies all");
   }
 
   @Test
-  void theNearestPermissionDecides() {
+  void appliesNearestPermission() {
     Element seen = of("ann").readable(read(CIB)).orElseThrow();
     assertTrue(ids(seen).contains("db-i"));
     assertFalse(ids(seen).contains("db-p"), "a denial below a permission");
@@ -96,7 +96,7 @@ class AccessControlTest {
   }
 
   @Test
-  void whatHoldsSomethingVisibleShowsItsIdOnly() {
+  void showsOnlyIdOfHiddenAncestorOfVisibleElement() {
     Element seen = of("bob").readable(read(CIB)).orElseThrow();
     assertEquals("7", seen.get("epoch"), "the version is needed for changes");
     Element resources = seen.child("configuration").child("resources");
@@ -106,14 +106,14 @@ class AccessControlTest {
   }
 
   @Test
-  void groupsCountAsTheirMembers() {
+  void appliesGroupPermissionsToMembers() {
     AccessControl ops = of("zoe", "ops");
     assertTrue(ids(ops.readable(read(CIB)).orElseThrow()).contains("o2"));
     assertEquals(Optional.empty(), refused(ops, cib -> cib.replace("'Started'", "'Stopped'")));
   }
 
   @Test
-  void onlyWhatIsWritableMayBeChanged() {
+  void allowsChangesOnlyToWritableElements() {
     AccessControl bob = of("bob");
     assertEquals(Optional.empty(), refused(bob, cib -> cib));
     assertEquals(Optional.empty(), refused(bob, cib -> cib.replace("'Started'", "'Stopped'")));
@@ -128,7 +128,7 @@ class AccessControlTest {
   }
 
   @Test
-  void nothingIsAddedRemovedOrMovedWithoutPermission() {
+  void rejectsUnauthorizedAdditionRemovalAndReordering() {
     AccessControl bob = of("bob");
     String added = "<primitive id='new' class='lsb' type='x'/>";
     assertEquals(
@@ -144,7 +144,7 @@ class AccessControlTest {
   }
 
   @Test
-  void aChangeDoesNotMakeItselfAllowed() {
+  void rejectsChangeThatGrantsItsOwnPermission() {
     String grant = "<acl_permission id='m3' kind='write' xpath='/cib'/>";
     Optional<String> refused =
         refused(
@@ -160,7 +160,7 @@ class AccessControlTest {
   }
 
   @Test
-  void whatWasNotVisibleIsPutBack() {
+  void restoresHiddenElementsInChangedCib() {
     AccessControl ann = of("ann", "ops");
     Element whole = read(CIB);
     Element seen = ann.readable(whole).orElseThrow();
@@ -182,9 +182,9 @@ class AccessControlTest {
     assertTrue(expected.sameAs(partial));
   }
 
-  /** The leader checks a change while others wait. */
+  /** Checking a change blocks the leader. */
   @Test
-  void aLargeConfigurationTakesNoLongerForEachOfItsElements() {
+  void checksLargeConfigurationWithinTimeLimit() {
     StringBuilder many = new StringBuilder();
     for (int i = 0; i < 20_000; i++) {
       many.append("<primitive id='r").append(i).append("' class='lsb' type='x'/>");
@@ -201,7 +201,7 @@ class AccessControlTest {
   }
 
   @Test
-  void rootAndTheClusterItselfAreExempt() {
+  void exemptsRootAndHacluster() {
     assertTrue(AccessControl.isExempt("root"));
     assertTrue(AccessControl.isExempt("hacluster"));
     assertFalse(AccessControl.isExempt("bob"));

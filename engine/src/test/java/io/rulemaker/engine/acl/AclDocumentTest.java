@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Expressions that would keep the leader busy are not evaluated. */
+/** Tests that XPath expressions that could block the leader are not evaluated. */
 class AclDocumentTest {
 
   @ParameterizedTest
@@ -19,7 +19,7 @@ class AclDocumentTest {
         "//primitive[meta_attributes/nvpair/@value='a//b..[']",
         "//crm_config//nvpair[starts-with(@name, 'x')]"
       })
-  void usualExpressionsAre(String path) {
+  void acceptsCommonExpressions(String path) {
     assertTrue(AclDocument.isQuick(path));
   }
 
@@ -35,7 +35,7 @@ class AclDocumentTest {
         "//*[following::*[following::*]]",
         "//*//*//*//*//*//*"
       })
-  void slowOnesAreNot(String path) {
+  void rejectsPotentiallySlowExpressions(String path) {
     assertFalse(AclDocument.isQuick(path));
   }
 }

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.engine.Steps;
 import org.junit.jupiter.api.Test;
 
-/** What is done to bring resources where they belong (chapter 06 of the specification). */
+/**
+ * Tests the actions that bring resources to their assigned nodes and roles (chapter 06 of the
+ * specification).
+ */
 class ActionStepsTest {
   private static final String AWAY = "location away db -inf: a\n";
 
@@ -19,22 +22,22 @@ class ActionStepsTest {
   }
 
   @Test
-  void itsMonitorBeginsOnceAResourceRuns() {
+  void startsMonitorAfterResourceStarts() {
     assertSteps("start db on a\nmonitor db on a\n", db("op monitor interval=10s"));
   }
 
   @Test
-  void nothingStartsBeforeItIsKnownThatItDoesNotRunElsewhere() {
+  void probesAllNodesBeforeStarting() {
     assertSteps("probe db on b\nstart db on a\n", db(""), "db unknown on b");
   }
 
   @Test
-  void whatMovesStopsFirst() {
+  void stopsMovingResourceBeforeStartingIt() {
     assertSteps("stop db on a\nstart db on b\n", db("") + AWAY, "db on a");
   }
 
   @Test
-  void whatCanMigrateMovesWhileItRuns() {
+  void migratesLiveIfAllowed() {
     assertSteps(
         """
         migrate_to db on a
@@ -46,7 +49,7 @@ class ActionStepsTest {
   }
 
   @Test
-  void whatFailedRestartsWhereItIsUntilItFailedTooOften() {
+  void restartsFailedResourceInPlaceUntilMigrationThreshold() {
     assertSteps(
         """
         stop db on a
@@ -66,7 +69,7 @@ class ActionStepsTest {
   }
 
   @Test
-  void anOperationSaysWhatFollowsItsFailure() {
+  void appliesOnFailPolicyOfOperation() {
     assertSteps("", db("op monitor interval=10s on-fail=ignore"), "db failed on a");
     assertSteps("", db("op monitor interval=10s on-fail=block"), "db failed on a");
     assertSteps("stop db on a\n", db("op monitor interval=10s on-fail=stop"), "db failed on a");
@@ -82,12 +85,12 @@ class ActionStepsTest {
   }
 
   @Test
-  void withoutFencingWhatCannotBeStoppedIsLeftAlone() {
+  void blocksResourceAfterFailedStopWithoutFencing() {
     assertSteps("", db("") + AWAY, "db stuck on a");
   }
 
   @Test
-  void whatRunsTwiceStopsEverywhereUnlessToldOtherwise() {
+  void appliesMultipleActivePolicy() {
     String[] twice = {"db on a", "db on b"};
     assertSteps("stop db on a, stop db on b\nstart db on a\n", db(""), twice);
     assertSteps("stop db on b\n", db("meta multiple-active=stop_unexpected"), twice);
@@ -96,13 +99,13 @@ class ActionStepsTest {
   }
 
   @Test
-  void whatIsNotManagedStaysAsItIs() {
+  void schedulesNoActionsForUnmanagedResource() {
     assertSteps("", db("meta is-managed=false") + AWAY, "db on a");
     assertSteps("", db("") + AWAY + "property maintenance-mode=true\n", "db on a");
   }
 
   @Test
-  void anInstanceIsPromotedOnceItRuns() {
+  void promotesInstanceAfterItStarts() {
     assertSteps(
         """
         start db on a, start db on b
@@ -116,7 +119,7 @@ class ActionStepsTest {
   }
 
   @Test
-  void theOtherInstancesAreToldBeforeAndAfterAStart() {
+  void notifiesInstancesBeforeAndAfterStart() {
     assertSteps(
         """
         notify db on a

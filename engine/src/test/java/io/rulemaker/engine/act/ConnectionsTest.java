@@ -15,14 +15,17 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What connections are good for, and what waits for them: BR-38 to BR-41, F-31. */
+/**
+ * Tests connection states and the ordering of actions relative to connections (BR-38 to BR-41,
+ * F-31).
+ */
 class ConnectionsTest {
   private final Cluster cluster = Decided.of("", "").decision().cluster();
   private final Node host = cluster.nodes.named("node1");
   private final Node node = cluster.nodes.create("far", "far", true);
   private Primitive connection = Made.primitive("far", Made.CONNECTION, 0);
 
-  /** A connection that runs and goes on running, changed by words. */
+  /** Sets up a connection that is running and stays running, modified by the given keywords. */
   private void given(String words) {
     List<String> given = List.of(words.split(" "));
     connection = Made.primitive("far", Made.CONNECTION, given.contains("reconnects") ? 1 : 0);
@@ -92,7 +95,7 @@ class ConnectionsTest {
     "notify, stops, BLOCK far_stop_0",
     "notify, stops inactive, far_start_0 BLOCK"
   })
-  void onARemoteNode(String task, String words, String expected) {
+  void ordersActionOnRemoteNodeByConnectionState(String task, String words, String expected) {
     given(words);
     assertEquals(expected, (relations(task) + (node.resetNeeded() ? " fenced" : "")).strip());
   }
@@ -107,7 +110,8 @@ class ConnectionsTest {
     "cancel_10, runs, ''",
     "monitor, broken, far_start_0 BLOCK"
   })
-  void inAGuest(String task, String words, String expected) {
+  void ordersActionOnGuestRelativeToLauncherAndConnection(
+      String task, String words, String expected) {
     given(words);
     Made.primitive("guest", Made.DUMMY, 0).launch(connection);
     if (words.equals("broken")) {
@@ -116,7 +120,10 @@ class ConnectionsTest {
     assertEquals(expected, relations(task));
   }
 
-  /** What the action waits for with the meaning of that, or the meaning and what waits for it. */
+  /**
+   * Describes the orderings of an action: a predecessor followed by the ordering kinds, or the
+   * kinds followed by a successor.
+   */
   private String relations(String task) {
     String[] parts = task.split("_(?=\\d)");
     Primitive web = Made.primitive("web", Made.DUMMY, 0);

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who is told before and after instances change: AC-51 items 4 and 5. */
+/** Tests which instances receive pre- and post-notifications (AC-51 items 4 and 5). */
 class InstanceNotificationsTest {
   private final Cluster cluster = Decided.of(Decided.primitive("A"), "").decision().cluster();
   private final Primitive a = new Primitive("A", null, cluster.resource("A").config);
@@ -38,7 +38,8 @@ class InstanceNotificationsTest {
     "start, STARTED, STARTED, unreachable, ''",
     "promote, STARTED, STARTED, unreachable, ''"
   })
-  void anInstanceIsTold(String task, Role now, Role next, String how, String expected) {
+  void notifiesInstanceDependingOnTaskAndRoleChange(
+      String task, Role now, Role next, String how, String expected) {
     boolean far = how.equals("unreachable");
     Node node = far ? cluster.nodes.create("far", "far", true) : cluster.nodes.named("node1");
     node.online(true);

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a resource is looked for, and what is expected: AC-36, AC-38, BR-37. */
+/** Tests where a resource is probed and which result is expected (AC-36, AC-38, BR-37). */
 class PrimitiveProbesTest {
   private final Cluster cluster = Decided.of(Decided.primitive("A"), "").decision().cluster();
   private final Primitive a = new Primitive("A", null, cluster.resource("A").config);
@@ -59,7 +59,7 @@ class PrimitiveProbesTest {
     "guest moving, guest_stop_0",
     "guest stopped removed, ''"
   })
-  void isLookedFor(String words, String expected) {
+  void probesResourceOnlyWhereNeededAndAllowed(String words, String expected) {
     List<String> given = List.of(words.split(" "));
     AgentName agent =
         given.contains("device")
@@ -114,7 +114,7 @@ class PrimitiveProbesTest {
 
   @ParameterizedTest
   @CsvSource({"STOPPED, false, 7", "PROMOTED, false, 7", "PROMOTED, true, 8", "STARTED, true,"})
-  void findsWhatTheClusterBelieves(Role role, boolean here, String expected) {
+  void expectsProbeResultThatMatchesKnownState(Role role, boolean here, String expected) {
     a.placement.allow(cluster.resource("A").placement.allowed());
     a.seen.setRole(role);
     a.seen.addActive(here ? host : cluster.nodes.named("node2"));

@@ -16,7 +16,7 @@ import io.rulemaker.engine.value.Task;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of a monitor when the role of its resource changes: AC-31, AC-32. */
+/** Tests how a monitor is handled when the role of its resource changes (AC-31, AC-32). */
 class RecurringOperationsTest {
   private static final String KEY = "A_monitor_10";
 
@@ -25,10 +25,10 @@ class RecurringOperationsTest {
   private final Node node = cluster.nodes.named("node1");
 
   /**
-   * What happens on node1.
+   * Schedules the recurring operations and describes the outcome for the monitor on node1.
    *
    * @param role the role of the monitor
-   * @param running whether the monitor runs there
+   * @param running whether the monitor is already running there
    */
   private String monitor(String role, Role now, Role next, boolean running) {
     a.operations.add(new OperationDefinition(new Element("op"), "monitor", 10, true, role));
@@ -70,7 +70,7 @@ class RecurringOperationsTest {
     "Promoted, UNPROMOTED, UNPROMOTED, stays, running, cancelled",
     "Promoted, STOPPED, STARTED, stays, running, cancelled"
   })
-  void ofARunningResource(
+  void keepsSchedulesOrCancelsMonitorOfActiveResource(
       String role, Role now, Role next, String start, String monitor, String expected) {
     a.placement.assign(node, 0);
     ActionFactory.request(cluster, a, Task.START, node, start.equals("stays"));
@@ -86,7 +86,7 @@ class RecurringOperationsTest {
     "node2, STARTED, running, goes on",
     "node2, STARTED, new, issued"
   })
-  void thatWatchesWhereAResourceIsNotToRun(
+  void runsStoppedRoleMonitorOnlyOnUnassignedNodes(
       String assigned, Role next, String monitor, String expected) {
     a.placement.assign(cluster.nodes.named(assigned), 0);
     assertEquals(expected, monitor("Stopped", Role.STOPPED, next, monitor.equals("running")));

@@ -16,7 +16,7 @@ class AgentUseTest {
   }
 
   @Test
-  void aPrimitiveUsesTheAgentOfItsTemplate() throws CibException {
+  void primitiveUsesAgentOfItsTemplate() throws CibException {
     List<AgentUse> uses =
         uses(
             """
@@ -36,7 +36,7 @@ class AgentUseTest {
   }
 
   @Test
-  void collectivesGiveParametersToo() throws CibException {
+  void inheritsParametersFromEnclosingResources() throws CibException {
     List<AgentUse> uses =
         uses(
             """
@@ -54,7 +54,7 @@ class AgentUseTest {
   }
 
   @Test
-  void referencesAreFollowed() throws CibException {
+  void followsIdReferences() throws CibException {
     List<AgentUse> uses =
         uses(
             """
@@ -70,7 +70,7 @@ class AgentUseTest {
   }
 
   @Test
-  void whatNamesNoAgentIsLeftOut() throws CibException {
+  void skipsPrimitiveWithoutAgent() throws CibException {
     assertEquals(List.of(), uses("<primitive id=\"p\" template=\"nowhere\"/>"));
   }
 }

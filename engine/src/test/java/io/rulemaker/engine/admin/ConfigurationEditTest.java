@@ -9,7 +9,7 @@ import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-39. */
+/** Tests configuration edits and the IDs that they generate (L-39). */
 class ConfigurationEditTest {
   private final Element cib = new Element("cib");
 
@@ -32,7 +32,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void aMoveReplacesEarlierMovesAndBans() throws EditException {
+  void moveReplacesEarlierMoveAndBanOnTarget() throws EditException {
     ConfigurationEdit edit = edit().ban("web", "s1").move("web", "s1").move("web", "s2");
     assertTrue(
         text(edit)
@@ -44,7 +44,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void clearTakesBackWhatWasWrittenForTheResource() throws EditException {
+  void clearRemovesOnlyConstraintsOfGivenResource() throws EditException {
     ConfigurationEdit edit = edit().ban("web", "s1").ban("web", "s2").ban("httpd", "s1");
     edit.clear("web", "s1");
     assertTrue(text(edit).contains("cli-ban-web-on-s2"));
@@ -54,7 +54,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void attributesAreSetChangedAndRemoved() throws EditException {
+  void setsChangesAndRemovesAttributes() throws EditException {
     ConfigurationEdit edit =
         edit()
             .nodeAttribute("s1", "standby", "on")
@@ -69,14 +69,14 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void theDocumentItselfStaysAsItIs() throws EditException {
+  void leavesOriginalCibUnchanged() throws EditException {
     String before = CibWriter.write(cib);
     edit().move("web", "s1");
     assertEquals(before, CibWriter.write(cib));
   }
 
   @Test
-  void unknownNamesAreRefusedWithTheKnownOnes() {
+  void rejectsUnknownNamesAndListsKnownOnes() {
     assertEquals(
         "resource [wbe] is not configured; there are [web, httpd]",
         assertThrows(EditException.class, () -> edit().move("wbe", "s1")).getMessage());

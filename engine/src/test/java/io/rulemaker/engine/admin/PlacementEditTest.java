@@ -7,7 +7,10 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-39; the forms are those that {@code crm_resource} 2.1.5 writes. */
+/**
+ * Tests move and ban constraints (L-39). The expected XML matches what {@code crm_resource} 2.1.5
+ * writes.
+ */
 class PlacementEditTest {
   private final ConfigurationEdit edit = new ConfigurationEdit(Samples.cluster());
 
@@ -20,7 +23,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void aMoveWithLifetimeIsARuleOnTheNameOfTheNode() throws EditException {
+  void writesMoveWithLifetimeAsRuleOnNodeName() throws EditException {
     edit.move("web", new MoveTarget("n2", "Started", "2026-11-21 13:49:42Z"));
     assertEquals(
         """
@@ -35,7 +38,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void aBanWithLifetimeHasIdsOfItsOwn() throws EditException {
+  void writesBanWithLifetimeUsingBanSpecificIds() throws EditException {
     edit.ban("web", new MoveTarget("n2", "Promoted", "2026-11-21 13:49:42Z"));
     assertEquals(
         """
@@ -50,7 +53,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void aMoveKeepsBansFromOtherNodesAndTakesBackTheOneFromItsTarget() throws EditException {
+  void moveRemovesOnlyBanFromTargetNode() throws EditException {
     edit.ban("web", "n1").ban("web", "n2").move("web", "n2");
     assertEquals(
         """
@@ -61,7 +64,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void aBanTakesBackAMoveToThatNodeOnly() throws EditException {
+  void banRemovesMoveOnlyIfItTargetsSameNode() throws EditException {
     edit.move("web", "n2").ban("web", "n1");
     assertEquals(2, edit.result().child("constraints").children().size());
     edit.ban("web", "n2");
@@ -74,14 +77,14 @@ class PlacementEditTest {
   }
 
   @Test
-  void clearFindsTheNodeInARuleToo() throws EditException {
+  void clearMatchesNodeNamedInRule() throws EditException {
     edit.ban("web", new MoveTarget("n2", "Started", "2026-11-21 13:49:42Z")).ban("web", "n1");
     assertEquals(List.of("cli-ban-web-on-n2"), edit.clear("web", "n2", null));
     assertEquals(List.of("cli-ban-web-on-n1"), edit.clear("web", null, null));
   }
 
   @Test
-  void onlyWhatExpiredIsClearedIfAskedSo() throws EditException {
+  void clearsOnlyExpiredConstraintsWhenRequested() throws EditException {
     edit.ban("web", new MoveTarget("n1", "Started", "2026-11-21 13:00:00Z"))
         .ban("web", new MoveTarget("n2", "Started", "2026-11-21 15:00:00Z"))
         .ban("web", "n3");
@@ -89,7 +92,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void aBanOfAnotherResourceWhoseNameBeginsAlikeStays() throws EditException {
+  void clearKeepsBanOfResourceWithSamePrefix() throws EditException {
     edit.result().childOrNew("resources").add(new Element("primitive").set("id", "web-on-n1"));
     edit.ban("web-on-n1", "n1");
     assertEquals(List.of(), edit.clear("web", null, null));

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.rulemaker.engine.cib.Element;
 import org.junit.jupiter.api.Test;
 
-/** Requested states of resources, and their removal. */
+/** Tests requesting a resource state and deleting resources. */
 class RequestsAndDeletionTest {
   private final ConfigurationEdit edit = new ConfigurationEdit(Samples.cluster());
 
@@ -17,21 +17,21 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void aRequestToTheChildOfACloneGoesToTheClone() throws EditException {
+  void appliesRequestForCloneChildToClone() throws EditException {
     assertEquals("ping-clone", edit.request("ping", "target-role", "Stopped"));
     assertEquals("Stopped", meta("ping-clone", "target-role"));
     assertNull(meta("ping", "target-role"));
   }
 
   @Test
-  void aChildThatHasAValueOfItsOwnIsToldItself() throws EditException {
+  void appliesRequestToCloneChildThatHasOwnValue() throws EditException {
     edit.meta("ping", "target-role", "Started");
     assertEquals("ping", edit.request("ping", "target-role", "Stopped"));
     assertEquals("Stopped", meta("ping", "target-role"));
   }
 
   @Test
-  void whatAMemberWasToldIsForgottenWhenItsGroupIsTold() throws EditException {
+  void requestOnGroupRemovesMemberValues() throws EditException {
     edit.request("apache", "target-role", "Stopped");
     edit.request("web", "target-role", "Started");
     assertNull(meta("apache", "target-role"));
@@ -39,7 +39,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void aBlockWithARuleIsNotForEveryday() throws EditException {
+  void doesNotWriteToBlockWithRule() throws EditException {
     Element db = edit.tree().resource("db");
     Element block = db.add(new Element("meta_attributes").set("id", "sometimes"));
     block.add(new Element("rule").set("id", "sometimes-rule"));
@@ -49,14 +49,14 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void newIdsDoNotCollideWithOthers() throws EditException {
+  void generatesIdsThatDoNotCollide() throws EditException {
     edit.tree().resource("db").add(new Element("operations").set("id", "db-meta_attributes"));
     edit.meta("db", "priority", "5");
     assertEquals("db-meta_attributes-0", edit.tree().resource("db").child("meta_attributes").id());
   }
 
   @Test
-  void aDeletedMemberLeavesItsGroupAndTheLastOneTakesTheGroupAlong() throws EditException {
+  void deletesGroupWithItsLastMember() throws EditException {
     edit.ban("web", "n1").ban("vip", "n2");
     edit.delete("vip");
     assertNull(edit.tree().findResource("vip"));
@@ -68,7 +68,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void aDeletedGroupLeavesItsMembersWhereItWas() throws EditException {
+  void deletingGroupKeepsMembersInItsPosition() throws EditException {
     edit.delete("web");
     Element resources = edit.result().child("resources");
     assertEquals("vip", resources.children().get(0).id());
@@ -77,7 +77,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void whatNamedADeletedResourceIsRemoved() throws EditException {
+  void removesReferencesToDeletedResource() throws EditException {
     Element constraints = edit.result().childOrNew("constraints");
     Element order = constraints.add(new Element("rsc_order").set("id", "o"));
     Element set = order.add(new Element("resource_set").set("id", "o-0"));
@@ -98,14 +98,14 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void aConstraintIsDeletedByItsId() throws EditException {
+  void deletesConstraintById() throws EditException {
     edit.ban("web", "n1").delete("cli-ban-web-on-n1");
     assertNull(edit.tree().find("cli-ban-web-on-n1"));
     assertNotNull(edit.tree().findResource("web"));
   }
 
   @Test
-  void whatIsUnknownOrInUseIsNotDeleted() throws EditException {
+  void rejectsDeletingUnknownIdOrTemplateInUse() throws EditException {
     EditException unknown = assertThrows(EditException.class, () -> edit.delete("zz"));
     assertEquals(EditException.Kind.NO_SUCH_THING, unknown.kind());
     edit.result()
@@ -118,7 +118,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void aGuestIsAPlaceToMoveTo() throws EditException {
+  void acceptsGuestNodeAsMoveTarget() throws EditException {
     edit.meta("db", "remote-node", "guest1");
     edit.move("web", "guest1");
     assertNotNull(edit.tree().find("cli-prefer-web"));

@@ -8,7 +8,7 @@ import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import org.junit.jupiter.api.Test;
 
-/** The configuration after one of its changes was reverted. */
+/** Tests reverting one change of a configuration. */
 class ReversalTest {
   private static final String BEFORE =
       "<resources><primitive id='a'/><primitive id='b' type='x'><op id='o' interval='1s'/>"
@@ -26,7 +26,7 @@ class ReversalTest {
   }
 
   @Test
-  void withoutOtherChangesItIsAsBefore() throws CibException {
+  void restoresOriginalIfThereAreNoLaterChanges() throws CibException {
     for (String after :
         new String[] {
           BEFORE.replace("1s", "2s").replace(" type='x'", ""),
@@ -41,7 +41,7 @@ class ReversalTest {
   }
 
   @Test
-  void whatOthersChangedSinceStays() throws CibException {
+  void keepsLaterChanges() throws CibException {
     String after = BEFORE.replace("1s", "2s").replace("<primitive id='a'/>", "");
     assertLeaves(
         BEFORE.replace("id='c'", "id='c' type='z'").replace("1s", "9s"),

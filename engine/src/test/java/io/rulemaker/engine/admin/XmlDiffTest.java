@@ -44,7 +44,7 @@ class XmlDiffTest {
   }
 
   @Test
-  void patchTurnsTheSourceIntoTheTarget() throws Exception {
+  void patchTurnsSourceIntoTarget() throws Exception {
     XmlPatch patch = new XmlPatch(XmlDiff.between(parse(BEFORE), parse(AFTER), true));
     Element configuration = parse(BEFORE).child("configuration");
 
@@ -56,7 +56,7 @@ class XmlDiffTest {
   }
 
   @Test
-  void versionsAreNoDifferenceInAPatchWithoutVersions() throws Exception {
+  void ignoresVersionFieldsInUnversionedPatch() throws Exception {
     Element diff = XmlDiff.between(parse(BEFORE), parse(BEFORE).set("epoch", "9"), false);
 
     assertNull(diff.child("version"));
@@ -64,7 +64,7 @@ class XmlDiffTest {
   }
 
   @Test
-  void pacemakerAppliesThePatch(@TempDir Path directory) throws Exception {
+  void crmDiffAppliesGeneratedPatch(@TempDir Path directory) throws Exception {
     Path program = Path.of("/usr/sbin/crm_diff");
     assumeTrue(Files.isExecutable(program), "pacemaker-cli-utils is not installed");
     String patch = CibWriter.write(XmlDiff.between(parse(BEFORE), parse(AFTER), true));

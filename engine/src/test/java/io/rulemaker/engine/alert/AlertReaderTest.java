@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Alerts as they are configured (L-36). */
+/** Tests reading alerts from the configuration (L-36). */
 class AlertReaderTest {
 
   private static List<Alert> read(String alerts) throws CibException {
@@ -31,7 +31,7 @@ class AlertReaderTest {
   }
 
   @Test
-  void anAlertWithoutRecipientsIsToldWhatIsUsual() throws CibException {
+  void appliesDefaultsToAlertWithoutRecipients() throws CibException {
     Alert alert = read("<alert id='a' path='/bin/tell'/>").get(0);
     assertEquals(
         new Alert(
@@ -49,7 +49,7 @@ class AlertReaderTest {
   }
 
   @Test
-  void whatARecipientSaysGoesBeforeWhatItsAlertSays() throws CibException {
+  void recipientSettingsOverrideAlertSettings() throws CibException {
     List<Alert> alerts =
         read(
             """
@@ -82,7 +82,7 @@ class AlertReaderTest {
   }
 
   @Test
-  void whatIsSelectedIsToldAndNothingElse() throws CibException {
+  void matchesOnlySelectedEvents() throws CibException {
     Alert alert =
         read("""
              <alert id='a' path='/bin/tell'><select>

@@ -7,7 +7,7 @@ import java.time.ZonedDateTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Times in the formats of {@code date(1)}. */
+/** Tests formatting times with {@code date(1)} directives. */
 class TimestampsTest {
   private static final ZonedDateTime TIME =
       ZonedDateTime.of(2026, 3, 5, 7, 8, 9, 12_345_678, ZoneOffset.ofHours(1));
@@ -25,7 +25,7 @@ class TimestampsTest {
         "%s | 1772690889",
         "100%% at %H, not %Q | 100% at 07, not %Q"
       })
-  void areWrittenAsConfigured(String format, String text) {
+  void formatsTimeWithConfiguredDirectives(String format, String text) {
     assertEquals(text, Timestamps.format(format, TIME));
   }
 }

@@ -18,7 +18,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The documents that the reader accepts, and its error messages for others. */
+/** Tests which documents the reader accepts, and its error messages for the others. */
 class CibReaderTest {
   private static final String CIB =
       "<?xml version=\"1.0\"?><!-- c --><cib epoch=\"1\"><a x=\"1 &amp; &lt;2&gt;\"/>text</cib>";
@@ -59,7 +59,7 @@ class CibReaderTest {
   }
 
   @Test
-  void writesWhatItRead() throws Exception {
+  void roundTripsDocument() throws Exception {
     String text =
         """
         <cib epoch="1">
@@ -72,12 +72,12 @@ class CibReaderTest {
   }
 
   @Test
-  void writesCharactersThatXmlCannotHoldAsQuestionMarks() {
+  void writesInvalidXmlCharactersAsQuestionMarks() {
     assertEquals("<a x=\"??\"/>\n", CibWriter.write(new Element("a").set("x", "\u0000\u001b")));
   }
 
   @Test
-  void refusesWhatIsNoXml() {
+  void rejectsMalformedXml() {
     assertTrue(refusal("hello").startsWith("XML is malformed ["));
     assertTrue(refusal("").startsWith("XML is malformed ["));
     assertTrue(refusal("<cib><a></cib>").contains("in.xml:1:"));
@@ -92,14 +92,14 @@ class CibReaderTest {
   }
 
   @Test
-  void refusesAnotherRoot() {
+  void rejectsWrongRootElement() {
     assertEquals(
         "Root element is [html] (in.xml:1:7): give a whole document, whose root is <cib>",
         refusal("<html><body/></html>"));
   }
 
   @Test
-  void refusesDocumentTypesAndWithThemEntityBombs() {
+  void rejectsDoctypeAndEntityBombs() {
     String bomb =
         "<!DOCTYPE cib [<!ENTITY a \"aaaaaaaa\"><!ENTITY b \"&a;&a;&a;&a;\">]><cib x=\"&b;\"/>";
     assertTrue(refusal(bomb).startsWith("Document type declaration refused"));
@@ -107,13 +107,13 @@ class CibReaderTest {
   }
 
   @Test
-  void refusesBottomlessNesting() {
+  void rejectsExcessiveNesting() {
     int depth = CibReader.MAX_DEPTH + 1;
     assertTrue(refusal("<cib>" + "<a>".repeat(depth)).contains("deeper than [200]"));
   }
 
   @Test
-  void refusesTruncatedCompression() throws IOException {
+  void rejectsTruncatedCompressedInput() throws IOException {
     ByteArrayOutputStream gzip = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(gzip)) {
       out.write(CIB.repeat(50).getBytes(StandardCharsets.UTF_8));
@@ -124,7 +124,7 @@ class CibReaderTest {
   }
 
   @Test
-  void refusesATagThatNeverEnds() {
+  void rejectsEndlessTag() {
     InputStream endless =
         new InputStream() {
           private final byte[] start = "<cib x=\"".getBytes(StandardCharsets.UTF_8);
@@ -147,7 +147,7 @@ class CibReaderTest {
   }
 
   @Test
-  void refusesFilesThatAreNotThere(@TempDir Path folder) {
+  void rejectsMissingFileAndDirectory(@TempDir Path folder) {
     CibException none =
         assertThrows(CibException.class, () -> CibReader.read(folder.resolve("none.xml")));
     assertTrue(none.getMessage().contains("no such file"), none.getMessage());
@@ -156,7 +156,7 @@ class CibReaderTest {
   }
 
   @Test
-  void sharesEqualTexts() throws Exception {
+  void deduplicatesEqualStrings() throws Exception {
     Element cib =
         read("<cib>" + String.join("", Collections.nCopies(2, "<a x='abc'/>")) + "</cib>");
     assertTrue(cib.children().get(0).get("x") == cib.children().get(1).get("x"));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-13 to CF-15. */
+/** Tests schema upgrades (CF-13 to CF-15). */
 class SchemaUpgradeTest {
   private final List<String> notices = new ArrayList<>();
 
@@ -39,7 +39,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void aDocumentOfTheNewestSchemaStaysAndGetsAStatus() throws CibException {
+  void addsStatusToCibOfNewestSchema() throws CibException {
     Element cib = new Element("cib").set("validate-with", "pacemaker-4.0");
     SchemaUpgrade.upgrade(cib, notices::add);
     assertEquals("status", cib.children().get(1).name());
@@ -47,7 +47,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void withoutValidationNothingIsUpgradedAndANoticeIsGiven() throws CibException {
+  void skipsUpgradeWithNoticeIfValidationIsDisabled() throws CibException {
     Element cib = upgraded("none", options(property("crmd-transition-delay", "1s")));
     assertEquals("none", cib.get("validate-with"));
     assertEquals(
@@ -58,7 +58,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void anUnknownSchemaIsRefused() {
+  void rejectsUnknownSchema() {
     for (String schema : List.of("pacemaker-9.9", "pacemaker-3.11", "nonsense", "")) {
       CibException e = assertThrows(CibException.class, () -> upgraded(schema, ""));
       assertEquals(CibException.Kind.SCHEMA, e.kind());
@@ -66,21 +66,21 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void renamesTheControllersTimeouts() throws CibException {
+  void renamesControllerTimeouts() throws CibException {
     Element cib = upgraded("pacemaker-3.0", options(property("crmd-integration-timeout", "3min")));
     Element block = cib.child("configuration").child("crm_config").children().get(0);
     assertEquals("join-integration-timeout", block.children().get(0).get("name"));
   }
 
   @Test
-  void underscoresInPropertiesAreOfSeries2Only() throws CibException {
+  void convertsUnderscoresInPropertiesOnlyBeforeSeries3() throws CibException {
     String old = "<nvpair id='a' name='no_quorum_policy' value='ignore'/>";
     assertUpgrade("pacemaker-2.10", options(old), options(old.replace('_', '-')));
     assertUpgrade("pacemaker-3.0", options(old), options(old));
   }
 
   @Test
-  void formerDefaultsMoveToTheDefaultsSections() throws CibException {
+  void movesLegacyDefaultsToDefaultsSections() throws CibException {
     assertUpgrade(
         "pacemaker-2.5",
         options(
@@ -102,7 +102,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void operationsOfSeries2() throws CibException {
+  void upgradesSeries2Operations() throws CibException {
     assertUpgrade(
         "pacemaker-2.10",
         "<resources><primitive id='r'><operations><op id='o' name='start' requires='quorum'>"
@@ -115,7 +115,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void otherRowsOfSeries2() throws CibException {
+  void upgradesRemainingSeries2Constructs() throws CibException {
     assertUpgrade(
         "pacemaker-2.0",
         "<nodes><node id='1' type='normal'/></nodes>"
@@ -132,7 +132,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void accessControlListsOfSeries1() throws CibException {
+  void upgradesSeries1Acls() throws CibException {
     assertUpgrade(
         "pacemaker-1.3",
         "<acls><acl_user id='bob'><role_ref id='op'/><deny id='d' xpath='//x'/></acl_user>"
@@ -143,7 +143,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void mastersBecomePromotableClones() throws CibException {
+  void convertsMastersToPromotableClones() throws CibException {
     assertUpgrade(
         "pacemaker-3.5",
         "<resources><master id='m'><primitive id='p'/></master>"
@@ -155,7 +155,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void pairsWithoutEffectGoAndReferencesUnderAnotherNameBecomePairs() throws CibException {
+  void dropsIneffectivePairsAndInlinesRenamedReferences() throws CibException {
     assertUpgrade(
         "pacemaker-3.5",
         "<resources><primitive id='p'><instance_attributes id='i'>"
@@ -173,7 +173,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void anUnsettingPairIsNoDuplicate() throws CibException {
+  void keepsDefaultPairWithDuplicateName() throws CibException {
     String block =
         "<rsc_defaults><meta_attributes id='m'><nvpair id='a' name='x' value='1'/>"
             + "<nvpair id='b' name='x' value='#default'/></meta_attributes></rsc_defaults>";
@@ -181,7 +181,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void aPingNodeBecomesAMemberOnWhichNothingRuns() throws CibException {
+  void convertsPingNodeToMemberWithBan() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<nodes><node id='1' uname='n1' type='ping'/></nodes>",
@@ -191,7 +191,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void aLocationWithTwoRulesBecomesTwo() throws CibException {
+  void splitsLocationWithTwoRules() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<constraints><rsc_location id='l' rsc='r'><rule id='a' score='1'/><rule id='b' score='2'/>"
@@ -201,7 +201,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void aLifetimeLimitsTheRule() throws CibException {
+  void convertsLifetimeToRuleCondition() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<constraints><rsc_location id='l' rsc='r' node='n1' score='5'><lifetime><rule id='t'>"
@@ -216,7 +216,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void retiredAgentsGoWithWhatRefersOnlyToThem() throws CibException {
+  void removesRetiredAgentsAndTheirReferences() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<resources><group id='g'><primitive id='n' class='nagios'/></group>"
@@ -231,7 +231,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void otherRowsOfSeries3() throws CibException {
+  void upgradesRemainingSeries3Constructs() throws CibException {
     assertUpgrade(
         "pacemaker-3.10",
         options(property("stonith-action", "poweroff"), property("remove-after-stop", "true"))

@@ -19,7 +19,7 @@ import io.rulemaker.engine.model.Node;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Specification BR-1 to BR-9. */
+/** Tests the expansion of bundles (BR-1 to BR-9). */
 class BundleReaderTest {
   private static final String NETWORK = "<network ip-range-start='10.0.0.5'/>";
 
@@ -40,7 +40,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void theExampleToTheByte() {
+  void generatesExactContainerParameters() {
     Cluster cluster = web("<docker image='i'/>", NETWORK, primitive("p"));
     Map<String, String> parameters = container(cluster, 0);
     assertEquals(
@@ -55,7 +55,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void withoutAddressesTheOptionsEndWithABlank() {
+  void runOptionsEndWithSpaceIfReplicasHaveNoAddresses() {
     Cluster cluster =
         web(
             "<podman image='i' network='host' options='--user=root' replicas='2'"
@@ -79,7 +79,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void partsAndTheirOrder() {
+  void createsBundlePartsInOrder() {
     Cluster cluster =
         web("<docker image='i' promoted-max='1' replicas='2'/>", NETWORK, primitive("p"));
     Bundle web = theBundle(cluster);
@@ -94,7 +94,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void nodesAndTables() {
+  void createsBundleNodesAndAllowedNodeTables() {
     Cluster cluster =
         cluster(
             "<nodes><node id='n1' uname='n1'/><node id='web-1' uname='web-1'"
@@ -121,7 +121,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void settingsOfTheInnerPrimitiveReachTheBundle() {
+  void propagatesInnerPrimitiveSettingsToBundle() {
     Cluster cluster =
         web(
             "<docker image='i'/>",
@@ -138,7 +138,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void aBundleThatCannotReachItsPrimitiveIsDroppedWhole() {
+  void dropsBundleWithUnreachablePrimitive() {
     Cluster cluster = web("<docker image='i'/>", primitive("p"));
     assertEquals("{}", cluster.resourcesById.toString());
     assertTrue(complainsOf(cluster, "neither ip-range-start nor control-port"));
@@ -146,7 +146,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void anEarlierResourceKeepsItsId() {
+  void renamesConnectionIfEarlierResourceHasItsId() {
     Cluster cluster =
         cluster(
             nodes("n1")
@@ -156,7 +156,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void aBundleWithoutPrimitive() {
+  void createsOnlyContainersForBundleWithoutPrimitive() {
     Cluster cluster = web("<podman image='i' replicas='2' replicas-per-host='2'/>");
     Bundle web = theBundle(cluster);
     assertEquals("[web-podman-0, web-podman-1]", web.children().toString());
@@ -167,7 +167,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void severalReplicasAHostNeedAddresses() {
+  void multipleReplicasPerHostRequireAddresses() {
     Cluster cluster =
         web(
             "<docker image='i' replicas-per-host='2'/>",
@@ -179,7 +179,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void addressesCountUp() {
+  void incrementsReplicaAddresses() {
     assertEquals("10.0.0.254", BundleAddresses.next("10.0.0.253"));
     assertEquals("10.0.1.1", BundleAddresses.next("10.0.0.254"));
     assertNull(BundleAddresses.next("10.0.254.254"));
@@ -187,7 +187,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void absurdNumbersOfReplicasAreBounded() {
+  void capsExcessiveReplicaCount() {
     Cluster cluster = web("<docker image='i' replicas='1000000000'/>", NETWORK, primitive("p"));
     assertEquals(2, theBundle(cluster).replicas.size());
     assertTrue(complainsOf(cluster, "replicas [1000000000]"));

@@ -8,7 +8,7 @@ import io.rulemaker.engine.cib.CibReader;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The order of precedence between several sets of options (CF-17 to CF-19). */
+/** Tests the precedence among several cluster property sets (CF-17 to CF-19). */
 class ClusterPropertiesTest {
   /** 2026-01-01 00:00:00Z. */
   private static final long NEW_YEAR = 1_767_225_600L;
@@ -29,25 +29,25 @@ class ClusterPropertiesTest {
   }
 
   @Test
-  void theHigherScoreCounts() throws Exception {
+  void higherScoreTakesPrecedence() throws Exception {
     assertEquals(Optional.of("b"), x(set("s", "1", "", "a") + set("t", "10", "", "b")));
     assertEquals(Optional.of("a"), x(set("s", "10", "", "a") + set("t", "1", "", "b")));
     assertEquals(Optional.of("a"), x(set("s", "", "", "a") + set("t", "-1", "", "b")));
   }
 
   @Test
-  void ofEqualScoresTheLaterCounts() throws Exception {
+  void laterSetWinsOnEqualScores() throws Exception {
     assertEquals(Optional.of("b"), x(set("s", "", "", "a") + set("t", "", "", "b")));
   }
 
   @Test
-  void theSetOfTheShellsPrecedesAllOthers() throws Exception {
+  void bootstrapOptionsTakePrecedenceOverAllOthers() throws Exception {
     String bootstrap = set("cib-bootstrap-options", "", "", "a");
     assertEquals(Optional.of("a"), x(bootstrap + set("t", "10", "", "b")));
   }
 
   @Test
-  void aSetWhoseRuleDoesNotPassIsPassedOver() throws Exception {
+  void skipsSetWhoseRuleDoesNotPass() throws Exception {
     String rule =
         "<rule id='r' score='0'><date_expression id='d' operation='gt'"
             + " start='2026-01-01 00:00:00Z'/></rule>";
@@ -61,7 +61,7 @@ class ClusterPropertiesTest {
   }
 
   @Test
-  void whatIsInvalidCountsAsAbsent() throws Exception {
+  void treatsInvalidValueAsAbsent() throws Exception {
     ClusterProperties properties = at(NEW_YEAR, set("s", "", "", "perhaps"));
     assertTrue(properties.flag("x", true));
     assertFalse(properties.flag("x", false));
@@ -71,7 +71,7 @@ class ClusterPropertiesTest {
   }
 
   @Test
-  void dateRulesReadTheCalendarOfTheTimeZoneInTheConfiguration() throws Exception {
+  void evaluatesDateRulesInConfiguredTimeZone() throws Exception {
     String inTheMorning =
         "<rule id='r' score='0'><date_expression id='d' operation='date_spec'>"
             + "<date_spec id='ds' hours='8-9'/></date_expression></rule>";

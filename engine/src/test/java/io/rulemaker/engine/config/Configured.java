@@ -10,13 +10,15 @@ import io.rulemaker.engine.model.Problem;
 import io.rulemaker.rules.PolicySet;
 import java.util.TreeMap;
 
-/** Clusters for tests, from the parts of a configuration that matter to them. */
+/** Builds clusters for tests from fragments of a configuration. */
 final class Configured {
   static final long NOW = 1_600_000_000L;
 
   private Configured() {}
 
-  /** A cluster from the content of {@code <configuration>}, or of the whole {@code <cib>}. */
+  /**
+   * Builds a cluster from the content of {@code <configuration>}, or from a whole {@code <cib>}.
+   */
   static Cluster cluster(String content) {
     Cluster cluster = new Cluster(cib(content), NOW, PolicySet.builtIn());
     ConfigurationReader.read(cluster);
@@ -83,14 +85,14 @@ final class Configured {
     return (Primitive) cluster.resource(id);
   }
 
-  /** A table as text: name=score, sorted. */
+  /** Formats a node table as sorted name=score pairs. */
   static String table(NodeTable table) {
     TreeMap<String, Integer> scores = new TreeMap<>();
     table.present().forEach(node -> scores.put(node.name, table.score(node)));
     return scores.toString();
   }
 
-  /** Whether some problem's message contains a text. */
+  /** Returns whether any reported problem contains the given text. */
   static boolean complainsOf(Cluster cluster, String text) {
     return cluster.problems.stream().map(Problem::toString).anyMatch(p -> p.contains(text));
   }

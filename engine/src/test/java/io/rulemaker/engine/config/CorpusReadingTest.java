@@ -17,13 +17,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every recorded cluster of the conformance corpus can be read; skipped without the corpus. */
+/**
+ * Tests that every recorded cluster in the conformance corpus can be read. Skipped if the corpus is
+ * missing.
+ */
 class CorpusReadingTest {
   private static final Path FOLDER =
       Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"), "xml");
 
   @Test
-  void everyRecordedClusterIsReadUpgradedAndUnpacked() throws Exception {
+  void readsUpgradesAndUnpacksEveryRecordedCluster() throws Exception {
     assumeTrue(
         Files.isDirectory(FOLDER), () -> "no corpus at " + FOLDER + " (set -Drulemaker.cts=…)");
     List<Path> files;

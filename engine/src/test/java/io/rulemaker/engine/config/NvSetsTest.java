@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-16 to CF-19. */
+/** Tests the merging of nvset blocks (CF-16 to CF-19). */
 class NvSetsTest {
   private static String merged(String blocks, String first, String... initially) {
     return merged(cluster(blocks), first, initially);
@@ -36,14 +36,14 @@ class NvSetsTest {
   }
 
   @Test
-  void ofEqualScoresTheLaterBlockWins() {
+  void laterBlockWinsOnEqualScores() {
     String three =
         block("a", "", "s", "11") + block("b", "", "s", "22") + block("c", "", "s", "33");
     assertEquals("{s=33}", merged(three, null));
   }
 
   @Test
-  void theHigherScoreWinsAndTheNamedBlockBeforeAll() {
+  void higherScoreWinsUnlessBlockIsDesignatedFirst() {
     String three =
         block("a", "score='5'", "s", "1")
             + block("b", "score='INFINITY'", "s", "2")
@@ -53,13 +53,13 @@ class NvSetsTest {
   }
 
   @Test
-  void insideABlockTheFirstPairWinsAndNamesAlreadySetStay() {
+  void firstPairInBlockWinsAndExistingValuesAreKept() {
     assertEquals("{s=1}", merged(block("a", "", "s", "1", "s", "2"), null));
     assertEquals("{s=0, t=2}", merged(block("a", "", "s", "1", "t", "2"), null, "s", "0"));
   }
 
   @Test
-  void defaultUnsetsANameThatALaterBlockMaySetAgain() {
+  void defaultUnsetsNameThatLaterBlockMaySetAgain() {
     assertEquals("{}", merged(block("a", "", "s", "1", "s", "#default"), null, "s", "0"));
     String unsetThenSet =
         block("low", "score='1'", "s", "9") + block("high", "score='2'", "s", "#DEFAULT");
@@ -67,7 +67,7 @@ class NvSetsTest {
   }
 
   @Test
-  void referencesStandForBlocksAndPairs() {
+  void resolvesReferencesToBlocksAndPairs() {
     String blocks =
         "<other>"
             + block("x", "", "s", "1")
@@ -78,7 +78,7 @@ class NvSetsTest {
   }
 
   @Test
-  void referencesToNothingOrToTwoAreIgnoredAndReported() {
+  void ignoresAndReportsDanglingOrAmbiguousReferences() {
     Cluster none = cluster("<meta_attributes id-ref='nowhere'/>");
     assertEquals("{}", merged(none, null));
     assertTrue(Configured.complainsOf(none, "id-ref [nowhere]"), none.problems::toString);
@@ -87,12 +87,12 @@ class NvSetsTest {
   }
 
   @Test
-  void aReferenceThatRunsInACircleEnds() {
+  void terminatesOnCircularReference() {
     assertEquals("{}", merged("<meta_attributes id='x' id-ref='x'/>", null));
   }
 
   @Test
-  void aBlockWhoseRuleFailsIsSkipped() {
+  void skipsBlockWhoseRuleFails() {
     String rule = "<rule id='r'><date_expression id='d' operation='gt' start='2030-01-01'/></rule>";
     String block = block("a", "", "s", "1").replaceFirst(">", ">" + rule);
     Cluster cluster = cluster(block);

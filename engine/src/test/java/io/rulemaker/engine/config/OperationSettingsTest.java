@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-53 to CF-59, AC-7 to AC-13. */
+/**
+ * Tests operation lookup, meta-attributes and failure responses (CF-53 to CF-59, AC-7 to AC-13).
+ */
 class OperationSettingsTest {
   private static Cluster with(String... operations) {
     return cluster(
@@ -57,7 +59,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void operationsAreFoundByNameAndLength() {
+  void findsOperationByNameAndInterval() {
     Cluster cluster = with(op("monitor", "10000ms", "enabled='no'"), op("migrate", "0", ""));
     Primitive a = Configured.primitive(cluster, "a");
     assertEquals(
@@ -68,7 +70,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void attributesBeatBlocksAndBlocksBeatDefaults() {
+  void attributesOverrideBlocksAndBlocksOverrideDefaults() {
     Cluster cluster =
         cluster(
             "<op_defaults>"
@@ -87,7 +89,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void aProbeTakesTheTimeoutOfTheMostFrequentMonitor() {
+  void probeUsesTimeoutOfMostFrequentMonitor() {
     Cluster cluster =
         with(
             op("monitor", "20s", "timeout='2s'"),
@@ -98,7 +100,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void timeoutsAreNormalised() {
+  void normalizesTimeouts() {
     assertEquals(
         "20000", metaOf(with(op("start", "0", "timeout='PT1M'")), "start", 0).get("timeout"));
     assertEquals("20000", metaOf(with(op("start", "0", "timeout='0'")), "start", 0).get("timeout"));
@@ -108,7 +110,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void fenceDevicesAreProbedWithTheirOwnTimeout() {
+  void fenceDeviceStartUsesMonitorTimeoutParameter() {
     Cluster cluster =
         cluster(
             resources(
@@ -132,7 +134,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void monitorsStartInStepWithTheirOrigin() {
+  void alignsMonitorStartWithIntervalOrigin() {
     // NOW is 2020-09-13 12:26:40 UTC.
     Cluster cluster = with(op("monitor", "60s", "interval-origin='2020-01-01T00:00:00Z'"));
     assertEquals("20000", metaOf(cluster, "monitor", 60_000).get("start-delay"));
@@ -143,7 +145,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void aFailureIsAnsweredAsConfiguredOrByDefault() {
+  void usesConfiguredOrDefaultFailureResponse() {
     Cluster cluster =
         with(op("start", "0", "on-fail='Block'"), op("monitor", "10s", "on-fail='demote'"));
     assertEquals(OnFail.BLOCK, failure(cluster, "start", 0).onFail());
@@ -156,7 +158,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void aDemotionFollowsTheLastMonitorOfThePromotedRole() {
+  void demoteInheritsOnFailFromLastPromotedMonitor() {
     Cluster cluster =
         with(
             op("monitor", "10s", "role='Master' on-fail='block'"),
@@ -167,7 +169,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void aRemoteConnectionWithReconnectIntervalStaysDown() {
+  void failedConnectionWithReconnectIntervalStaysStopped() {
     Cluster cluster =
         cluster(
             resources(
@@ -182,7 +184,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void onlyComingUpNeedsFencing() {
+  void startNeedsFencingButStopDoesNot() {
     Cluster cluster = with();
     Primitive a = Configured.primitive(cluster, "a");
     assertEquals(Needs.FENCING, cluster.newAction("a_start_0", a, "start", null).needs());

@@ -20,10 +20,10 @@ import io.rulemaker.engine.value.HealthColours;
 import io.rulemaker.engine.value.Score;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-25 to CF-33. */
+/** Tests reading cluster options and nodes (CF-25 to CF-33). */
 class OptionsAndNodesTest {
   @Test
-  void olderNamesOfOptionsCountUnlessTheNewOneIsGivenEvenIfInvalid() {
+  void newOptionNameOverridesLegacyNameEvenIfInvalid() {
     assertFalse(cluster(options("stonith-enabled", "false")).options().fencingEnabled);
     Cluster invalid = cluster(options("stonith-enabled", "false", "fencing-enabled", "maybe"));
     assertTrue(invalid.options().fencingEnabled);
@@ -31,7 +31,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void wordsAndDurations() {
+  void parsesKeywordAndDurationOptions() {
     Cluster cluster =
         cluster(
             options(
@@ -50,12 +50,12 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void startupFencingNeedsFencing() {
+  void startupFencingRequiresFencing() {
     assertFalse(cluster(options("stonith-enabled", "false")).options().startupFencing);
   }
 
   @Test
-  void healthWordsCountAsTheStrategySays() {
+  void scoresHealthColorsAccordingToStrategy() {
     Cluster cluster =
         cluster(options("node-health-strategy", "custom", "node-health-yellow", "-7"));
     assertEquals(-7, cluster.options().score("yellow").getAsInt());
@@ -80,7 +80,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void unfencingIsInUseWhereverItIsMentioned() {
+  void detectsUnfencingInResourcesAndDefaults() {
     assertTrue(
         cluster(resources(primitive("a", meta("m", "requires", "unfencing")))).unfencingInUse());
     assertTrue(
@@ -91,12 +91,12 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void aSectionThatOccursTwiceIsNotUsed() {
+  void ignoresSectionThatOccursTwice() {
     assertEquals(0, cluster(nodes("a") + nodes("b")).nodes.size());
   }
 
   @Test
-  void nodesAreSortedAndUnclean() {
+  void sortsNodesAndMarksThemInitiallyUnclean() {
     Cluster cluster =
         cluster(
             "<cib dc-uuid='N2'><configuration>"
@@ -113,7 +113,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void nodeAttributesDoNotOverrideBuiltInsAndAnUnknownTypeEndsTheList() {
+  void keepsBuiltInAttributesAndStopsAtUnknownNodeType() {
     Cluster cluster =
         cluster(
             "<nodes><node id='1' uname='a' score='-5'>"
@@ -130,7 +130,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void remoteNodesComeFromTopLevelConnections() {
+  void createsRemoteNodesOnlyForTopLevelConnections() {
     Cluster cluster =
         cluster(
             nodes("n1")
@@ -148,7 +148,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void guestNodesGetAnImpliedConnectionBehindAllResources() {
+  void appendsImplicitGuestConnectionAfterAllResources() {
     Cluster cluster =
         cluster(
             nodes("n1")
@@ -179,7 +179,7 @@ class OptionsAndNodesTest {
   }
 
   @Test
-  void resourcesAreSortedByPriorityAndOtherwiseStayInOrder() {
+  void sortsResourcesStablyByPriority() {
     Cluster cluster =
         cluster(
             resources(primitive("a"), primitive("b", meta("m", "priority", "5")), primitive("c")));

@@ -25,7 +25,7 @@ import io.rulemaker.engine.model.Role;
 import io.rulemaker.engine.value.Score;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-34 to CF-51, CL-1 to CL-5, ST-21. */
+/** Tests reading resource definitions (CF-34 to CF-51, CL-1 to CL-5, ST-21). */
 class ResourceReaderTest {
   private static String clone(String id, String child, String... metaPairs) {
     return "<clone id='" + id + "'>" + meta(id + "-m", metaPairs) + child + "</clone>";
@@ -40,7 +40,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void templatesGiveAttributesAndBlocksAndOperationsNotHidden() {
+  void inheritsTemplateAttributesAndNonOverriddenOperations() {
     Cluster cluster =
         cluster(
             resources(
@@ -63,14 +63,14 @@ class ResourceReaderTest {
   }
 
   @Test
-  void aTemplateThatDoesNotExistDropsTheResource() {
+  void dropsResourceWithUnknownTemplate() {
     Cluster cluster = cluster(resources("<primitive id='a' template='a'/>"));
     assertNull(cluster.resource("a"));
     assertTrue(complainsOf(cluster, "template [a] does not exist"));
   }
 
   @Test
-  void theExampleOfInheritance() {
+  void inheritsMetaAttributesFromAncestorsAndDefaults() {
     String clone =
         clone(
             "C",
@@ -101,7 +101,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void numbersAndTheirDefaults() {
+  void parsesNumericSettingsAndDefaultsInvalidOnes() {
     Cluster cluster =
         cluster(
             resources(
@@ -127,7 +127,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void targetRoles() {
+  void parsesTargetRoles() {
     Cluster cluster =
         cluster(
             nodes("n1")
@@ -146,7 +146,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void cloneLimitsAndInstances() {
+  void readsCloneLimitsAndCreatesInstances() {
     Cluster cluster =
         cluster(
             nodes("n1", "n2")
@@ -177,7 +177,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void severalInstancesANodeMakeACloneUnique() {
+  void cloneNodeMaxAboveOneMakesCloneUnique() {
     Cluster cluster =
         cluster(nodes("n1") + resources(clone("c", primitive("p"), "clone-node-max", "2")));
     assertTrue(cluster.resource("p:0").isUnique());
@@ -185,7 +185,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void agentsOfOtherClassesAreNeitherUniqueNorPromotable() {
+  void lsbAgentIsNeitherUniqueNorPromotable() {
     String lsb =
         "<primitive id='p' class='lsb' type='x'>"
             + meta("pm", "globally-unique", "true")
@@ -218,7 +218,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void aCloneOfNothingWaitsForHistory() {
+  void createsOneRemovedInstanceIfCloneMaxIsZero() {
     Cluster cluster =
         cluster(nodes("n1") + resources(clone("c", primitive("p"), "clone-max", "0")));
     assertEquals("[p:0]", theClone(cluster).instances.toString());
@@ -227,7 +227,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void historyMayAddInstances() {
+  void createsAdditionalRemovedInstanceForHistory() {
     Cluster cluster = cluster(nodes("n1") + resources(clone("c", group("g", "", primitive("p")))));
     ResourceReader.createInstance(cluster, theClone(cluster), true);
     assertTrue(cluster.resource("p:1").seen.removed());
@@ -236,7 +236,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void absurdNumbersOfInstancesAreBounded() {
+  void capsExcessiveInstanceCount() {
     Cluster cluster =
         cluster(
             nodes("n1", "n2")
@@ -255,7 +255,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void emptyGroupsAndRepeatedIdsAreDropped() {
+  void dropsEmptyGroupsAndDuplicateIds() {
     Cluster cluster =
         cluster(
             resources(
@@ -272,7 +272,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void onlyAValidFalseUndoesAGroup() {
+  void onlyValidFalseDisablesGroupOrderingOrColocation() {
     Cluster cluster =
         cluster(
             resources(
@@ -283,7 +283,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void requiresFollowsKindAndDefaults() {
+  void derivesRequiresFromAgentClassAndDefaults() {
     Cluster cluster =
         cluster(
             options("stonith-enabled", "true")
@@ -302,7 +302,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void parametersComeFromAncestorsAndDependOnTheNodeOnlyWithRules() {
+  void inheritsParametersAndEvaluatesPerNodeOnlyWithRules() {
     String rule =
         "<rule id='r'><expression id='e' attribute='#uname' operation='eq' value='n1'/></rule>";
     Cluster cluster =
@@ -332,7 +332,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void anAsymmetricClusterAllowsNothingButGuestConnections() {
+  void asymmetricClusterAllowsOnlyGuestConnectionsByDefault() {
     Cluster cluster =
         cluster(
             options("symmetric-cluster", "false")
@@ -343,7 +343,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void removedResourcesAreReadLikeConfiguredOnes() {
+  void readsRemovedResourceLikeConfiguredOne() {
     Cluster cluster =
         cluster(
             nodes("n1")
@@ -367,13 +367,13 @@ class ResourceReaderTest {
   }
 
   @Test
-  void tagsNameThingsInOrder() {
+  void preservesOrderOfTagReferences() {
     Cluster cluster = cluster("<tags><tag id='t'><obj_ref id='b'/><obj_ref id='a'/></tag></tags>");
     assertEquals("{t=[b, a]}", cluster.tags.toString());
   }
 
   @Test
-  void levelsOfTheTopologyAreChecked() {
+  void validatesFencingTopologyLevels() {
     Cluster cluster =
         cluster(
             resources("<primitive id='f' class='stonith' type='x'/>")

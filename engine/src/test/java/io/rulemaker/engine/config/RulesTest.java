@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Specification CF-20 to CF-23. */
+/** Tests the evaluation of CIB rules (CF-20 to CF-23). */
 class RulesTest {
   private static final Map<String, String> NODE =
       Map.of("cpu", "10", "ram", "2.5", "site", "East", "version", "1.10", "#uname", "n1");
@@ -55,14 +55,14 @@ class RulesTest {
   }
 
   @Test
-  void anEmptyRulePasses() {
+  void emptyRulePasses() {
     assertTrue(passes(""));
     assertTrue(
         passesAt("2020-01-01T00:00:00Z", "<rule id='r' boolean-op='or'/>", RuleInput.none()));
   }
 
   @Test
-  void conditionsAreJoined() {
+  void combinesConditionsWithAndOr() {
     String yes = expression("cpu", "defined", "");
     String no = expression("gpu", "defined", "");
     assertTrue(passes(yes + yes));
@@ -72,7 +72,7 @@ class RulesTest {
   }
 
   @Test
-  void conditionsNeverReachedOfferNoRecheck() {
+  void shortCircuitedConditionSchedulesNoRecheck() {
     String later = date("gt", "start='2030-01-01'/>");
     passes(expression("gpu", "defined", "") + later);
     assertEquals(0, cluster.recheckAt());
@@ -116,7 +116,7 @@ class RulesTest {
   }
 
   @Test
-  void absentSortsBelowPresentInEqualityOnly() {
+  void absentAttributeIsUnequalButNotOrdered() {
     assertTrue(passes(expression("gpu", "ne", "value='1'")));
     assertFalse(passes(expression("gpu", "eq", "value='1'")));
     assertFalse(passes(expression("gpu", "lt", "value='1'")));
@@ -125,7 +125,7 @@ class RulesTest {
   }
 
   @Test
-  void referencesToParametersAndMeta() {
+  void comparesAgainstParametersAndMetaAttributes() {
     RuleInput input =
         new RuleInput(
             NODE::get,
@@ -142,7 +142,7 @@ class RulesTest {
   }
 
   @Test
-  void submatchesOfThePattern() {
+  void substitutesPatternSubmatches() {
     List<String> matches = List.of("db-cpu", "cpu");
     RuleInput input = new RuleInput(NODE::get, null, null, AgentName.NONE, null, null, matches);
     assertTrue(passes(expression("%1", "defined", ""), input));
@@ -151,7 +151,7 @@ class RulesTest {
   }
 
   @Test
-  void resourceAndOperationConditions() {
+  void evaluatesResourceAndOperationExpressions() {
     RuleInput input =
         new RuleInput(
             null,
@@ -171,7 +171,7 @@ class RulesTest {
   }
 
   @Test
-  void rangesOfDatesIncludeBothEnds() {
+  void dateRangeIncludesBothEnds() {
     String june = date("in_range", "start='2020-06-01' end='2020-06-30'/>");
     assertFalse(dateAt("2020-05-31T23:59:59Z", june));
     assertEquals(Instant.parse("2020-06-01T00:00:00Z").getEpochSecond(), cluster.recheckAt());
@@ -183,7 +183,7 @@ class RulesTest {
   }
 
   @Test
-  void aDurationEndsARange() {
+  void derivesEndOfRangeFromDuration() {
     String month =
         date("in_range", "start='2020-01-31'><duration id='u' months='1'/></date_expression>");
     assertTrue(dateAt("2020-02-29T00:00:00Z", month));
@@ -196,7 +196,7 @@ class RulesTest {
   }
 
   @Test
-  void beforeAndAfterAnInstant() {
+  void evaluatesBeforeAndAfterDateConditions() {
     String after = date("gt", "start='2020-06-15'/>");
     assertFalse(dateAt("2020-06-15T00:00:00Z", after));
     assertEquals(Instant.parse("2020-06-15T00:00:01Z").getEpochSecond(), cluster.recheckAt());
@@ -208,7 +208,7 @@ class RulesTest {
   }
 
   @Test
-  void calendarSpecifications() {
+  void evaluatesDateSpec() {
     String office =
         date("date_spec", "><date_spec id='s' hours='9-16' weekdays='1-5'/></date_expression>");
     assertTrue(dateAt("2020-06-15T09:00:00Z", office));
@@ -229,7 +229,7 @@ class RulesTest {
   }
 
   @Test
-  void rulesThatReferToThemselvesEnd() {
+  void selfReferencingRuleFailsAndTerminates() {
     assertFalse(passes("<rule id-ref='r'/>"));
   }
 }

@@ -11,11 +11,11 @@ import io.rulemaker.engine.port.TransitionKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the controller does about resources that were deleted, cleaned up or refused. */
+/** Tests how the controller handles deleted resources, cleanups and rejected actions. */
 class CleanUpTest extends ControllerSteps {
 
   @Test
-  void cleaningUpForgetsFailuresAndLooksAgain() {
+  void cleanupClearsFailuresAndReprobes() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -28,9 +28,12 @@ class CleanUpTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
-  /** Found by {@code try faults}: nobody would ever look for it again. */
+  /**
+   * Regression test from {@code try faults}: the deleted resource would never have been probed
+   * again.
+   */
   @Test
-  void aDeletedResourceIsStoppedAlthoughAllHistoryIsFoundOutAnewMeanwhile() {
+  void stopsDeletedResourceDespiteConcurrentRefresh() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -46,9 +49,12 @@ class CleanUpTest extends ControllerSteps {
     assertEquals("stop", orders.get(0).request().task());
   }
 
-  /** Found by {@code try faults}: no decision could be made between the two changes. */
+  /**
+   * Regression test from {@code try faults}: no decision could be made between the refresh and the
+   * deletion.
+   */
   @Test
-  void aResourceIsStoppedThatWasDeletedBeforeAProbeToldWhetherItRuns() {
+  void stopsResourceDeletedBeforeItWasProbed() {
     cluster(false);
     run();
     Element configuration = controller.cib().child("configuration").copy();
@@ -68,9 +74,12 @@ class CleanUpTest extends ControllerSteps {
             .toList());
   }
 
-  /** Found by {@code try faults}: only a clean-up of its name helped. */
+  /**
+   * Regression test from {@code try faults}: only a cleanup that named the resource retried the
+   * stop.
+   */
   @Test
-  void cleaningUpEverythingTriesAgainToStopWhatWasDeleted() {
+  void fullCleanupRetriesStopOfDeletedResource() {
     cluster(false);
     run();
     delete("db");
@@ -83,9 +92,11 @@ class CleanUpTest extends ControllerSteps {
     assertFalse(status().contains("lrm_resource id=\"db\""), status());
   }
 
-  /** Found by {@code try faults}: the stop that was refused counted as failed for ever. */
+  /**
+   * Regression test from {@code try faults}: a rejected stop was permanently recorded as failed.
+   */
   @Test
-  void whatAnExecutorRefusedIsNoFailure() {
+  void doesNotRecordRejectedActionAsFailure() {
     cluster(true);
     run();
     step(new Event.AttributeChanged("n1", "standby", "on"));
@@ -106,9 +117,12 @@ class CleanUpTest extends ControllerSteps {
         "what became of it is found out: " + foreign.actions());
   }
 
-  /** Found by {@code try faults}: nobody probes it, and it ran on for ever. */
+  /**
+   * Regression test from {@code try faults}: a deleted resource is never probed, so it kept running
+   * forever.
+   */
   @Test
-  void whatIsDeletedIsStoppedAlthoughTheFirstStopWasRefused() {
+  void stopsDeletedResourceAfterFirstStopIsRejected() {
     cluster(true);
     run();
     delete("db");
@@ -119,9 +133,12 @@ class CleanUpTest extends ControllerSteps {
     assertEquals(stop.request().parameters(), open("stop", "db").request().parameters());
   }
 
-  /** Found by {@code try faults}: the failure came back, and was cleared without end. */
+  /**
+   * Regression test from {@code try faults}: the failure reappeared and was cleared again in an
+   * endless loop.
+   */
   @Test
-  void aFailureThatWasClearedDoesNotComeBackWithAStopThatNobodyWasToldOf() {
+  void undeliveredStopDoesNotRestoreClearedFailure() {
     cluster(false);
     answer(open.get(0), OperationResult.done(1));
     parameter("state", "/run/other");

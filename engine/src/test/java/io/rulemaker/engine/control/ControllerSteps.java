@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A controller with a cluster of two nodes and one resource, to be led through steps. */
+/** Base class for tests that step a controller for a cluster with two nodes and one resource. */
 abstract class ControllerSteps {
   private static final String CIB =
       """
@@ -85,7 +85,7 @@ abstract class ControllerSteps {
     return OperationResult.done(order.key().targetRc());
   }
 
-  /** Answers everything as expected until nothing is asked for any more. */
+  /** Completes every action with its expected result until none is outstanding. */
   void run() {
     while (!open.isEmpty()) {
       answer(open.get(0), expected(open.get(0)));

@@ -29,11 +29,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Steps of the controller on a cluster of two nodes with one resource. */
+/** Tests the controller on a cluster with two nodes and one resource. */
 class ControllerTest extends ControllerSteps {
 
   @Test
-  void probesThenStartsThenMonitorsAndRests() {
+  void probesStartsMonitorsAndBecomesIdle() {
     cluster(false);
     assertEquals(2, open.size());
     assertTrue(open.stream().allMatch(order -> order.request().task().equals("monitor")));
@@ -44,9 +44,12 @@ class ControllerTest extends ControllerSteps {
     assertTrue(status().contains("id=\"db_monitor_10000\""));
   }
 
-  /** A graph holds such a parameter apart: no name of an attribute may begin with a digit. */
+  /**
+   * The transition graph stores such a parameter separately, because an XML attribute name cannot
+   * start with a digit.
+   */
   @Test
-  void aParameterWhoseNameBeginsWithADigitReachesTheAgentAndCausesNoRestart() {
+  void passesParameterStartingWithDigitWithoutRestart() {
     cluster(false);
     run();
     Element configuration = controller.cib().child("configuration").copy();
@@ -64,7 +67,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void anOperationIsRecordedBeforeItsEndIsKnown() {
+  void recordsOperationAsPendingUntilItCompletes() {
     cluster(false);
     assertTrue(status().contains("op-status=\"-1\""));
     assertTrue(status().contains("rc-code=\"193\""));
@@ -73,7 +76,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void whatAProbeFindsChangesThePlan() {
+  void replansWhenProbeFindsRunningResource() {
     cluster(false);
     PerformOperation probe =
         open.stream().filter(order -> order.node().equals("n2")).findFirst().orElseThrow();
@@ -86,7 +89,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void aFailedStartCountsInfinitelyAndTheOtherNodeIsTried() {
+  void failedStartSetsInfiniteFailCountAndFailsOver() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -111,7 +114,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void aMonitorThatChangesItsMindLeadsToRecovery() {
+  void recoversResourceAfterRecurringMonitorFails() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -127,9 +130,12 @@ class ControllerTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
-  /** Found by {@code try faults}: executors tell changes only, and the failure was none later. */
+  /**
+   * Regression test from {@code try faults}: executors report only changed results, so an expired
+   * failure was never reported again.
+   */
   @Test
-  void aFailureThatExpiredBeforeItWasDealtWithIsLookedForAgain() {
+  void reschedulesMonitorIfFailureExpiresBeforeRecovery() {
     cluster(false);
     run();
     String node = nodesWithMonitor().get(0);
@@ -138,7 +144,7 @@ class ControllerTest extends ControllerSteps {
     PerformOperation probe = open("monitor", "db");
     PerformOperation series =
         new PerformOperation(new TransitionKey(1, 1, 0, "another"), 7, node, monitorRequest(node));
-    answer(series, OperationResult.done(7)); // and the probe takes its time
+    answer(series, OperationResult.done(7)); // the probe is still pending
     nowMs += 61_000;
     answer(probe, expected(probe));
     PerformOperation anew = open("monitor", "db");
@@ -152,7 +158,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void aCancelledMonitorIsNoNews() {
+  void cancelledMonitorTriggersNoDecision() {
     cluster(false);
     run();
     PerformOperation old =
@@ -175,7 +181,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void nothingStartsElsewhereBeforeALostNodeIsFenced() {
+  void delaysFailoverUntilLostNodeIsFenced() {
     cluster(true);
     run();
     String node = nodesWithMonitor().get(0);
@@ -196,7 +202,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void withoutADeviceFencingIsNotTriedAgainBeforeTheNextEvent() {
+  void doesNotRetryFencingWithoutDeviceUntilNextEvent() {
     cluster(true);
     run();
     Effects effects = step(lost("n2"));
@@ -213,7 +219,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void nobodyWaitsForALostNode() {
+  void doesNotWaitForActionsOnLostNode() {
     cluster(false);
     assertFalse(controller.idle());
     step(lost("n2"));
@@ -224,7 +230,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void anActionWithoutAnswerIsLostInTheEnd() {
+  void recordsUnansweredActionAsTimedOut() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -244,7 +250,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void aChangedConfigurationIsWrittenAndGivesUpTheTransition() {
+  void configurationChangeIsWrittenAndAbortsTransition() {
     cluster(false);
     CibVersion before = CibVersion.of(controller.cib());
     Element configuration = controller.cib().child("configuration").copy();
@@ -259,7 +265,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void aNodeThatLeavesHandsItsResourcesOver() {
+  void leavingNodeHandsOverItsResources() {
     cluster(false);
     run();
     String node = nodesWithMonitor().get(0);
@@ -276,7 +282,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void whatOnlyAgentsReadIsKeptAndNeedsNoDecision() {
+  void storesPrivateAttributeWithoutTriggeringDecision() {
     cluster(false);
     run();
     Effects quiet = step(new Event.AttributeChanged("n1", "lsn", "7", true));
@@ -288,20 +294,23 @@ class ControllerTest extends ControllerSteps {
     assertTrue(CibWriter.write(controller.cib()).contains("name=\"lsn\" value=\"7\""));
   }
 
-  /** One random cluster of forty has a decision like that. */
+  /** About one in forty random clusters produces a transition with such a cycle. */
   @Test
-  void whatWaitedForItselfIsDecidedOnceMore() {
+  void replansOnceAfterTransitionWithCycle() {
     assertEquals(2, decisions(1));
     assertTrue(status().contains("db_monitor_10000"), status());
   }
 
   @Test
-  void whatWaitsForItselfAgainIsLeftToAPerson() {
+  void stopsReplanningIfCycleRecurs() {
     assertEquals(2, decisions(9));
     assertFalse(status().contains("db_start_0"), status());
   }
 
-  /** How many decisions are made if that many have starts that wait for themselves. */
+  /**
+   * Returns the number of decisions made when the first {@code circular} decisions contain starts
+   * that wait for themselves.
+   */
   private int decisions(int circular) {
     List<Decision> made = new ArrayList<>();
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
@@ -330,7 +339,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void theSameEventsGiveTheSameEffects() {
+  void sameEventsProduceSameCib() {
     cluster(false);
     run();
     String first = CibWriter.write(controller.cib());
@@ -340,7 +349,10 @@ class ControllerTest extends ControllerSteps {
     assertEquals(first, CibWriter.write(controller.cib()));
   }
 
-  /** Answers everything as an agent that can reload all but one parameter, and keeps one secret. */
+  /**
+   * Completes all actions as an agent with one non-reloadable and one private parameter, and
+   * returns their tasks.
+   */
   private List<String> runReloadable() {
     AgentTraits traits = new AgentTraits(List.of("state"), List.of("passwd"));
     List<String> done = new ArrayList<>();
@@ -353,7 +365,7 @@ class ControllerTest extends ControllerSteps {
   }
 
   @Test
-  void whatAnAgentCanReloadIsNotRestarted() {
+  void reloadsInsteadOfRestartingForReloadableParameter() {
     cluster(false);
     runReloadable();
     assertTrue(status().contains("op-force-restart=\" state \""), status());
@@ -368,9 +380,9 @@ class ControllerTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
-  /** Found by {@code try faults}: each instance has the history of each node forgotten. */
+  /** Regression test from {@code try faults}: each instance deleted the history on every node. */
   @Test
-  void anInstanceThatStartedWithAnotherAgentIsNotForgotten() {
+  void keepsHistoryOfInstanceStartedWithNewAgent() {
     cluster(false);
     run();
     Element configuration = controller.cib().child("configuration").copy();
@@ -391,9 +403,9 @@ class ControllerTest extends ControllerSteps {
     assertEquals(List.of("n1", "n2"), nodesWithMonitor());
   }
 
-  /** Found with the PostgreSQL agent, which changes attributes while it is demoted. */
+  /** Regression test found with the PostgreSQL agent, which changes attributes during a demote. */
   @Test
-  void whatWasDemotedForARestartIsRestartedAlthoughSomethingElseChangedMeanwhile() {
+  void completesRestartWhenAttributeChangesDuringDemote() {
     cluster(false);
     run();
     Element configuration = controller.cib().child("configuration").copy();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-33. */
+/** Tests quorum calculation (L-33). */
 class QuorumCounterTest {
   private static final Set<String> FOUR = Set.of("a", "b", "c", "d");
 
@@ -18,7 +18,7 @@ class QuorumCounterTest {
   }
 
   @Test
-  void moreThanHalfIsNeeded() {
+  void requiresMajority() {
     QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
     assertTrue(votes.quorate(List.of("a", "b", "c")));
     assertFalse(votes.quorate(List.of("a", "b")));
@@ -26,7 +26,7 @@ class QuorumCounterTest {
   }
 
   @Test
-  void oneOfTwoIsEnoughOnceBothWereSeen() {
+  void oneOfTwoSufficesOnceBothWereSeen() {
     QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
     assertFalse(votes.quorate(List.of("a")), "a cold start alone");
     assertTrue(votes.quorate(List.of("a", "b")));
@@ -34,7 +34,7 @@ class QuorumCounterTest {
   }
 
   @Test
-  void halfIsEnoughWithTheTieBreaker() {
+  void halfSufficesWithTieBreaker() {
     QuorumCounter votes = counter(new Settings(FOUR, false, false, true, null));
     assertTrue(votes.quorate(List.of("a", "d")));
     assertFalse(votes.quorate(List.of("c", "d")));

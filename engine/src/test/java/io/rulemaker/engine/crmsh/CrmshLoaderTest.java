@@ -8,13 +8,13 @@ import io.rulemaker.engine.admin.EditException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-40: each statement and its XML. */
+/** Tests the XML produced for each kind of statement (L-40). */
 class CrmshLoaderTest extends CrmshTest {
   private static final String MEMBERS =
       "primitive a ocf:heartbeat:Dummy\nprimitive b lsb:b\nprimitive c systemd:c\n";
 
   @Test
-  void aPrimitive() throws EditException {
+  void loadsPrimitive() throws EditException {
     load(
         """
         # a comment
@@ -48,7 +48,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void aTemplateAndItsUse() throws EditException {
+  void loadsTemplateAndPrimitiveThatUsesIt() throws EditException {
     load("rsc_template t ocf:pacemaker:Dummy op monitor interval=5s\nprimitive p @t params x=1");
     assertTrue(
         xml("resources").contains("<template id=\"t\" class=\"ocf\" provider=\"pacemaker\""));
@@ -56,7 +56,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void aGroupStandsBehindWhatWasThere() throws EditException {
+  void appendsGroupAfterExistingResources() throws EditException {
     load(MEMBERS + "primitive d lsb:d\ngroup g b c meta target-role=Stopped");
     assertEquals(
         """
@@ -74,7 +74,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void anUpdatedGroupLetsGoWhoIsNoMemberAnyMore() throws EditException {
+  void makesRemovedGroupMemberStandalone() throws EditException {
     load(MEMBERS + "group g a b");
     update("group g c a");
     assertEquals(
@@ -89,7 +89,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void aCloneTakesOverTheConstraintsOfItsChild() throws EditException {
+  void movesConstraintsFromChildToNewClone() throws EditException {
     load(MEMBERS + "location l a 10: n1\norder o a b c\ncolocation k inf: b a");
     update("clone C a meta interleave=true\nms M b");
     assertTrue(xml("constraints").contains("<rsc_location id=\"l\" rsc=\"C\""));
@@ -99,7 +99,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void locations() throws EditException {
+  void loadsLocationConstraints() throws EditException {
     load(
         MEMBERS
             + """
@@ -141,7 +141,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void dates() throws EditException {
+  void loadsDateExpressions() throws EditException {
     load(
         MEMBERS
             + """
@@ -159,7 +159,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void colocations() throws EditException {
+  void loadsColocationConstraints() throws EditException {
     load(
         MEMBERS
             + """
@@ -201,7 +201,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void orders() throws EditException {
+  void loadsOrderingConstraints() throws EditException {
     load(
         MEMBERS
             + """
@@ -239,7 +239,7 @@ class CrmshLoaderTest extends CrmshTest {
   }
 
   @Test
-  void ticketsTagsNodesLevelsAndAlerts() throws EditException {
+  void loadsTicketsTagsNodesFencingLevelsAndAlerts() throws EditException {
     load(
         MEMBERS
             + """
@@ -281,13 +281,13 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void levelsWithoutTargetAreForEveryNode() throws EditException {
+  void appliesFencingLevelsWithoutTargetToAllNodes() throws EditException {
     load("node n1\nnode n2\nfencing_topology s1 s2");
     assertEquals(4, configuration.child("fencing-topology").children().size());
   }
 
   @Test
-  void optionsAreMergedAndSetsWithRulesReplaced() throws EditException {
+  void mergesOptionsButReplacesSetsWithRules() throws EditException {
     load("property stonith-enabled=false a=1");
     update("property cib-bootstrap-options: a=2 b=3");
     assertEquals(
@@ -308,7 +308,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void aBundle() throws EditException {
+  void loadsBundle() throws EditException {
     load(
         """
         primitive web ocf:heartbeat:apache
@@ -337,19 +337,19 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void whatTheLanguageCannotSayIsXml() throws EditException {
+  void loadsRawXmlStatement() throws EditException {
     load("xml <acl_role id=\"r\"> \\\n  <acl_permission id=\"p\" kind=\"read\"/> \\\n</acl_role>");
     assertTrue(xml("acls").contains("<acl_permission id=\"p\" kind=\"read\"/>"));
   }
 
   @Test
-  void whatIsDeletedIsGone() throws EditException {
+  void deletingResourceRemovesItsConstraints() throws EditException {
     load(MEMBERS + "location l a 10: n1\ncommit\ndelete a\nend");
     assertEquals("", xml("constraints"));
   }
 
   @Test
-  void whatMeansTheSameKeepsItsIds() throws EditException {
+  void keepsIdsWhenUpdateIsEquivalent() throws EditException {
     configuration.add(
         read(
             """
@@ -363,7 +363,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void statementsInWordsHaveNoLine() {
+  void omitsLineNumberInErrorForPreSplitStatement() {
     EditException refusal =
         assertThrows(
             EditException.class,
@@ -375,7 +375,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void mistakesAreRefusedWithTheirLine() throws EditException {
+  void rejectsInvalidStatementsWithLineNumber() throws EditException {
     load(MEMBERS + "group g a");
     assertRefused("line 1: the agent, such as ocf:heartbeat:IPaddr2, is missing", "primitive x");
     assertRefused("line 2: [primitve] is not understood here", "\nprimitve x lsb:x");
@@ -395,9 +395,9 @@ monitor a:Promoted 7s:30s
     assertRefused("line 1: <lrm> cannot be configured on its own", "xml <lrm id=\"1\"/>");
   }
 
-  /** The statements of published texts come in any order. */
+  /** Published examples list their statements in arbitrary order. */
   @Test
-  void orderInATextMeansNothing() throws EditException {
+  void acceptsStatementsInAnyOrder() throws EditException {
     load(
         """
         location l C 1: n1
@@ -425,13 +425,13 @@ monitor a:Promoted 7s:30s
 
   /** Pacemaker ignores such a constraint, and verify reports it; the loader keeps its meaning. */
   @Test
-  void aTextThatNamesAClonesChildMeansTheChild() throws EditException {
+  void keepsConstraintOnCloneChildDefinedInSameText() throws EditException {
     load("location l a 1: n1\nprimitive a lsb:a\nclone C a");
     assertTrue(xml("constraints").contains("rsc=\"a\""), xml("constraints"));
   }
 
   @Test
-  void whatIsDefinedTwiceIsRefusedWithBothLines() throws EditException {
+  void rejectsDuplicateDefinitionAndReportsBothLines() throws EditException {
     String members = "primitive a lsb:a\nprimitive b lsb:b\n";
     String second = "line 4: [x] is defined on line 3 already";
     assertRefused(second, members + "colocation x inf: a b:Promoted\ncolocation x inf: a b");
@@ -449,7 +449,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void setsOfOptionsMayBeEmptyAndHaveRules() throws EditException {
+  void acceptsEmptyOptionSetsAndSetsWithRules() throws EditException {
     load(
         """
         property SAPHanaSR:
@@ -474,13 +474,13 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void aRuleWithoutScoreIsMandatory() throws EditException {
+  void defaultsLocationRuleScoreToInfinity() throws EditException {
     load("primitive q lsb:q\nlocation lq q rule $role=Master $id=r #uname eq node1");
     assertTrue(xml("constraints").contains("<rule id=\"r\" role=\"Master\" score=\"INFINITY\">"));
   }
 
   @Test
-  void valuesThatOthersReferTo() throws EditException {
+  void loadsNamedValuesAndReferencesToThem() throws EditException {
     load(
         """
         primitive ip IPaddr2 params $vip:ip=192.0.2.1 $nic=eth0
@@ -495,7 +495,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void accessRights() throws EditException {
+  void loadsAclStatements() throws EditException {
     load(
         """
         role app write meta:a:target-role read ref:a deny tag:nvpair attribute:value
@@ -534,9 +534,9 @@ monitor a:Promoted 7s:30s
     assertRefused("line 1: [nothing] names nothing that a right can be for", "role r read nothing");
   }
 
-  /** As copied from a terminal or a web page. */
+  /** The input imitates text copied from a terminal or a web page. */
   @Test
-  void promptsCommandsAndRemarksAreNoPartOfAStatement() throws EditException {
+  void stripsPromptsCommandPrefixesAndComments() throws EditException {
     load(
         """
         crm configure

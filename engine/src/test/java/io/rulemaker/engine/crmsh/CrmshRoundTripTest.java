@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
-/** Reading a printed text gives the same configuration. */
+/** Verifies that parsing a printed configuration yields the same configuration. */
 class CrmshRoundTripTest extends CrmshTest {
   private static final String TEXT =
       """
@@ -74,13 +74,13 @@ class CrmshRoundTripTest extends CrmshTest {
       """;
 
   @Test
-  void printedTextIsTheTextThatWasRead() throws EditException {
+  void printsSameTextAsWasLoaded() throws EditException {
     load(TEXT);
     assertEquals(TEXT, printed());
   }
 
   @Test
-  void oneThingIsPrintedWithWhatItHolds() throws EditException {
+  void printsSingleElementWithItsMembers() throws EditException {
     load(TEXT);
     String group = new CrmshPrinter(configuration).one("g");
     assertTrue(group.startsWith("primitive a ") && group.contains("\ngroup g a b"), group);
@@ -89,7 +89,7 @@ class CrmshRoundTripTest extends CrmshTest {
   }
 
   @Test
-  void idsThatSomethingRefersToAreKept() throws EditException {
+  void preservesReferencedIds() throws EditException {
     String text =
         """
         primitive a lsb:a \\
@@ -102,7 +102,7 @@ class CrmshRoundTripTest extends CrmshTest {
   }
 
   @Test
-  void nestedRulesAndAccessRulesArePrintedAsXml() throws EditException {
+  void printsNestedRulesAndAclsAsXml() throws EditException {
     configuration.add(
         read(
             """
@@ -120,9 +120,9 @@ class CrmshRoundTripTest extends CrmshTest {
     assertTrue(SemanticComparison.same(again.child("acls"), configuration.child("acls")));
   }
 
-  /** Every recorded configuration is the same after printing and reading. */
+  /** Every recorded configuration is unchanged after being printed and parsed again. */
   @Test
-  void recordedConfigurationsSurvive() throws IOException, CibException, EditException {
+  void roundTripsRecordedConfigurations() throws IOException, CibException, EditException {
     Path corpus = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"), "xml");
     Assumptions.assumeTrue(Files.isDirectory(corpus), "the corpus is not here");
     List<Path> files;

@@ -6,7 +6,7 @@ import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 
-/** A configuration to which statements are applied. */
+/** Base class for tests that apply crmsh statements to a configuration. */
 abstract class CrmshTest {
   final Element configuration = new Element("configuration");
 
@@ -18,7 +18,7 @@ abstract class CrmshTest {
     new CrmshLoader(configuration, true).load(text);
   }
 
-  /** Sections as text. */
+  /** Returns the contents of a section as XML. */
   String xml(String section) {
     Element found = configuration.child(section);
     StringBuilder out = new StringBuilder();

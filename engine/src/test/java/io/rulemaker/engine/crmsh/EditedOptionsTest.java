@@ -9,10 +9,10 @@ import io.rulemaker.engine.admin.Merge;
 import io.rulemaker.engine.cib.Element;
 import org.junit.jupiter.api.Test;
 
-/** One set of options, or one node, is printed or named, changed and read again. */
+/** Tests editing a single option set or node and loading it back into the configuration. */
 class EditedOptionsTest extends CrmshTest {
   @Test
-  void aSetThatOnlyXmlCanExpressIsEditedAsXml() throws EditException {
+  void editsOptionSetAsXmlWhenCrmshCannotExpressIt() throws EditException {
     update("rsc_defaults S: rule resource ocf::Dummy priority=1\nrsc_defaults T: priority=3");
     String printed = new CrmshPrinter(configuration).one("S");
     assertTrue(printed.startsWith("xml <meta_attributes id=\"S\""), printed);
@@ -24,7 +24,7 @@ class EditedOptionsTest extends CrmshTest {
   }
 
   @Test
-  void anOptionThatWasDeletedInTheTextGoes() throws EditException {
+  void removesOptionDeletedFromEditedText() throws EditException {
     update("property cib-bootstrap-options: stonith-enabled=false no-quorum-policy=stop");
     Element printed = configuration.child("crm_config").children().get(0);
     Element cib = new Element("cib");
@@ -40,7 +40,7 @@ class EditedOptionsTest extends CrmshTest {
   }
 
   @Test
-  void aNodeIsFoundByItsIdIfNoNameIsGiven() throws EditException {
+  void matchesNodeByIdWhenNameIsMissing() throws EditException {
     update("node 1: n1\nnode 2: n2");
     Merge.onto(configuration, new Element("node").set("id", "2").set("type", "remote"));
     Merge.into(

@@ -13,12 +13,18 @@ import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The questions of operators at night: why here, why not there, why is this stopped. */
+/**
+ * Tests the answers to common operator questions: why a resource runs on one node, why not on
+ * another, and why it is stopped.
+ */
 class ExplainerTest {
   private final Decision decision;
   private final Explainer explainer;
 
-  /** Two nodes; A prefers n1 and failed there; B runs with A and starts after it; C is on n2. */
+  /**
+   * Sets up two nodes. A prefers n1 and has failed there, B is colocated with A and ordered after
+   * it, and C runs on n2.
+   */
   ExplainerTest() throws CibException {
     String cib =
         """
@@ -73,7 +79,7 @@ class ExplainerTest {
         .formatted(resource, operations);
   }
 
-  /** Returns the history of a started resource with this last result of its monitor. */
+  /** Returns the history of a started resource whose last monitor returned the given code. */
   private static String ran(String resource, int monitorRc) {
     return history(
         resource,
@@ -96,7 +102,7 @@ class ExplainerTest {
   }
 
   @Test
-  void namesEachScoreWithItsConstraintAndTheComparisonThatDecided() {
+  void reportsScoreSourcesAndDecidingComparison() {
     List<String> why = resource("A");
     assertSays(why, "is restarted there");
     assertSays(why, "n1 was chosen: its score [100] is higher than that of n2 [");
@@ -106,7 +112,7 @@ class ExplainerTest {
   }
 
   @Test
-  void saysOfADependentWhyItIsRestarted() {
+  void explainsRestartOfDependentResource() {
     List<String> why = resource("B");
     assertSays(why, "now started on n1, is restarted there");
     assertSays(why, "stop on n1 [B_stop_0]: done, it must start again: required A start");
@@ -114,7 +120,7 @@ class ExplainerTest {
   }
 
   @Test
-  void saysWhatWouldHaveToChangeForAnotherNode() {
+  void listsObstaclesToRunningOnAnotherNode() {
     List<String> obstacles =
         explainer.obstacles(decision.cluster().resource("C"), decision.cluster().nodes.named("n1"));
     assertSays(obstacles, "not-n1");
@@ -126,7 +132,7 @@ class ExplainerTest {
   }
 
   @Test
-  void saysOfAnActionWhatItWaitsForAndHoldsUp() {
+  void listsPredecessorsAndSuccessorsOfAction() {
     List<ActionExplanation> stops = explainer.action("B_stop_0");
     assertEquals(1, stops.size());
     List<String> text = ExplanationText.of(stops.get(0));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.engine.Steps;
 import org.junit.jupiter.api.Test;
 
-/** Who is fenced, and what waits for it (chapter 08 of the specification). */
+/** Tests which nodes are fenced and which actions wait for fencing (specification chapter 08). */
 class FencingStepsTest {
   private static final String DB = FENCED + "primitive db Dummy\n";
 
@@ -15,7 +15,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void whatRanOnALostNodeStartsElsewhereOnceThatIsFenced() {
+  void recoversResourceOfLostNodeAfterFencing() {
     assertSteps(
         """
         reboot b
@@ -28,13 +28,13 @@ class FencingStepsTest {
   }
 
   @Test
-  void withoutFencingItStartsElsewhereAtOnce() {
+  void recoversResourceImmediatelyWhenFencingIsDisabled() {
     String unfenced = DB + "property stonith-enabled=false\n";
     assertSteps("start db on c\n", unfenced, "device on a", "db on b", "b lost");
   }
 
   @Test
-  void whatRequiresNothingDoesNotWaitForTheFencing() {
+  void startsWithoutWaitingForFencingWhenRequiresIsNothing() {
     assertSteps(
         """
         reboot b, start db on c
@@ -48,24 +48,24 @@ class FencingStepsTest {
   }
 
   @Test
-  void aNodeThatWasShutDownIsNotFenced() {
+  void doesNotFenceNodeAfterGracefulShutdown() {
     assertSteps("start db on c\n", DB, "device on a", "b gone");
   }
 
   @Test
-  void aNodeNeverSeenIsFencedUnlessThatIsSwitchedOff() {
+  void fencesUnseenNodeUnlessStartupFencingIsDisabled() {
     assertSteps("reboot b\nstart db on c\n", DB, "device on a", "b unseen");
     String trusting = DB + "property startup-fencing=false\n";
     assertSteps("start db on c\n", trusting, "device on a", "b unseen");
   }
 
   @Test
-  void aNodeWhereAStopFailedIsFenced() {
+  void fencesNodeAfterFailedStop() {
     assertSteps("reboot b\nstart db on c\n", DB, "device on a", "db stuck on b");
   }
 
   @Test
-  void nodesAreFencedTogetherOrOneAfterTheOther() {
+  void fencesNodesConcurrentlyUnlessDisabled() {
     String[] status = {"device on a", "db on b", "b lost", "c lost"};
     assertSteps("reboot b, reboot c\nstart db on a\n", DB, status);
     String single = DB + "property concurrent-fencing=false\n";
@@ -73,18 +73,18 @@ class FencingStepsTest {
   }
 
   @Test
-  void withoutAnyDeviceNothingIsTouched() {
+  void schedulesNoActionsWithoutFenceDevice() {
     assertSteps("", "node 1: a\nnode 2: b\nprimitive db Dummy\n", "db on b", "b lost");
   }
 
   @Test
-  void whereNothingIsManagedNobodyIsFenced() {
+  void doesNotFenceInMaintenanceMode() {
     String maintenance = DB + "property maintenance-mode=true\n";
     assertSteps("", maintenance, "device on a", "db on b", "b lost");
   }
 
   @Test
-  void withoutQuorumNobodyIsFencedUnlessQuorumIsIgnored() {
+  void doesNotFenceWithoutQuorumUnlessQuorumIsIgnored() {
     String[] status = {"device on a", "db on a", "b lost", "c lost", "no quorum"};
     assertSteps("stop db on a, stop device on a\n", DB, status);
     assertSteps("", DB + "property no-quorum-policy=freeze\n", status);
@@ -92,7 +92,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void aNodeIsUnfencedBeforeWhatRequiresThatStartsThere() {
+  void unfencesNodeBeforeStartingResourceThatRequiresIt() {
     assertSteps(
         """
         on a, on b
@@ -107,7 +107,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void aGuestIsFencedByTheFencingOfItsHost() {
+  void fencesGuestByFencingItsHost() {
     assertSteps(
         """
         reboot b
@@ -128,7 +128,7 @@ class FencingStepsTest {
   }
 
   @Test
-  void theRemainingInstancesAreToldOfAFencedOne() {
+  void notifiesSurvivingInstancesOfFencedInstance() {
     assertSteps(
         """
         notify db on a, notify db on c, reboot b

@@ -10,7 +10,9 @@ import io.rulemaker.engine.transition.GraphXml;
 import io.rulemaker.rules.PolicySet;
 import org.junit.jupiter.api.Test;
 
-/** A broken history may say that a virtual machine runs on the very node that it is. */
+/**
+ * Tests a corrupt history in which a virtual machine is recorded as running on its own guest node.
+ */
 class GuestOnItselfTest {
   private static final String CIB =
       """
@@ -41,7 +43,7 @@ class GuestOnItselfTest {
       """;
 
   @Test
-  void isDecidedAllTheSame() throws Exception {
+  void producesGraphWhenGuestIsRecordedAsItsOwnHost() throws Exception {
     ClusterSnapshot snapshot = new ClusterSnapshot(CibReader.parse(CIB, "circle"), 1_700_000_000L);
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
     String graph = CibWriter.write(GraphXml.write(scheduler.schedule(snapshot).graph()));

@@ -9,7 +9,7 @@ import io.rulemaker.engine.order.Decided;
 import io.rulemaker.engine.transition.GraphXml;
 import org.junit.jupiter.api.Test;
 
-/** The two forms of a transition graph: OG-42 to OG-46. */
+/** Tests the XML and DOT forms of a transition graph (OG-42 to OG-46). */
 class GraphTextTest {
   private static final String A_THEN_B = "<rsc_order id='o' first='A' then='B'/>";
 
@@ -18,7 +18,7 @@ class GraphTextTest {
   }
 
   @Test
-  void aGraphIsWrittenToTheByte() {
+  void writesExactGraphXml() {
     assertEquals(
         """
         <transition_graph cluster-delay="60s" fencing-timeout="60s" failed-stop-offset="INFINITY" \
@@ -56,7 +56,7 @@ class GraphTextTest {
   }
 
   @Test
-  void theDrawingHasANodeForEachActionAndAnArrowForEachInput() {
+  void writesDotNodePerActionAndEdgePerInput() {
     assertEquals(
         """
          digraph "g" {
@@ -69,7 +69,7 @@ class GraphTextTest {
   }
 
   @Test
-  void whatIsBlockedIsDrawnInRed() {
+  void drawsBlockedActionsInRed() {
     Decided blocked =
         Decided.of(primitive("A", "target-role", "Stopped") + primitive("B"), A_THEN_B, "-A", "-B");
     String dot = DotWriter.write(blocked.decision().cluster(), false, false);

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The reports on failures. */
+/** Tests incident reports. */
 class IncidentTest {
   private static final long BEGIN_MS = 1_795_000_000_000L;
   private static final String STOPPED =
@@ -69,7 +69,7 @@ class IncidentTest {
   }
 
   @Test
-  void theLossOfANodeIsToldWithWhatItCost() {
+  void reportsNodeFailureWithResultingOutage() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
     loss(60_000, "s1");
     decision(60_010, "s1 was lost");
@@ -89,7 +89,7 @@ class IncidentTest {
   }
 
   @Test
-  void aFailedResourceIsAwayUntilItRunsAgain() {
+  void reportsOutageUntilFailedResourceRestarts() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     operation(30_000, "monitor", "web", "s1", 0, 5);
     operation(40_000, "monitor", "web", "s1", 7, 5);
@@ -101,16 +101,16 @@ class IncidentTest {
   }
 
   @Test
-  void whatIsStillAwayIsSaidToBe() {
+  void reportsOngoingOutage() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     decision(62_000, "fencing of s1 failed");
     assertEquals("s1 was lost: NOT OVER: web away since 11:07:39Z", incidents().get(0).account());
   }
 
-  /** Requested moves are no incidents, and neither is the loss of one of several instances. */
+  /** A requested move is not an incident, and losing one of several instances is not an outage. */
   @Test
-  void movesAreNoIncidents() {
+  void doesNotReportMoveAsIncident() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "balancer", Set.of("s1", "s2")));
     decision(10_000, "web prefers s2");
     operation(11_000, "stop", "web", "s1", 0, 900);
@@ -121,7 +121,7 @@ class IncidentTest {
   }
 
   @Test
-  void failuresApartAreTwoIncidents() {
+  void reportsFailuresFarApartAsSeparateIncidents() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
     loss(10_000, "s1");
     operation(12_000, "start", "web", "s2", 0, 1_000);
@@ -131,9 +131,9 @@ class IncidentTest {
     assertTrue(incidents().get(0).id().compareTo(incidents().get(1).id()) < 0);
   }
 
-  /** Power fails on two of three hosts: the third has no quorum, and stops what it runs. */
+  /** Two of three hosts lose power; the third loses quorum and stops its services. */
   @Test
-  void anIncidentLastsUntilTheServicesAreBack() {
+  void keepsIncidentOpenUntilServicesRecover() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s3")));
     builder.take(
         BEGIN_MS + 60_000,
@@ -144,7 +144,7 @@ class IncidentTest {
         "s1 was lost: NOT OVER: web away since 11:07:40Z (no quorum)",
         Incident.in(later).get(0).account());
 
-    // Another member leads, with s1 back; s2 is fenced.
+    // s1 returns and becomes leader; s2 is fenced.
     builder.take(
         BEGIN_MS + 95_000,
         new Event.MembershipChanged("s1", List.of("s1"), List.of(), List.of(), true));
@@ -156,9 +156,9 @@ class IncidentTest {
     assertEquals(39_000, incidents().get(0).toMs() - incidents().get(0).fromMs());
   }
 
-  /** A kept timeline has what ran before; the next leader's document has not. */
+  /** A saved timeline records what ran before the restart; the next leader's CIB does not. */
   @Test
-  void anOutageGoesOnAfterARestart() {
+  void continuesOutageAcrossRestart() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     TimelineBuilder restarted = new TimelineBuilder(1_000);
@@ -186,7 +186,7 @@ class IncidentTest {
   }
 
   @Test
-  void anOutageThatNobodyAskedForIsAnIncidentWithoutAFailure() throws CibException {
+  void reportsUnintendedOutageAsIncidentEvenWithoutFailure() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     configured(10_000, "");
     decision(10_010, "s1 is on standby");
@@ -202,7 +202,7 @@ class IncidentTest {
   }
 
   @Test
-  void aRequestedStopIsNoIncident() throws CibException {
+  void doesNotReportRequestedStopAsIncident() throws CibException {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     configured(10_000, STOPPED);
     decision(10_010, "web was stopped");

@@ -15,7 +15,10 @@ import io.rulemaker.engine.port.OperationResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What an executor ends by itself, and whether it knows that nothing runs when it leaves. */
+/**
+ * Tests which resources an isolated executor stops on its own, and whether it reports a clean
+ * shutdown.
+ */
 class ExecutorAloneTest {
   private static final OperationResult TIMED_OUT =
       OperationResult.failed(ExitCode.ERROR, ExecutionStatus.TIMEOUT, "too slow");
@@ -24,7 +27,7 @@ class ExecutorAloneTest {
       OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, "a newer leader");
 
   @Test
-  void followingThePolicyItStopsWhatStartedMeanwhile() {
+  void stopPolicyStopsResourceWhoseStartCompletesLate() {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
     PerformOperation start = x.ordered("start", "db");
     x.alone();
@@ -44,7 +47,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void aFailedStartIsStoppedTooAndARefusedOneIsNot() {
+  void stopsResourceAfterFailedStartButNotAfterRejectedStart() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation failed = x.ordered("start", "db");
     PerformOperation refused = x.ordered("start", "ip");
@@ -55,7 +58,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void followingThePolicyItStopsWhatAProbeFindsMeanwhile() {
+  void stopPolicyStopsResourceFoundByLateProbe() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation found = x.ordered("monitor", "db");
     PerformOperation absent = x.ordered("monitor", "ip");
@@ -66,7 +69,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void followingThePolicyItDemotesWhatWasPromotedMeanwhile() {
+  void demotePolicyDemotesResourceWhosePromotionCompletesLate() {
     LoneExecutor x = new LoneExecutor("demote").runs("db").runs("web");
     PerformOperation promote = x.ordered("promote", "db");
     PerformOperation start = x.ordered("start", "ip");
@@ -77,7 +80,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void aPolicyThatKeepsWhatRunsKeepsWhatStartsMeanwhile() {
+  void ignorePolicyKeepsResourceWhoseStartCompletesLate() {
     LoneExecutor x = new LoneExecutor("ignore").runs("ip");
     PerformOperation start = x.ordered("start", "db");
     x.alone();
@@ -86,7 +89,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whatStartsWhenALeaderIsBackGoesOn() {
+  void keepsResourceWhoseStartCompletesAfterLeaderReturns() {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
     PerformOperation start = x.ordered("start", "db");
     x.alone();
@@ -98,7 +101,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void itLeavesWhenWhatStartedMeanwhileIsStopped() {
+  void stopsLateStartedResourceBeforeLeaving() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
     PerformOperation start = x.ordered("start", "db");
     x.alone();
@@ -112,7 +115,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whatIsBeingStoppedIsNotStoppedAgainToLeave() {
+  void doesNotRepeatPendingStopWhenLeaving() {
     LoneExecutor x = new LoneExecutor("stop").runs("db").probed().alone();
     x.askedToLeave();
     assertEquals(List.of("stop db"), x.wanted());
@@ -121,7 +124,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whoLeavesBeforeAllWasLookedForMayRunSomething() {
+  void leavesUncleanlyIfNotFullyProbed() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").alone();
     x.askedToLeave();
     x.ended(x.next(), ExitCode.OK);
@@ -129,7 +132,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whatWasLookedForAnotherRunOfTheServiceDoesNotCount() {
+  void ignoresProbeConfirmationForAnotherInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
     x.hears(new MemberMessage.Probed(LoneExecutor.EPOCH, "x#0"));
     x.alone();
@@ -138,7 +141,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whatAProbeCouldNotTellIsStoppedBeforeItLeaves() {
+  void stopsResourceWithInconclusiveProbeBeforeLeaving() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
     x.ended(x.ordered("monitor", "db"), TIMED_OUT);
     x.alone();
@@ -149,7 +152,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whatAProbeCouldNotTellAndDoesNotStopMayRun() {
+  void leavesUncleanlyIfStopFailsAfterInconclusiveProbe() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
     x.ended(x.ordered("monitor", "db"), TIMED_OUT);
     x.alone();
@@ -159,7 +162,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void whatDoesNotStopKeepsItNoLonger() {
+  void leavesUncleanlyAfterFailedStop() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").runs("ip").probed().alone();
     x.askedToLeave();
     x.ended(x.next(), ExitCode.OK);
@@ -170,7 +173,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void letGoItStopsWhatStartedMeanwhile() {
+  void stopsLateStartedResourceWhenPermittedToLeave() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation start = x.ordered("start", "db");
     x.letGo();
@@ -181,7 +184,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void aProbeInDoubtIsForTheLeaderToJudgeWhoLetsItGo() {
+  void ignoresInconclusiveProbeWhenLeaderPermitsLeaving() {
     LoneExecutor x = new LoneExecutor("stop");
     x.ended(x.ordered("monitor", "db"), TIMED_OUT);
     x.letGo();
@@ -190,7 +193,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void aLeaderThatIsBackIsToldThatItLeaves() {
+  void forwardsShutdownRequestToReturningLeader() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed().alone();
     x.askedToLeave();
     x.obeys(LoneExecutor.EPOCH + 64);
@@ -210,9 +213,12 @@ class ExecutorAloneTest {
             .orElse(null));
   }
 
-  /** Found by {@code try faults}: a resource that was deleted while it was away ran on for ever. */
+  /**
+   * Regression test for a bug found by {@code try faults}: a resource deleted while the executor
+   * was disconnected kept running forever.
+   */
   @Test
-  void whatRunsIsLookedForWhenTheMembersLostItsReports() {
+  void probesStartedResourcesWhenMembersLostItsReports() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
     x.obeys(LoneExecutor.EPOCH + 64);
     assertFalse(x.looksForStarted);

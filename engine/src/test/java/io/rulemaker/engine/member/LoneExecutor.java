@@ -16,19 +16,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One executor x, step by step: the test is its leader a, its agents and its disk. */
+/**
+ * Drives a single executor, x, step by step. The test acts as its leader (a), its agents and its
+ * disk.
+ */
 final class LoneExecutor {
   static final long EPOCH = 65;
   private static final long PATIENCE_MS = 60_000;
   private static final String INSTANCE = "x#1";
 
-  /** What it wants done and was not asked for yet, oldest first. */
+  /**
+   * The actions that the executor has requested and the test has not consumed yet, oldest first.
+   */
   final List<PerformOperation> orders = new ArrayList<>();
 
-  /** What it sent, oldest first. */
+  /** The messages that the executor has sent, oldest first. */
   final List<Message> sent = new ArrayList<>();
 
-  /** How it left: null as long as it is there. */
+  /** The executor's shutdown output; null while it is still running. */
   MemberOutput.Leave left;
 
   private final ExecutorNode node =
@@ -42,7 +47,7 @@ final class LoneExecutor {
           PATIENCE_MS,
           null);
 
-  /** Whether it was told to look for what was started here. */
+  /** Whether the executor requested a probe of the resources started on its node. */
   boolean looksForStarted;
 
   private long nowMs = 1_000_000;
@@ -50,16 +55,16 @@ final class LoneExecutor {
   private int actions;
 
   /**
-   * Begins with a leader.
+   * Creates an executor that is registered with a leader.
    *
-   * @param noQuorumPolicy that the leader tells it
+   * @param noQuorumPolicy the policy that the leader sends to it
    */
   LoneExecutor(String noQuorumPolicy) {
     obeys(EPOCH);
     hears(new MemberMessage.Attended(EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
   }
 
-  /** The leader is heard, in an epoch. */
+  /** Delivers a view and heartbeats from the leader in the given epoch. */
   void obeys(long epoch) {
     step(new MemberInput.Viewed(new ClusterView(++views, List.of("a", "x"))));
     MemberMessage.Heartbeat beat =
@@ -82,7 +87,7 @@ final class LoneExecutor {
     return node.instance();
   }
 
-  /** The leader had everything looked for. */
+  /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
     hears(new MemberMessage.Probed(EPOCH, node.instance()));
     return this;
@@ -92,7 +97,7 @@ final class LoneExecutor {
     step(new MemberInput.Heard("a", message));
   }
 
-  /** The leader orders something; it is under way then. */
+  /** Dispatches an action from the leader and returns it, still pending. */
   PerformOperation ordered(String task, String resource) {
     OperationRequest request =
         new OperationRequest(
@@ -109,7 +114,7 @@ final class LoneExecutor {
     return next();
   }
 
-  /** What it wants done next. */
+  /** Removes and returns the next requested action. */
   PerformOperation next() {
     return orders.remove(0);
   }
@@ -124,13 +129,13 @@ final class LoneExecutor {
             new Event.OperationFinished(order.key(), order.node(), order.request(), result)));
   }
 
-  /** Something was started long ago. */
+  /** Starts a resource successfully. */
   LoneExecutor runs(String resource) {
     ended(ordered("start", resource), 0);
     return this;
   }
 
-  /** Nobody is heard for so long that it follows the policy. */
+  /** Isolates the executor until it applies the no-quorum policy. */
   LoneExecutor alone() {
     step(new MemberInput.Viewed(new ClusterView(++views, List.of("x"))));
     nowMs += PATIENCE_MS;
@@ -146,7 +151,7 @@ final class LoneExecutor {
     hears(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), EPOCH, "x"));
   }
 
-  /** What it wants done, as {@code TASK RESOURCE}. */
+  /** Returns the requested actions, each as {@code TASK RESOURCE}. */
   List<String> wanted() {
     return orders.stream()
         .map(PerformOperation::request)

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A leader is believed in while a decision of it lasts longer than a lease. */
+/** Verifies that a leader keeps sending heartbeats while a decision takes longer than a lease. */
 class StepHeartbeatsTest {
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
 
@@ -26,7 +26,7 @@ class StepHeartbeatsTest {
   }
 
   @Test
-  void aLeaderWhoseStepLastsIsSpokenFor() {
+  void sendsHeartbeatsDuringLongStep() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
     assertNull(stepHeartbeats.due(1_100), "it speaks for itself between steps");
     stepHeartbeats.began(1_200);
@@ -41,7 +41,7 @@ class StepHeartbeatsTest {
   }
 
   @Test
-  void whoFollowsSinceTheLastBeatIsNamed() {
+  void includesFollowerThatJoinedSinceLastBroadcast() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
     MemberMessage.Heartbeat toJoiner =
         new MemberMessage.Heartbeat(
@@ -62,16 +62,16 @@ class StepHeartbeatsTest {
   }
 
   @Test
-  void nobodyElseIs() {
+  void sendsNoHeartbeatsUnlessLeader() {
     stepHeartbeats.began(1_000);
     assertNull(stepHeartbeats.due(1_500));
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
-    stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT)); // leads no more
+    stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT)); // the member steps down
     assertNull(stepHeartbeats.due(1_500));
   }
 
   @Test
-  void aStepThatDoesNotEndIsNotCoveredForEver() {
+  void stopsHeartbeatsWhenStepHangs() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
     stepHeartbeats.began(1_000);
     assertNull(stepHeartbeats.due(1_001 + StepHeartbeats.LONGEST_STEP_MS));

@@ -8,7 +8,10 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lookup and adoption (AC-2), below and above the size from which an index is used. */
+/**
+ * Tests action lookup and node assignment (AC-2), below and above the size at which an index is
+ * used.
+ */
 class KeyedActionsTest {
   private final NodeList nodes = new NodeList();
   private final KeyedActions actions = new KeyedActions("A_monitor_0", Task.MONITOR);
@@ -25,7 +28,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void findsTheOldestOnANodeAmongFewAndMany() {
+  void findsOldestActionOnNodeWithAndWithoutIndex() {
     for (int i = 0; i < 40; i++) {
       Node node = node(i);
       Action action = add(node);
@@ -37,7 +40,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void anActionWithoutNodeAdoptsTheFirstThatAsks() {
+  void assignsNodelessActionToFirstRequestedNode() {
     for (int i = 0; i < 20; i++) {
       add(node(i));
     }
@@ -51,7 +54,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void anOlderActionWithoutNodeComesBeforeOneOnTheNode() {
+  void prefersOlderNodelessActionOverActionOnNode() {
     Node node = node(1);
     Action homeless = add(null);
     add(node);
@@ -60,7 +63,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void twoOnOneNodeAreBothFoundAmongMany() {
+  void findsBothActionsOnSameNodeAmongMany() {
     Node twice = node(0);
     Action first = add(twice);
     for (int i = 1; i < 20; i++) {
@@ -72,7 +75,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void aWalkIsNotDisturbedByNewActions() {
+  void iterationIgnoresNewlyAddedActions() {
     add(node(0));
     for (Action action : actions.list()) {
       add(action.node());

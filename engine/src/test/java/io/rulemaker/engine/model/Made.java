@@ -4,7 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.value.Score;
 import java.util.Map;
 
-/** Resources for tests that need no configuration beside them. */
+/** Creates resources for tests that need no surrounding configuration. */
 public final class Made {
   public static final AgentName DUMMY = new AgentName("ocf", "heartbeat", "Dummy");
   public static final AgentName CONNECTION = new AgentName("ocf", "pacemaker", "remote");
@@ -12,7 +12,7 @@ public final class Made {
 
   private Made() {}
 
-  /** A top-level primitive, all by default but this. */
+  /** Creates a top-level primitive with default settings except for the given arguments. */
   public static Primitive primitive(String id, AgentName agent, long reconnectIntervalMs) {
     return new Primitive(
         id,

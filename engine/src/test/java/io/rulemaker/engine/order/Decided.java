@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A decided cluster of two online members, node1 and node2, written as CIB text, for tests. Fencing
- * is off, and every resource was probed on both nodes.
+ * Test fixture: the decision for a cluster of two online members, node1 and node2, built from CIB
+ * text. Fencing is disabled, and every resource has been probed on both nodes.
  */
 public final class Decided {
   private final Decision decision;
@@ -24,11 +24,12 @@ public final class Decided {
   }
 
   /**
-   * Decides.
+   * Builds the cluster and runs the scheduler.
    *
    * @param resources the content of {@code <resources>}
    * @param constraints the content of {@code <constraints>}
-   * @param running ids that run on node1; those that begin with {@code -} are known to be stopped
+   * @param running the ids of the resources running on node1; a leading {@code -} marks one as
+   *     known to be stopped
    */
   public static Decided of(String resources, String constraints, String... running) {
     String cib =
@@ -77,7 +78,7 @@ public final class Decided {
         + "/></lrm_resource>";
   }
 
-  /** The XML of a primitive with meta-attributes. */
+  /** Returns the XML of a primitive with the given meta-attributes. */
   public static String primitive(String id, String... namesAndValues) {
     StringBuilder xml = new StringBuilder();
     xml.append("<primitive id='").append(id).append("' class='ocf' provider='pacemaker'");
@@ -90,12 +91,12 @@ public final class Decided {
     return xml.append("</meta_attributes></primitive>").toString();
   }
 
-  /** The decision. */
+  /** Returns the scheduler's decision. */
   public Decision decision() {
     return decision;
   }
 
-  /** The newest action with a key. */
+  /** Returns the newest action with the given key. */
   public Action action(String key) {
     Action found = null;
     for (Action action : decision.cluster().actions) {
@@ -107,7 +108,7 @@ public final class Decided {
     return found;
   }
 
-  /** The keys of what enters the graph, in order of their numbers. */
+  /** Returns the keys of the actions in the graph, in id order. */
   public List<String> graph() {
     List<String> keys = new ArrayList<>();
     for (Action action : decision.cluster().actions) {
@@ -118,7 +119,7 @@ public final class Decided {
     return keys;
   }
 
-  /** The keys of the actions that an action in the graph waits for. */
+  /** Returns the keys of the actions that an action in the graph waits for. */
   public List<String> inputs(String key) {
     List<String> keys = new ArrayList<>();
     for (Link link : action(key).inputs) {

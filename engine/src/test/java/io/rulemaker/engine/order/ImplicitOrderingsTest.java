@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What waits for what by the structure of resources: OG-11 to OG-15. */
+/** Tests the orderings implied by resource structure (OG-11 to OG-15). */
 class ImplicitOrderingsTest {
   private static String group(String meta, String... members) {
     StringBuilder xml = new StringBuilder("<group id='g'>" + meta);
@@ -27,7 +27,7 @@ class ImplicitOrderingsTest {
       "<rsc_location id='l' rsc='%s' node='node1' score='-INFINITY'/>";
 
   @Test
-  void aGroupStartsInOrderAndStopsInReverse() {
+  void startsGroupMembersInOrderAndStopsThemInReverse() {
     String away = MOVE_AWAY.formatted("g");
     Decided ordered = Decided.of(group("", "A", "B"), away, "A", "B");
     assertEquals(List.of("B_stop_0", "g_stop_0"), ordered.inputs("A_stop_0"));
@@ -38,14 +38,14 @@ class ImplicitOrderingsTest {
   }
 
   @Test
-  void aMemberThatRunsWithoutItsPredecessorStopsFirst() {
+  void stopsMemberRunningWithoutPredecessorBeforeStartingPredecessor() {
     Decided decided = Decided.of(group("", "A", "B", "C"), "", "A", "-B", "C");
     assertTrue(decided.inputs("B_start_0").contains("C_stop_0"));
     assertTrue(decided.inputs("C_start_0").contains("B_start_0"));
   }
 
   @Test
-  void onlyAnOrderedCloneStartsItsInstancesOneByOne() {
+  void startsInstancesSequentiallyOnlyInOrderedClone() {
     String clone = "<clone id='c'>%s" + primitive("A") + "</clone>";
     Decided ordered = Decided.of(clone.formatted(meta("ordered", "true")), "", "-A");
     assertEquals(List.of("A:0_start_0", "c_start_0"), ordered.inputs("A:1_start_0"));
@@ -55,7 +55,7 @@ class ImplicitOrderingsTest {
   }
 
   @Test
-  void whatMigratesWaitsForTheStartOfWhatItsOwnStartWaitsFor() {
+  void migrationWaitsForSamePredecessorsAsStart() {
     String resources = primitive("A") + primitive("B", "allow-migrate", "true");
     String constraints =
         "<rsc_order id='o' first='A' then='B' kind='Optional'/>" + MOVE_AWAY.formatted("B");
@@ -64,7 +64,7 @@ class ImplicitOrderingsTest {
   }
 
   @Test
-  void whatIsKeptApartComesOnceTheOtherHasLeft() {
+  void onlyMandatoryAntiColocationDelaysStartUntilOtherStops() {
     String apart = "<rsc_colocation id='c' rsc='B' with-rsc='A' score='%s'/>";
     String places =
         MOVE_AWAY.formatted("A") + "<rsc_location id='m' rsc='B' node='node1' score='INFINITY'/>";

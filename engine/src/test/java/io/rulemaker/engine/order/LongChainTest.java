@@ -9,13 +9,15 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A change that spreads along a long chain of orderings needs no deep stack. */
+/**
+ * Verifies that propagating a change along a long chain of orderings does not need a deep stack.
+ */
 class LongChainTest {
   private static final int LENGTH = 2000;
   private static final long SMALL_STACK_BYTES = 512 << 10;
 
   @Test
-  void theEndOfALongChainKnowsThatItsBeginCannotStart() throws InterruptedException {
+  void propagatesUnrunnableStartAlongLongChainOnSmallStack() throws InterruptedException {
     AtomicReference<Decided> decided = new AtomicReference<>();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     Thread thread = new Thread(null, () -> decided.set(chain()), "chain", SMALL_STACK_BYTES);

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What orderings do to actions: OG-4 to OG-9, OG-18, OG-28, OG-32, OG-33. */
+/** Tests the effects of orderings on actions (OG-4 to OG-9, OG-18, OG-28, OG-32, OG-33). */
 class OrderingEffectsTest {
   private static final String A_THEN_B = "<rsc_order id='o' first='A' then='B'/>";
 
@@ -17,14 +17,14 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void whatCannotStartBlocksWhatComesAfter() {
+  void unrunnableStartBlocksDependentStart() {
     Decided decided = Decided.of(stoppedA(), A_THEN_B, "-A", "-B");
     assertEquals(List.of(), decided.graph());
     assertEquals("unrunnable A start", decided.action("B_start_0").reason());
   }
 
   @Test
-  void anOptionalOrderingBlocksNothing() {
+  void optionalOrderingDoesNotBlockDependent() {
     Decided decided =
         Decided.of(
             stoppedA(), "<rsc_order id='o' first='A' then='B' kind='Optional'/>", "-A", "-B");
@@ -32,14 +32,14 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void aDependentStopsBeforeWhatItDependsOn() {
+  void stopsDependentBeforeItsDependency() {
     Decided decided = Decided.of(stoppedA(), A_THEN_B, "A", "B");
     assertEquals(List.of("A_stop_0", "B_stop_0"), decided.graph());
     assertEquals(List.of("B_stop_0"), decided.inputs("A_stop_0"));
   }
 
   @Test
-  void withoutSymmetryTheDependentKeepsRunning() {
+  void keepsDependentRunningWithAsymmetricOrdering() {
     Decided decided =
         Decided.of(
             stoppedA(), "<rsc_order id='o' first='A' then='B' symmetrical='false'/>", "A", "B");
@@ -47,7 +47,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void whatMovesRestartsItsDependent() {
+  void restartsDependentWhenDependencyMoves() {
     String away =
         "<rsc_location id='l' rsc='A' node='node1' score='-INFINITY'/>"
             + "<rsc_location id='m' rsc='B' node='node1' score='INFINITY'/>";
@@ -61,7 +61,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void serializedActionsOnlyWaitForEachOther() {
+  void serializeOrderingMakesOneStartWaitForOther() {
     Decided decided =
         Decided.of(
             primitive("A") + primitive("B"),
@@ -72,7 +72,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void ofASetThatNeedsOneMemberAnyOneSuffices() {
+  void requireAnySetNeedsOnlyOneRunnableMember() {
     String set =
         "<rsc_order id='o'><resource_set id='s' require-all='false' sequential='false'>"
             + "<resource_ref id='A'/><resource_ref id='C'/></resource_set>"
@@ -87,7 +87,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void whatIsBeforeAGroupWaitsOnlyForItsBeginToCount() {
+  void requireAnySetWaitsForGroupStartNotCompletion() {
     String set =
         "<rsc_order id='o'><resource_set id='s' require-all='false' sequential='false'>"
             + "<resource_ref id='g'/></resource_set>"
@@ -98,7 +98,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void aResourceAfterAGroupWaitsForItsCompletion() {
+  void resourceOrderedAfterGroupWaitsForGroupCompletion() {
     String group = "<group id='g'>" + primitive("A") + primitive("C") + "</group>";
     Decided decided =
         Decided.of(
@@ -108,7 +108,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void anOrderingOfAResourceBeforeItselfIsRefusedInWords() {
+  void reportsAndIgnoresOrderingOfResourceBeforeItself() {
     Decided decided = Decided.of(primitive("A"), "<rsc_order id='o' first='A' then='A'/>", "-A");
     assertEquals(List.of("A_start_0"), decided.graph());
     assertTrue(
@@ -117,7 +117,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void anUnknownResourceVoidsItsOrderingWithAWord() {
+  void reportsAndIgnoresOrderingWithUnknownResource() {
     Decided decided =
         Decided.of(primitive("B"), "<rsc_order id='o' first='missing' then='B'/>", "-B");
     assertEquals(List.of("B_start_0"), decided.graph());
@@ -125,7 +125,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void onlyTheDependentMigratesIfTheOtherCannot() {
+  void doesNotMigrateDependentIfDependencyCannotMigrate() {
     String away =
         "<rsc_location id='l' rsc='A' node='node1' score='-INFINITY'/>"
             + "<rsc_location id='m' rsc='B' node='node1' score='-INFINITY'/>";

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.engine.Steps;
 import org.junit.jupiter.api.Test;
 
-/** What waits for what, and what an ordering makes others do (chapter 07 of the specification). */
+/**
+ * Tests the action sequences that orderings produce and the actions that they force (specification
+ * chapter 07).
+ */
 class OrderingStepsTest {
   private static final String BOTH = "primitive db Dummy\nprimitive web Dummy\n";
   private static final String DB_MOVES = "location away db -inf: a\n";
@@ -17,21 +20,21 @@ class OrderingStepsTest {
   }
 
   @Test
-  void aMandatoryOrderingHoldsInReverseForStops() {
+  void mandatoryOrderingAppliesInReverseToStops() {
     String ordered = BOTH + "order o Mandatory: db web\n";
     assertSteps("start db on a\nstart web on b\n", ordered);
     assertSteps("stop web on b\nstop db on a\n", ordered + ALL_STOP, "db on a", "web on b");
   }
 
   @Test
-  void unlessItIsNotSymmetrical() {
+  void asymmetricOrderingDoesNotOrderStops() {
     String oneWay = BOTH + "order o Mandatory: db web symmetrical=false\n";
     assertSteps("start db on a\nstart web on b\n", oneWay);
     assertSteps("stop db on a, stop web on b\n", oneWay + ALL_STOP, "db on a", "web on b");
   }
 
   @Test
-  void whatComesAfterRestartsWithWhatComesFirst() {
+  void restartsDependentWhenDependencyMoves() {
     assertSteps(
         """
         stop web on b
@@ -45,14 +48,14 @@ class OrderingStepsTest {
   }
 
   @Test
-  void anOptionalOrderingOnlySortsWhatHappensAnyway() {
+  void optionalOrderingOnlyOrdersActionsAlreadyScheduled() {
     String optional = BOTH + "order o Optional: db web\n";
     assertSteps("start db on a\nstart web on b\n", optional);
     assertSteps("stop db on a\nstart db on b\n", optional + DB_MOVES, "db on a", "web on b");
   }
 
   @Test
-  void whatComesAfterDoesNotRunWithoutWhatComesFirst() {
+  void mandatoryDependentDoesNotRunWithoutDependency() {
     String stopped = "primitive db Dummy meta target-role=Stopped\nprimitive web Dummy\n";
     assertSteps("", stopped + "order o Mandatory: db web\n");
     assertSteps(
@@ -64,12 +67,12 @@ class OrderingStepsTest {
   }
 
   @Test
-  void serializedActionsDoNotHappenAtOnce() {
+  void serializedActionsDoNotRunConcurrently() {
     assertSteps("start db on a\nstart web on b\n", BOTH + "order o Serialize: db web\n");
   }
 
   @Test
-  void theMembersOfASetInParenthesesStartTogether() {
+  void startsMembersOfParenthesizedSetConcurrently() {
     assertSteps(
         """
         start db on a
@@ -80,7 +83,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void allOfASetIsNeededOrAnyOfIt() {
+  void parenthesizedSetRequiresAllMembersAndBracketedSetAny() {
     String one =
         "primitive x Dummy meta target-role=Stopped\nprimitive y Dummy\nprimitive web Dummy\n";
     assertSteps("start y on a\n", one + "order o Mandatory: ( x y ) web\n");
@@ -88,7 +91,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void inAGroupWhatFollowsAFailedMemberRestartsWithIt() {
+  void restartsGroupMembersAfterFailedMember() {
     assertSteps(
         """
         stop web on a
@@ -103,7 +106,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void interleavedInstancesWaitForTheirNeighboursOnly() {
+  void interleavedInstancesDependOnlyOnInstanceOnSameNode() {
     String clones =
         BOTH + "clone dbs db\nclone webs web meta interleave=%s\norder o Mandatory: dbs webs\n";
     assertSteps("start db on b\nstart web on b\n", clones.formatted("true"), "db on a", "web on a");
@@ -115,7 +118,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void anOrderingCanNameOtherActions() {
+  void supportsOrderingsOnPromoteAndStopActions() {
     assertSteps(
         """
         start db on a, start db on b

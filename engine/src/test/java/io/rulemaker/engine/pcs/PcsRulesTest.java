@@ -14,7 +14,10 @@ import io.rulemaker.engine.text.ClusterReader.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Defaults and constraints with rules; what pcs 0.11.5 stores was the model. */
+/**
+ * Tests defaults and constraints that have rules. The expected results are modeled on what pcs
+ * 0.11.5 stores.
+ */
 class PcsRulesTest {
   private static final String DEFAULTS =
       """
@@ -35,7 +38,7 @@ class PcsRulesTest {
   }
 
   @Test
-  void anUpdateOfASetChangesOnlyWhatItNames() throws CibException, EditException {
+  void updatesOnlyNamedAttributesOfDefaultsSet() throws CibException, EditException {
     String two = after("resource defaults set update S meta priority=2");
     assertTrue(two.contains("<rsc_expression class=\"ocf\" type=\"Dummy\""), two);
     assertTrue(two.contains("name=\"priority\" value=\"2\""), two);
@@ -46,7 +49,7 @@ class PcsRulesTest {
   }
 
   @Test
-  void onlySetsOfTheseDefaultsAreFound() {
+  void rejectsUnknownOrDuplicateDefaultsSetId() {
     for (String command :
         List.of(
             "resource op defaults set update S meta timeout=2s",
@@ -59,7 +62,7 @@ class PcsRulesTest {
   }
 
   @Test
-  void parenthesesNeedNoBlanks() throws CibException, EditException {
+  void acceptsParenthesesWithoutSurroundingSpaces() throws CibException, EditException {
     String rule = "rule inf: #uname eq n1 or #uname eq n2";
     for (String typed :
         List.of("(#uname eq n1 or #uname eq n2)", "( #uname eq n1 or (#uname eq n2) )")) {
@@ -69,7 +72,7 @@ class PcsRulesTest {
   }
 
   @Test
-  void printedDefaultsKeepTheirRule() throws CibException {
+  void preservesRuleWhenParsingPrintedDefaults() throws CibException {
     String printed =
         """
         Resources Defaults:

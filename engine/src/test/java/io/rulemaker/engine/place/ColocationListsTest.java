@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-27 to PL-29. */
+/** Tests the colocation lists (PL-27 to PL-29). */
 class ColocationListsTest {
   private static String ids(List<Colocation> colocations) {
     return colocations.stream().map(Colocation::id).collect(Collectors.joining(" "));
@@ -31,7 +31,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void moreImportantPrimariesComeFirst() {
+  void sortsMoreImportantPrimariesFirst() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(
@@ -58,7 +58,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void ofEqualOnesTheNewestComesFirst() {
+  void sortsNewestOfEqualColocationsFirst() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(primitive("A"), primitive("B"))
@@ -71,7 +71,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void theFirstMemberIsDependentAndTheLastPrimaryForTheGroup() {
+  void usesFirstGroupMemberAsDependentAndLastAsPrimary() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2", "m3"), primitive("X"), primitive("Y"))
@@ -86,7 +86,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void whatIsConfiguredForAnotherMemberReachesTheRepresentative() {
+  void representativeMemberInheritsColocationsOfOtherMembers() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"))
@@ -100,7 +100,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void aMemberBehindAnUnmanagedOneTakesOverWhatBindsTheGroup() {
+  void memberAfterUnmanagedOneInheritsMandatoryGroupColocations() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(
@@ -117,7 +117,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void aListAppendedToAnotherEntersOnlyItsFirst() {
+  void appendingListRepeatsOnlyItsFirstColocation() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))

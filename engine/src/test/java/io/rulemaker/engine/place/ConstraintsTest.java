@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Specification PL-7, PL-8, PL-22 to PL-25, T-2. */
+/**
+ * Tests the parsing of location, colocation and ticket constraints (PL-7, PL-8, PL-22 to PL-25,
+ * T-2).
+ */
 class ConstraintsTest {
   private static PlacementRun abcd() {
     return new PlacementRun(2)
@@ -49,13 +52,13 @@ class ConstraintsTest {
   }
 
   @Test
-  void eachMemberOfASetFollowsTheOneBeforeIt() {
+  void colocatesEachSetMemberWithItsPredecessor() {
     PlacementRun run = abcd().constraints(colocation(5, set("s", "", "A", "B", "C"))).run();
     assertEquals("BA5 CB5", pairs(run));
   }
 
   @Test
-  void noPatternHoldsUpADecision() {
+  void pathologicalPatternDoesNotStallScheduler() {
     for (String pattern : List.of("(.*a){25}c", ".?".repeat(300))) {
       String constraint =
           "<rsc_location id='l' rsc-pattern='" + pattern + "' score='1' node='node1'/>";
@@ -66,13 +69,13 @@ class ConstraintsTest {
   }
 
   @Test
-  void membersThatKeepApartAvoidAllEarlierOnes() {
+  void antiColocatesSetMemberWithAllEarlierMembers() {
     PlacementRun run = abcd().constraints(colocation(-5, set("s", "", "A", "B", "C"))).run();
     assertEquals("BA-5 CA-5 CB-5", pairs(run));
   }
 
   @Test
-  void aSetMayHaveAScoreOfItsOwn() {
+  void setScoreOverridesConstraintScoreWithinSet() {
     PlacementRun run =
         abcd()
             .constraints(colocation(5, set("s", "score='7'", "A", "B"), set("t", "", "C", "D")))
@@ -81,7 +84,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void membersThatAreNotSequentialAreAllBound() {
+  void colocatesAllPairsBetweenNonSequentialSets() {
     PlacementRun run =
         abcd()
             .constraints(
@@ -94,14 +97,14 @@ class ConstraintsTest {
   }
 
   @Test
-  void theDeprecatedOrderingTurnsASetAround() {
+  void deprecatedOrderingAttributeReversesSet() {
     PlacementRun run =
         abcd().constraints(colocation(5, set("s", "ordering='listed'", "A", "B", "C"))).run();
     assertEquals("AB5 BC5", pairs(run));
   }
 
   @Test
-  void withoutScoreThereIsNoColocation() {
+  void ignoresColocationWithZeroScoreOrUnknownResource() {
     PlacementRun run =
         abcd()
             .constraints("<rsc_colocation id='c' rsc='A' with-rsc='B'/>")
@@ -113,7 +116,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void theRoleStartedNarrowsNoColocationAndAWrongOneVoidsIt() {
+  void treatsStartedAsAnyRoleAndIgnoresColocationWithInvalidRole() {
     for (String[] role :
         new String[][] {{"Started", "UNKNOWN"}, {"Promoted", "PROMOTED"}, {"x", ""}}) {
       String constraint =
@@ -130,7 +133,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void aPatternSpeaksOfTopLevelResourcesAndLendsItsMatches() {
+  void appliesLocationToResourcesSelectedByPattern() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("web-1"), primitive("db"), primitive("web-2"))
@@ -146,7 +149,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void aRuleMayTakeItsScoreFromAnAttribute() {
+  void readsRuleScoreFromNodeAttribute() {
     PlacementRun run =
         new PlacementRun(3)
             .resources(primitive("A"))
@@ -164,7 +167,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void mistakesAreProblemsAndHaveNoEffect() {
+  void reportsAndIgnoresInvalidLocationConstraints() {
     PlacementRun run =
         abcd()
             .location("A", 7, 5)
@@ -179,7 +182,7 @@ class ConstraintsTest {
   }
 
   @Test
-  void withoutItsTicketNothingRuns() {
+  void bansResourceWhoseTicketIsNotGranted() {
     PlacementRun run =
         abcd().constraints("<rsc_ticket id='t' ticket='T' rsc='A' loss-policy='stop'/>").run();
     assertEquals("-INFINITY -INFINITY", run.scores("A"));
@@ -196,8 +199,7 @@ class ConstraintsTest {
     "typo, '', -INFINITY",
     "typo, Promoted, 0"
   })
-  void theLossOfATicketStopsOrDemotesWithoutAUsablePolicy(
-      String policy, String role, String score) {
+  void appliesTicketLossPolicyAndFallsBackToStopOrDemote(String policy, String role, String score) {
     PlacementRun run =
         abcd()
             .constraints(

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-17, PL-26, BR-28, BR-29. */
+/** Tests implicit colocations and bans (PL-17, PL-26, BR-28, BR-29). */
 class ImplicitColocationsTest {
   private static final String REMOTE =
       "<primitive id='far' class='ocf' provider='pacemaker' type='remote'/>";
@@ -19,7 +19,7 @@ class ImplicitColocationsTest {
         .collect(Collectors.joining(" "));
   }
 
-  /** On which of the nodes a resource may run. */
+  /** Returns the names of the nodes on which a resource is allowed to run. */
   private static String allowed(PlacementRun run, String resource) {
     return run.cluster.nodes.stream()
         .filter(node -> run.cluster.resource(resource).placement.allowed().scoreOrBanned(node) >= 0)
@@ -28,7 +28,7 @@ class ImplicitColocationsTest {
   }
 
   @Test
-  void membersOfAGroupRunWithTheOneBeforeThem() {
+  void colocatesGroupMemberWithItsPredecessor() {
     String members = primitive("A") + primitive("B") + primitive("C");
     PlacementRun run = new PlacementRun(1).resources("<group id='g'>" + members + "</group>").run();
     assertEquals("BA CB", implied(run));
@@ -51,7 +51,7 @@ class ImplicitColocationsTest {
   }
 
   @Test
-  void theHostOfAGuestRunsOnAClusterNodeWithTheConnectionAndNothingElseRunsThere() {
+  void keepsVmWithConnectionOnClusterNodeAndItsResourcesOnGuest() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(
@@ -65,7 +65,7 @@ class ImplicitColocationsTest {
   }
 
   @Test
-  void whatAnotherResourceLaunchesRunsWithIt() {
+  void colocatesLaunchedResourceWithLauncher() {
     PlacementRun run =
         new PlacementRun(2).resources(primitive("A"), primitive("B", "container", "A")).run();
     assertEquals("BA", implied(run));

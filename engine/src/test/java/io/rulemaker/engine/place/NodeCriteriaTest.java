@@ -8,7 +8,7 @@ import io.rulemaker.engine.model.Node;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-9 to PL-16, K-2 to K-4. */
+/** Tests node criteria and shutdown locks (PL-9 to PL-16, K-2 to K-4). */
 class NodeCriteriaTest {
   private static String exclusive(String resource, int node) {
     return "<rsc_location id='x' rsc='"
@@ -19,14 +19,14 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void whatIsDiscoveredExclusivelyRunsNowhereElse() {
+  void exclusiveDiscoveryBansOtherNodes() {
     PlacementRun run =
         new PlacementRun(2).resources(primitive("A")).constraints(exclusive("A", 2)).run();
     assertEquals("-INFINITY 5", run.scores("A"));
   }
 
   @Test
-  void anExclusiveRuleWithoutNodesLeavesNone() {
+  void exclusiveRuleMatchingNoNodeBansAllNodes() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"))
@@ -39,7 +39,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void anExclusiveMemberOfAGroupIsNotRestricted() {
+  void exclusiveDiscoveryRestrictsGroupButNotSingleMember() {
     PlacementRun run =
         new PlacementRun(2)
             .resources("<group id='g'>" + primitive("A") + "</group>")
@@ -55,7 +55,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void theLocationOfAGroupReachesItsLaterMembersAsZero() {
+  void appliesGroupLocationToLaterMembersWithScoreZero() {
     PlacementRun run =
         new PlacementRun(2)
             .option("symmetric-cluster", "false")
@@ -68,7 +68,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void inAnOptInClusterStickinessNeedsAnEnabledNode() {
+  void appliesStickinessOnlyToEnabledNodesInOptInCluster() {
     PlacementRun run =
         new PlacementRun(2)
             .option("symmetric-cluster", "false")
@@ -83,7 +83,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void failuresBanUpToTheThreshold() {
+  void bansNodeWhenFailCountReachesMigrationThreshold() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(
@@ -105,7 +105,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void badHealthIsToleratedByThoseThatSaySo() {
+  void allowUnhealthyNodesIgnoresNegativeHealthScore() {
     PlacementRun run =
         new PlacementRun(2)
             .option("node-health-strategy", "custom")
@@ -121,7 +121,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void aResourceWaitsForTheNodeThatShutsDownUnderIt() {
+  void locksResourceToNodeThatIsShuttingDown() {
     PlacementRun run =
         new PlacementRun(2)
             .option("shutdown-lock", "true")

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Placement tells why. */
+/** Tests that placement records the reasons for its decisions. */
 class PlacementRecorderTest {
   private final List<String> told = new ArrayList<>();
 
@@ -54,7 +54,7 @@ class PlacementRecorderTest {
   }
 
   @Test
-  void eachContributionHasItsSource() {
+  void recordsSourceOfEachScoreContribution() {
     run(
         new PlacementRun(2)
             .resources(primitive("A", "resource-stickiness", "4"), primitive("B"))
@@ -72,7 +72,7 @@ class PlacementRecorderTest {
   }
 
   @Test
-  void theComparisonThatDecidedIsNamed() {
+  void recordsDecidingCriterion() {
     run(
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"), primitive("C"))
@@ -86,7 +86,7 @@ class PlacementRecorderTest {
   }
 
   @Test
-  void whatIsSetAsideIsTold() {
+  void recordsSkippedColocation() {
     run(new PlacementRun(1).resources(primitive("A"), primitive("B")).colocation("B", "A", -5));
     assertTold("B without B-A", "B on node1 over null ONLY_NODE");
   }

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Places the resources of a small cluster written as CIB text, for tests: nodes are online members
- * called node1, node2, …, fencing is off.
+ * A test fixture that runs placement on a small cluster defined as CIB XML. The nodes are online
+ * members named node1, node2, …, and fencing is disabled.
  */
 final class PlacementRun {
   private final int nodes;
@@ -46,7 +46,7 @@ final class PlacementRun {
     return this;
   }
 
-  /** Resources as XML; {@link #primitive} makes that of a primitive. */
+  /** Adds resources given as XML. Use {@link #primitive} to generate the XML of a primitive. */
   PlacementRun resources(String... xml) {
     for (String resource : xml) {
       resources.append(resource);
@@ -61,7 +61,7 @@ final class PlacementRun {
     return this;
   }
 
-  /** A location constraint for one node. */
+  /** Adds a location constraint for one node. */
   PlacementRun location(String resource, int node, Object score) {
     return constraints(
         "<rsc_location id='loc-"
@@ -77,7 +77,7 @@ final class PlacementRun {
             + "'/>");
   }
 
-  /** A colocation with id {@code dependent-primary}. */
+  /** Adds a colocation with the id {@code dependent-primary}. */
   PlacementRun colocation(String dependent, String primary, Object score) {
     return constraints(
         "<rsc_colocation id='"
@@ -93,7 +93,7 @@ final class PlacementRun {
             + "'/>");
   }
 
-  /** History: resources that run on a node. */
+  /** Adds operation history that shows the resources as running on a node. */
   PlacementRun running(int node, String... ids) {
     for (String id : ids) {
       histories
@@ -123,7 +123,7 @@ final class PlacementRun {
     return this;
   }
 
-  /** Something to be done to the observed cluster before constraints are read. */
+  /** Sets a callback that modifies the observed cluster before constraints are read. */
   PlacementRun before(Consumer<Cluster> change) {
     beforeDecision = change;
     return this;
@@ -157,7 +157,7 @@ final class PlacementRun {
     return "<nvpair id='" + id + "' name='" + name + "' value='" + value + "'/>";
   }
 
-  /** Places everything. */
+  /** Runs placement for all resources. */
   PlacementRun run() {
     cluster =
         new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(cib(), 1000), recorder);
@@ -211,7 +211,7 @@ final class PlacementRun {
     };
   }
 
-  /** The scores of a resource's lines of a phase, in order, separated by blanks. */
+  /** Returns the scores reported for a resource in a phase, in order and separated by spaces. */
   String scores(String phase, String resource) {
     String prefix = phase + " " + resource + " ";
     return lines.stream()
@@ -220,12 +220,12 @@ final class PlacementRun {
         .collect(Collectors.joining(" "));
   }
 
-  /** The scores with which a primitive was assigned. */
+  /** Returns the node scores of a primitive at the time of its assignment. */
   String scores(String primitive) {
     return scores(ScoreTables.PRIMITIVE, primitive);
   }
 
-  /** The name of the node that a primitive was assigned to; empty for none. */
+  /** Returns the name of the node assigned to a primitive, or an empty string if there is none. */
   String place(String id) {
     Node node = cluster.resource(id).placement.assigned();
     return node == null ? "" : node.name;

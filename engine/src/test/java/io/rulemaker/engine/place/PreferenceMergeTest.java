@@ -9,10 +9,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
-/** Specification PL-35 to PL-38, CL-15. */
+/** Tests the merging of colocated resources' preferences (PL-35 to PL-38, CL-15). */
 class PreferenceMergeTest {
   @Test
-  void aMandatoryDependentsBanIsThePrimarysToo() {
+  void primaryInheritsBanOfMandatoryDependent() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"))
@@ -23,7 +23,7 @@ class PreferenceMergeTest {
   }
 
   @Test
-  void aDependentThatWouldLeaveNoNodeIsNotHeard() {
+  void ignoresDependentThatWouldLeaveNoUsableNode() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"))
@@ -36,7 +36,7 @@ class PreferenceMergeTest {
   }
 
   @Test
-  void aDependentWithoutInfluenceIsHeardOnlyWhileThePrimaryIsInactive() {
+  void dependentWithoutInfluenceAffectsOnlyInactivePrimary() {
     String optional = primitive("B", "critical", "false");
     PlacementRun inactive =
         new PlacementRun(2)
@@ -56,7 +56,7 @@ class PreferenceMergeTest {
   }
 
   @Test
-  void preferencesTravelAlongChains() {
+  void propagatesPreferencesAlongColocationChain() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"), primitive("C"))
@@ -68,7 +68,7 @@ class PreferenceMergeTest {
   }
 
   @Test
-  void aCloneIsNeverRepelledBelowZero() {
+  void antiColocatedDependentNeverMakesCloneScoreNegative() {
     PlacementRun run =
         new PlacementRun(2)
             .resources("<clone id='c'>" + primitive("p") + "</clone>", primitive("X"))
@@ -88,7 +88,7 @@ class PreferenceMergeTest {
   }
 
   @Test
-  void entangledColocationsAreDecidedInTime() {
+  void schedulesDenseColocationGraphWithinTimeLimit() {
     PlacementRun run = new PlacementRun(3);
     StringBuilder set = new StringBuilder("<rsc_colocation id='c' score='-1'>");
     set.append("<resource_set id='s'>");

@@ -12,7 +12,7 @@ import io.rulemaker.rules.fact.Quorum;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a user's policies conclude is carried out like what is built in. */
+/** Tests that conclusions of user policies are applied like those of built-in rules. */
 class UserPolicyDemandsTest {
   private static final String HEAD =
       "package site;\n"
@@ -42,7 +42,7 @@ class UserPolicyDemandsTest {
   }
 
   @Test
-  void scoresBansAndColocationsAreObeyed() throws Exception {
+  void appliesScoresBansAndColocationsFromUserPolicy() throws Exception {
     PlacementRun run =
         run(
             "new LocationScore( \"A\", \"node2\", 10, \"site\" )",
@@ -54,7 +54,7 @@ class UserPolicyDemandsTest {
   }
 
   @Test
-  void whatDoesNotExistIsAProblemAndNothingElse() throws Exception {
+  void reportsAndIgnoresUnknownResourcesAndNodes() throws Exception {
     PlacementRun run =
         run(
             "new LocationScore( \"nobody\", \"node2\", 10, \"site\" )",

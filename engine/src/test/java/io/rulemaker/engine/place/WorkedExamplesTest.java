@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/** The worked examples of the specification: chapter 03 §12, chapter 04. */
+/** Tests the worked examples in the specification (chapter 03 §12 and chapter 04). */
 class WorkedExamplesTest {
   @Test
-  void theStickinessOfAGroupIsTheSumOfItsMembers() {
+  void groupStickinessIsSumOfMemberStickiness() {
     String[] sticky = {"resource-stickiness", "100"};
     PlacementRun run =
         new PlacementRun(2)
@@ -32,7 +32,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void aTinyDislikeAddsOneWithTheSignOfTheFactor() {
+  void scoreRoundedToZeroBecomesOneWithSignOfFactor() {
     PlacementRun weak =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"))
@@ -53,7 +53,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void aDependentWithOnePlaceLeftDrivesAnAntiColocatedPrimaryAway() {
+  void dependentWithOneUsableNodeDisplacesAntiColocatedPrimary() {
     PlacementRun some =
         new PlacementRun(3)
             .resources(primitive("A"), primitive("B"))
@@ -74,7 +74,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void aPrimaryWithoutNodeRepelsUnlessNoNodeWouldRemain() {
+  void unassignedPrimaryLowersScoresUnlessNoNodeWouldRemain() {
     String stopped = primitive("A", "target-role", "Stopped");
     PlacementRun strong =
         new PlacementRun(2)
@@ -96,7 +96,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void atScoreZeroFewerResourcesCountMoreThanHabit() {
+  void prefersFewerResourcesOverCurrentNodeAtScoreZero() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"), primitive("C"))
@@ -114,7 +114,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void capacityCountsWhatMustShareTheNode() {
+  void capacityCheckIncludesColocatedResources() {
     PlacementRun fits = capacityExample(new String[] {"cpu", "4"}, new String[] {"cpu", "3"});
     assertEquals("0 50", fits.scores("A"));
     assertEquals("node1", fits.place("A"));
@@ -145,7 +145,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void anInstanceStaysIfOthersRemainToServeWhatItPrefers() {
+  void instanceStaysIfOtherInstancesCanFillPreferredNodes() {
     String two = clone("c", primitive("a"), "clone-max", "2");
     PlacementRun moves =
         new PlacementRun(3)
@@ -165,7 +165,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void aFiniteColocationWithACloneCountsEveryInstance() {
+  void optionalColocationWithCloneAppliesToEveryInstance() {
     String three = clone("b", primitive("b1"), "clone-max", "3", "clone-node-max", "1");
     PlacementRun together =
         new PlacementRun(3)
@@ -184,7 +184,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void whoWantsThePromotedInstanceCountsTwice() {
+  void countsPreferenceOfPromotedRoleDependentTwice() {
     PlacementRun run =
         new PlacementRun(3)
             .resources(clone("m", primitive("p"), "promotable", "true"), primitive("X"))

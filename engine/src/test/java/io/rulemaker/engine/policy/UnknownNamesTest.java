@@ -17,7 +17,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rules may conclude something about unknown nodes or resources, which only shows in a cluster. */
+/**
+ * Tests rules that refer to unknown nodes or resources, which can only be detected against a
+ * cluster.
+ */
 class UnknownNamesTest {
   private static final String CIB =
       """
@@ -48,7 +51,7 @@ class UnknownNamesTest {
         "NodeBan( \"nosuch\", \"n1\", \"t\" )",
         "NodeBan( $r, \"nosuch\", \"t\" )"
       })
-  void areIgnoredAndToldWithTheRule(String demand) throws Exception {
+  void ignoresUnknownNameAndReportsRule(String demand) throws Exception {
     String rule =
         """
         import io.rulemaker.rules.fact.*;

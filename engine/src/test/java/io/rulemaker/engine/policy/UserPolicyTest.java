@@ -22,7 +22,10 @@ import io.rulemaker.rules.UserPolicies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Operators' policies can demand what built-in ones conclude; explanations name the rule. */
+/**
+ * Tests that user policies can draw the same conclusions as built-in ones, and that explanations
+ * name the rule.
+ */
 class UserPolicyTest {
   private static final String CIB =
       """
@@ -102,27 +105,27 @@ class UserPolicyTest {
   }
 
   @Test
-  void aPreferenceAttracts() throws Exception {
+  void locationScoreAttractsResource() throws Exception {
     assertEquals("n1", nodeOf(decide(CIB, "", new PlacementReasons()), "a"));
     String prefer = rule("new LocationScore( \"a\", \"n2\", 10, \"site\" )");
     assertEquals("n2", nodeOf(decide(CIB, prefer, new PlacementReasons()), "a"));
   }
 
   @Test
-  void aVetoRepels() throws Exception {
+  void nodeBanExcludesNode() throws Exception {
     String veto = rule("new NodeBan( \"a\", \"n1\", \"site\" )");
     assertEquals("n2", nodeOf(decide(CIB, veto, new PlacementReasons()), "a"));
   }
 
   @Test
-  void aColocationJoins() throws Exception {
+  void colocationPlacesResourcesTogether() throws Exception {
     assertEquals("n2", nodeOf(decide(CIB, "", new PlacementReasons()), "b"));
     String together = rule("new ColocationPreference( \"b\", \"a\", 1000000, \"site\" )");
     assertEquals("n1", nodeOf(decide(CIB, together, new PlacementReasons()), "b"));
   }
 
   @Test
-  void anOrderingHoldsBack() throws Exception {
+  void orderDemandMakesStartWait() throws Exception {
     Decision decision =
         decide(CIB, rule("new OrderDemand( \"b\", \"a\" )"), new PlacementReasons());
     Action start = start(decision, "a");
@@ -140,7 +143,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void aFailureIsReadAsDemanded() throws Exception {
+  void onFailDemandOverridesFailureHandling() throws Exception {
     String failed = CIB.replace("HISTORY", FAILED_MONITOR);
     assertTrue(decide(failed, "", new PlacementReasons()).cluster().resource("a").hasFailed());
     String ignore = rule("new OnFailDemand( \"a\", \"monitor\", \"ignore\" )");
@@ -150,20 +153,20 @@ class UserPolicyTest {
   }
 
   @Test
-  void aFailureLimitReplacesTheThreshold() throws Exception {
+  void failureLimitOverridesMigrationThreshold() throws Exception {
     Decision decision = decide(CIB, rule("new FailureLimit( \"a\", 2 )"), new PlacementReasons());
     assertEquals(2, decision.cluster().migrationThreshold(decision.cluster().resource("a")));
   }
 
   @Test
-  void aCapacityDemandCounts() throws Exception {
+  void capacityDemandAffectsPlacement() throws Exception {
     String cib = CIB.replace("PLACEMENT", "utilization");
     String demand = rule("new CapacityDemand( \"a\", \"memory\", 4 )");
     assertEquals("n2", nodeOf(decide(cib, demand, new PlacementReasons()), "a"));
   }
 
   @Test
-  void fencingIsDemandedAndHeld() throws Exception {
+  void fencingDemandFencesNodeUnlessHeld() throws Exception {
     String cib = CIB.replace("FENCING", "true");
     String demand = rule("new FencingDemand( \"n2\", \"smoke\" )");
     Decision fenced = decide(cib, demand, new PlacementReasons());
@@ -174,7 +177,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void aDemandToFenceWithoutFencingIsSaidToBeInVain() throws Exception {
+  void warnsAboutFencingDemandWhenFencingIsDisabled() throws Exception {
     Decision decision =
         decide(
             CIB.replace("FENCING", "false"),
@@ -190,7 +193,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void theQuorumPolicyIsReplaced() throws Exception {
+  void quorumDemandOverridesNoQuorumPolicy() throws Exception {
     String cib = CIB.replace("have-quorum=\"1\"", "have-quorum=\"0\"");
     assertTrue(!start(decide(cib, "", new PlacementReasons()), "a").runnable());
     String ignore = rule("new QuorumDemand( \"ignore\" )");
@@ -211,7 +214,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void aConclusionAboutNothingIsAProblemNotACrash() throws Exception {
+  void reportsConclusionAboutUnknownNode() throws Exception {
     Decision decision =
         decide(CIB, rule("new NodeBan( \"a\", \"nowhere\", \"site\" )"), new PlacementReasons());
     assertTrue(
@@ -219,9 +222,9 @@ class UserPolicyTest {
             .anyMatch(problem -> problem.message().contains("[nowhere]")));
   }
 
-  /** 1,700,000,000 is 22:13 UTC. */
+  /** Timestamp 1,700,000,000 is 22:13 UTC. */
   @Test
-  void policiesSeeTheHourInTheTimeZoneOfTheCluster() throws Exception {
+  void policiesSeeHourInClusterTimeZone() throws Exception {
     String rule =
         """
         rule "nothing on n1 before eight" when

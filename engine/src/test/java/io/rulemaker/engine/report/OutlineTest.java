@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification SO-2. */
+/** Tests the layout of nested lists (SO-2). */
 class OutlineTest {
   @Test
-  void listsAreIndentedNotesAreNot() {
+  void indentsListItemsButNotNotes() {
     List<String> lines = new ArrayList<>();
     Outline out = new Outline(lines::add);
     out.note("note");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Specification SO-2 to SO-19, SO-46. */
+/** Tests the text status report (SO-2 to SO-19, SO-46). */
 class StatusReportTest {
   private static final String UP = "in_ccm='true' crmd='online' join='member' expected='member'";
   private static final String DUMMY = " class='ocf' provider='heartbeat' type='Dummy'";
@@ -28,7 +28,7 @@ class StatusReportTest {
       "<node_state id='1' uname='n1' " + UP + "/><node_state id='2' uname='n2' " + UP + "/>";
 
   @Test
-  void anEmptyClusterSaysSo() throws CibException {
+  void reportsNoResourcesForEmptyCluster() throws CibException {
     assertEquals(
         """
         * Node List:
@@ -41,7 +41,7 @@ class StatusReportTest {
   }
 
   @Test
-  void nodesInTroubleComeFirst() throws CibException {
+  void listsNodesInSpecialStateFirst() throws CibException {
     nodes =
         """
         <node id='10' uname='n10'/><node id='9' uname='n9'/>
@@ -64,7 +64,7 @@ class StatusReportTest {
   }
 
   @Test
-  void maintenanceAndDisabledInstancesHeadTheStatus() throws CibException {
+  void showsMaintenanceBannerAndDisabledCountInHeader() throws CibException {
     options = "<nvpair id='o2' name='maintenance-mode' value='true'/>";
     resources = primitive("a", meta("target-role", "Stopped"));
     List<String> lines = new ArrayList<>();
@@ -81,7 +81,7 @@ class StatusReportTest {
   }
 
   @Test
-  void aResourceActiveTwiceShowsItsNodesAndDescription() throws CibException {
+  void showsNodesAndDescriptionOfMultiplyActiveResource() throws CibException {
     resources = "<primitive id='a' description='the one'" + DUMMY + "/>";
     status =
         state("1", "n1", operation("n1", "start", 0, 0, 5))
@@ -91,7 +91,7 @@ class StatusReportTest {
   }
 
   @Test
-  void aPendingOperationReplacesTheRoleInACurrentStatusOnly() throws CibException {
+  void showsPendingOperationOnlyInCurrentStatus() throws CibException {
     resources = primitive("a", "");
     status = state("1", "n1", operation("n1", "start", 0, -1, 7)) + state("2", "n2", "");
     assertEquals("  * a\t(ocf:heartbeat:Dummy):\t Starting n1", lastLine(report(true)));
@@ -99,7 +99,7 @@ class StatusReportTest {
   }
 
   @Test
-  void aProbeThatFoundNoAgentIsNoFailure() throws CibException {
+  void doesNotShowNotInstalledProbeResultAsFailure() throws CibException {
     resources = "<clone id='c'>" + primitive("a", "") + "</clone>";
     status =
         state("1", "n1", operation("n1", "monitor", 0, 5, 3))
@@ -115,7 +115,7 @@ class StatusReportTest {
   }
 
   @Test
-  void groupsAndFailuresCarryTheirFlags() throws CibException {
+  void showsFlagsOfGroupAndFailedMember() throws CibException {
     resources =
         "<group id='g'>"
             + meta("is-managed", "false")
@@ -135,7 +135,7 @@ class StatusReportTest {
   }
 
   @Test
-  void failCountsAndFailuresOnRequest() throws CibException {
+  void showsFailCountsAndFailedActionsWhenRequested() throws CibException {
     resources = primitive("a", "");
     String failed =
         operation("n1", "monitor", 10_000, 1, 3)
@@ -184,7 +184,7 @@ class StatusReportTest {
                 : "<lrm_resource id='a'" + DUMMY + ">" + operations + "</lrm_resource>");
   }
 
-  /** An operation of resource "a"; the exit code -1 stands for a pending one. */
+  /** Returns a history entry for resource "a". Exit code -1 means that the operation is pending. */
   private static String operation(
       String node, String task, long intervalMs, int exitCode, int call) {
     String key =

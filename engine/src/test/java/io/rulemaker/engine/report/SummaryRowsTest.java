@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The words of the summary for changes of a resource: both tables of SO-24. */
+/** Tests the transition summary labels for resource changes (both tables of SO-24). */
 class SummaryRowsTest {
   private final Cluster cluster = Decided.of(Decided.primitive("A"), "").decision().cluster();
   private final Primitive a = new Primitive("A", null, cluster.resource("A").config);
@@ -21,10 +21,11 @@ class SummaryRowsTest {
   private final Node n2 = cluster.nodes.named("node2");
 
   /**
-   * Shows a resource on node1.
+   * Returns the summary rows for a resource on node1.
    *
-   * @param words {@code moves}, {@code failed}, {@code reloads}; and required actions, those that
-   *     cannot run with an exclamation mark. Each gives its own name as its reason.
+   * @param words the flags {@code moves}, {@code failed} and {@code reloads}, and the required
+   *     actions. An exclamation mark makes an action unrunnable. Each action has its own name as
+   *     its reason.
    */
   private String shown(Role now, Role next, String words) {
     List<String> given = List.of(words.split(" "));
@@ -71,7 +72,7 @@ class SummaryRowsTest {
     "failed start stop, Recover node1 due to stop",
     "start stop, Restart node1 due to start"
   })
-  void ofAResourceThatKeepsItsRole(String words, String expected) {
+  void labelsChangesWhenRoleStaysTheSame(String words, String expected) {
     assertEquals(expected, shown(Role.STARTED, Role.STARTED, words));
   }
 
@@ -91,7 +92,7 @@ class SummaryRowsTest {
     "STOPPED, STARTED, start, Start node1 due to start",
     "UNPROMOTED, STARTED, start, ''"
   })
-  void ofAResourceThatChangesItsRole(Role now, Role next, String words, String expected) {
+  void labelsChangesWhenRoleChanges(Role now, Role next, String words, String expected) {
     assertEquals(expected, shown(now, next, words).strip());
   }
 }

@@ -13,7 +13,7 @@ import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification F-28, F-30: what unfencing tells the node of the devices that unfence it. */
+/** Tests the device digests that an unfencing operation passes to its target (F-28, F-30). */
 class DeviceDigestsTest {
   private static final String CIB =
       """
@@ -50,7 +50,7 @@ class DeviceDigestsTest {
   }
 
   @Test
-  void anotherPasswordChangesOnlyTheDigestWithPrivateParameters() throws CibException {
+  void passwordChangeAffectsOnlyDigestWithPrivateParameters() throws CibException {
     GraphAction before = unfencing("/dev/sda", "old");
     GraphAction after = unfencing("/dev/sda", "new");
     assertNotEquals(before.meta().get("digests_all"), after.meta().get("digests_all"));
@@ -59,7 +59,7 @@ class DeviceDigestsTest {
   }
 
   @Test
-  void anotherDiskChangesBoth() throws CibException {
+  void diskChangeAffectsSecureDigest() throws CibException {
     assertNotEquals(secure(unfencing("/dev/sda", "p")), secure(unfencing("/dev/sdb", "p")));
   }
 }

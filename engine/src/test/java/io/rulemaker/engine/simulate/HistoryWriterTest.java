@@ -10,7 +10,7 @@ import io.rulemaker.engine.simulate.OperationRecord.Agent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification SO-33. */
+/** Tests the recording of operations in the history (SO-33). */
 class HistoryWriterTest {
   private static final Agent DUMMY = new Agent("db", "ocf", "heartbeat", "Dummy");
 
@@ -20,7 +20,7 @@ class HistoryWriterTest {
   private final HistoryWriter writer = new HistoryWriter(document);
 
   @Test
-  void aFirstOperationMakesTheHistory() {
+  void createsHistoryForFirstOperation() {
     assertTrue(writer.record(state, "db", operation(DUMMY, "start", 0, 0)));
     Element entry = histories().get(0).child("lrm_rsc_op");
     assertEquals("db_last_0", entry.id());
@@ -30,7 +30,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void callIdsRiseAndAnEntryOfTheSameNameIsReplaced() {
+  void incrementsCallIdAndReplacesEntryWithSameId() {
     writer.record(state, "db", operation(DUMMY, "start", 0, 0));
     writer.record(state, "db", operation(DUMMY, "monitor", 10_000, 0));
     writer.record(state, "db", operation(DUMMY, "stop", 0, 0));
@@ -42,7 +42,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void aFailureIsKeptApart() {
+  void recordsFailureInSeparateEntry() {
     writer.record(state, "db", operation(DUMMY, "start", 0, 1));
     writer.record(state, "db", operation(DUMMY, "monitor", 10_000, 1));
     assertEquals(
@@ -51,13 +51,13 @@ class HistoryWriterTest {
   }
 
   @Test
-  void aReloadIsRecordedAsAStart() {
+  void recordsReloadAsStart() {
     writer.record(state, "db", operation(DUMMY, "reload-agent", 0, 0));
     assertEquals("start", histories().get(0).child("lrm_rsc_op").get("operation"));
   }
 
   @Test
-  void duplicatedHistoriesGetAFreshCallIdInTheFirstOfThem() {
+  void writesToFirstDuplicateHistoryWithResetCallId() {
     Element resources = state.childOrNew("lrm").childOrNew("lrm_resources");
     for (int i = 0; i < 2; i++) {
       resources
@@ -71,7 +71,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void aResourceWithoutUsableAgentCannotBeRecorded() {
+  void doesNotRecordResourceWithInvalidAgent() {
     assertFalse(
         writer.record(state, "db", operation(new Agent("db", "ocf", null, "x"), "start", 0, 0)));
     assertFalse(
@@ -80,7 +80,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void aStateWithoutNameIsFoundByIdAndNamed() {
+  void findsUnnamedNodeStateByIdAndSetsName() {
     Element unnamed = cib.child("status").add(new Element("node_state").set("id", "2"));
     assertEquals(unnamed, new StatusDocument(cib).nodeState("n2", "2"));
     assertEquals("n2", unnamed.get("uname"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TimeTextTest {
   @Test
-  void datesWithAndWithoutTime() {
+  void parsesDatesWithAndWithoutTime() {
     assertEquals(epoch("2005-01-20T00:00:00Z"), TimeText.parse("2005-020"));
     assertEquals(epoch("2005-01-20T12:30:00Z"), TimeText.parse("2005-020T12:30"));
     assertEquals(epoch("2014-05-07T00:28:00Z"), TimeText.parse("2014-05-07 00:28:00"));
@@ -16,7 +16,7 @@ class TimeTextTest {
   }
 
   @Test
-  void whatIsNoTimeHasNone() {
+  void returnsNullForInvalidTime() {
     assertNull(TimeText.parse("soon"));
     assertNull(TimeText.parse("2014-05-07T25:00"));
   }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Specification AC-24 to AC-27. */
+/** Tests the detection of definition changes by digest (AC-24 to AC-27). */
 class DigestsTest {
   private static final String NONE = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
 
@@ -50,7 +50,7 @@ class DigestsTest {
   }
 
   @Test
-  void theTextIsSortedAndEscaped() {
+  void sortsAndEscapesDigestText() {
     assertEquals(NONE, digest());
     assertEquals(
         " <parameters B=\"1\" a=\"&lt;&amp;&gt;&quot;'\"/>\n",
@@ -58,13 +58,13 @@ class DigestsTest {
   }
 
   @Test
-  void anUnchangedDefinitionNeedsNothing() {
+  void requestsNoActionForUnchangedDefinition() {
     running();
     assertEquals(0, checked().actions.size());
   }
 
   @Test
-  void otherParametersRestart() {
+  void restartsWhenParametersChange() {
     running("ip", "10.0.0.1");
     Action start = Observed.action(checked(), "a_start_0");
     assertTrue(start.required());
@@ -72,26 +72,26 @@ class DigestsTest {
   }
 
   @Test
-  void aMissingDigestRestarts() {
+  void restartsWhenDigestIsMissing() {
     running().set("op-digest", null);
     assertTrue(Observed.action(checked(), "a_start_0").required());
   }
 
   @Test
-  void reloadableParametersReload() {
+  void reloadsWhenReloadableParametersChange() {
     running("ip", "10.0.0.1").set("op-restart-digest", NONE).set("op-force-restart", " state ");
     Cluster cluster = checked();
     assertTrue(Observed.action(cluster, "a_reload-agent_0").required());
   }
 
   @Test
-  void privateParametersDoNotMatter() {
+  void ignoresChangeOfPrivateParameters() {
     running("passwd", "secret").set("op-secure-params", " passwd ").set("op-secure-digest", NONE);
     assertEquals(0, checked().actions.size());
   }
 
   @Test
-  void aRecurringOperationsTimeoutIsPartOfIt() {
+  void reissuesRecurringOperationWhenTimeoutChanges() {
     Element a = observed.primitive("a");
     Observed.operation(a, "monitor", "10s", null);
     observed.record("n1", "a", "start", 0, 0).set("op-digest", NONE);
@@ -105,7 +105,7 @@ class DigestsTest {
   }
 
   @Test
-  void aRemovedRecurringOperationIsCancelled() {
+  void cancelsRemovedRecurringOperationUnlessDisabled() {
     running();
     observed.record("n1", "a", "monitor", 10_000, 0);
     Action cancel = Observed.action(checked(), "a_monitor_10000");
@@ -116,7 +116,7 @@ class DigestsTest {
   }
 
   @Test
-  void anotherAgentMeansStopAndForget() {
+  void stopsAndDeletesResourceWhenAgentChanges() {
     running();
     observed.history("n1", "a").set("type", "Other");
     Cluster cluster = checked();
@@ -126,13 +126,13 @@ class DigestsTest {
   }
 
   @Test
-  void aRemovedResourceIsForgotten() {
+  void deletesRemovedResourceFromExecutor() {
     observed.record("n1", "old", "start", 0, 0);
     assertTrue(Observed.action(checked(), "old_delete_0").required());
   }
 
   @Test
-  void versionsCompareByNumbers() {
+  void comparesFeatureSetVersionsNumerically() {
     assertTrue(FeatureSet.below("3.9.0", "3.16.0"));
     assertTrue(FeatureSet.below(null, "3.16.0"));
     assertFalse(FeatureSet.below("3.16.0", "3.16.0"));

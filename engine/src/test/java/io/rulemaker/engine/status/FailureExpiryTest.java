@@ -13,7 +13,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
 import org.junit.jupiter.api.Test;
 
-/** Specification ST-40 to ST-47. */
+/** Tests fail counts and failure expiry (ST-40 to ST-47). */
 class FailureExpiryTest {
   private final Observed observed = Observed.cluster("n1");
 
@@ -36,7 +36,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void failCountsAddUpOverOperations() {
+  void sumsFailCountsOverOperations() {
     observed.primitive("a");
     observed.attribute("n1", "fail-count-a#monitor_10000", "3");
     observed.attribute("n1", "fail-count-a#start_0", "INFINITY");
@@ -51,7 +51,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void instancesOfAnAnonymousCloneShareTheirCount() {
+  void anonymousCloneInstancesShareFailCount() {
     observed.cloneOf("a");
     observed.attribute("n1", "fail-count-a:5#start_0", "2");
     observed.attribute("n1", "fail-count-a#start_0", "3");
@@ -59,14 +59,14 @@ class FailureExpiryTest {
   }
 
   @Test
-  void aDotInANameStandsForAnyCharacter() {
+  void dotInResourceNameMatchesAnyCharacter() {
     observed.primitive("a.b");
     observed.attribute("n1", "fail-count-aXb#start_0", "2");
     assertEquals(2, count(observed.read(), "a.b", true));
   }
 
   @Test
-  void countsExpireAfterTheTimeoutOperationsAtIt() {
+  void failCountIsStillEffectiveExactlyAtFailureTimeout() {
     meta(observed.primitive("a"), "failure-timeout", "60s");
     observed.record("n1", "a", "start", 0, 0);
     failedMonitor(60);
@@ -78,7 +78,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void anExpiredFailureIsClearedAndIssuedAgain() {
+  void clearsExpiredFailureAndMarksOperationForReissue() {
     meta(observed.primitive("a"), "failure-timeout", "60s");
     observed.record("n1", "a", "start", 0, 0);
     Element failure = failedMonitor(61).set("op-digest", "any");
@@ -93,7 +93,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void aBlockedFailureNeverExpires() {
+  void blockedFailureNeverExpires() {
     Element a = observed.primitive("a");
     meta(a, "failure-timeout", "60s");
     operation(a, "monitor", "10s", "block");
@@ -107,7 +107,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void anOldProbeStillTellsTheState() {
+  void probeOlderThanFailureTimeoutStillDeterminesState() {
     meta(observed.primitive("a"), "failure-timeout", "60s");
     observed
         .record("n1", "a", "monitor", 0, 0)
@@ -116,7 +116,7 @@ class FailureExpiryTest {
   }
 
   @Test
-  void aFailureUnderOtherParametersIsForgotten() {
+  void clearsFailCountWhenParametersChangedSinceFailure() {
     observed.primitive("a");
     observed
         .record("n1", "a", "start", 0, 1)

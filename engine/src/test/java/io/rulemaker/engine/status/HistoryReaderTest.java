@@ -16,7 +16,7 @@ import io.rulemaker.engine.value.Task;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification ST-15 to ST-17, ST-26 to ST-36, ST-48 to ST-54. */
+/** Tests reading the operation history (ST-15 to ST-17, ST-26 to ST-36, ST-48 to ST-54). */
 class HistoryReaderTest {
   private final Observed observed = Observed.cluster("n1", "n2");
 
@@ -25,7 +25,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void probesTellWhereAResourceIsNot() {
+  void notRunningProbeMarksResourceKnownAndStopped() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 0, 7);
     Primitive a = read("a");
@@ -35,7 +35,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void rolesAccumulateOverNodes() {
+  void keepsHighestRoleAcrossNodes() {
     observed.primitive("a");
     observed.record("n1", "a", "start", 0, 0);
     observed.record("n2", "a", "monitor", 0, 7);
@@ -45,7 +45,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aFailedMonitorRestartsTheResource() {
+  void failedMonitorRequiresRestart() {
     operation(observed.primitive("a"), "monitor", "10s", null);
     observed.record("n1", "a", "start", 0, 0);
     observed.record("n1", "a", "monitor", 10_000, 7);
@@ -58,7 +58,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aLaterStartEndsAFailure() {
+  void laterStartClearsFailure() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 10_000, 1);
     observed.record("n1", "a", "stop", 0, 0);
@@ -67,7 +67,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aBanOutlivesALaterStart() {
+  void banPersistsAfterLaterStart() {
     operation(observed.primitive("a"), "monitor", "10s", "migrate");
     observed.record("n1", "a", "monitor", 10_000, 1);
     observed.record("n1", "a", "start", 0, 0);
@@ -78,7 +78,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void equalEntriesAreTakenInReverseDocumentOrder() {
+  void readsEqualEntriesInReverseCibOrder() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 10_000, 0).set("call-id", "5");
     observed
@@ -90,7 +90,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aMaskedProbeFailureBansWithoutFailing() {
+  void maskedProbeFailureBansNodeWithoutFailingResource() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 0, 5);
     Cluster cluster = observed.read();
@@ -102,7 +102,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aFailedStopFencesOrBlocks() {
+  void failedStopFencesNodeOrBlocksWithoutFencing() {
     observed.primitive("a");
     observed.record("n1", "a", "stop", 0, 1);
     Cluster cluster = observed.read();
@@ -112,7 +112,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void whatRanOnALostNodeMayStillRun() {
+  void fencesLostNodeWithActiveResource() {
     observed.primitive("a");
     observed.record("n2", "a", "start", 0, 0);
     observed.state("n2").set("crmd", "offline").set("in_ccm", "false");
@@ -123,7 +123,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void withoutFencingTheHistoryOfALostNodeIsNotRead() {
+  void skipsHistoryOfLostNodeWithoutFencingOrShutdownLock() {
     observed.primitive("a");
     observed.record("n2", "a", "start", 0, 0);
     observed.lost("n2").option("fencing-enabled", "false");
@@ -133,7 +133,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void recurringOperationsThatRunHaveStandIns() {
+  void createsPlaceholdersForRunningRecurringOperations() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 20_000, 0);
     observed.record("n1", "a", "start", 0, 0);
@@ -144,7 +144,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aNodeInMaintenanceKeepsWhatItRuns() {
+  void pinsResourcesToNodeInMaintenance() {
     observed.primitive("a");
     observed.record("n1", "a", "start", 0, 0);
     observed.attribute("n1", "maintenance", "true");
@@ -156,7 +156,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void multiplyActiveResourcesCanBeBlockedOrBanned() {
+  void blocksOrBansMultiplyActiveResource() {
     meta(observed.primitive("a"), "multiple-active", "block");
     meta(observed.primitive("b"), "multiple-active", "stop_only");
     for (String node : new String[] {"n1", "n2"}) {
@@ -173,14 +173,14 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aRequestedRoleLowersTheNextRoleAfterEachHistory() {
+  void targetRoleLowersNextRole() {
     meta(observed.primitive("a"), "target-role", "Stopped");
     observed.record("n1", "a", "start", 0, 0);
     assertEquals(Role.STOPPED, read("a").placement.nextRole());
   }
 
   @Test
-  void thePendingOperationFoundFirstIsShown() {
+  void recordsPendingStartAndItsNode() {
     observed.primitive("a");
     observed.record("n1", "a", "start", 0, 193).set("op-status", "-1").set("call-id", "-1");
     Primitive a = read("a");
@@ -191,7 +191,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void aRecordedShutdownLockHoldsUntilItsLimit() {
+  void honorsRecordedShutdownLockUntilLimit() {
     observed.primitive("a");
     observed.option("shutdown-lock", "true").option("shutdown-lock-limit", "60s");
     observed.history("n2", "a").set("shutdown-lock", Long.toString(Observed.NOW - 60));

@@ -13,7 +13,7 @@ import io.rulemaker.engine.model.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification 02 §8.2. */
+/** Tests the interpretation of live migration histories (02 §8.2). */
 class MigrationHistoryTest {
   private final Observed observed = Observed.cluster("n1", "n2");
 
@@ -44,7 +44,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void afterTheArrivalAStopIsStillDue() {
+  void marksSourceAsDanglingAfterSuccessfulMigrateFrom() {
     departure(0);
     arrival(0);
     Primitive a = read();
@@ -54,7 +54,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void afterTheStopNothingIsDue() {
+  void hasNoDanglingSourceAfterStopOnSource() {
     departure(0);
     arrival(0);
     observed.record("n1", "a", "stop", 0, 0);
@@ -64,7 +64,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void withoutArrivalItIsUnderWay() {
+  void treatsMigrationWithoutMigrateFromAsInProgress() {
     departure(0);
     observed.record("n2", "a", "start", 0, 193).set("op-status", "-1").set("last-rc-change", "1");
     observed.history("n2", "a").children().get(0).set("operation", "notify").set("rc-code", "0");
@@ -75,7 +75,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void aTargetThatWasNeverProbedIsLeftToTheProbe() {
+  void doesNotAssumeResourceIsActiveOnUnprobedTarget() {
     departure(0);
     Primitive a = read();
     assertNull(a.migrationSource());
@@ -84,7 +84,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void aFailedArrivalLeavesItInDoubtOnBothNodes() {
+  void failedMigrateFromLeavesResourceActiveOnBothNodes() {
     departure(0);
     arrival(1);
     Primitive a = read();
@@ -93,7 +93,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void aFailedDepartureMayHaveArrived() {
+  void failedMigrateToLeavesResourceActiveOnBothNodes() {
     observed.record("n2", "a", "monitor", 0, 7).set("last-rc-change", "1");
     departure(1);
     Cluster cluster = observed.read();
@@ -103,7 +103,7 @@ class MigrationHistoryTest {
   }
 
   @Test
-  void entriesOfAnotherNodeAreIrrelevant() {
+  void ignoresMigrationEntryRecordedOnWrongNode() {
     observed
         .record("n2", "a", "migrate_to", 0, 0)
         .set("migrate_source", "n1")

@@ -11,17 +11,17 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.value.Score;
 import org.junit.jupiter.api.Test;
 
-/** Specification ST-1 to ST-9. */
+/** Tests reading node states (ST-1 to ST-9). */
 class NodeStateReaderTest {
   @Test
-  void anActiveMemberIsAvailable() {
+  void activeMemberIsAvailable() {
     Node node = Observed.cluster("n1").read().nodes.named("n1");
     assertTrue(node.available());
     assertEquals(0, node.baseScore());
   }
 
   @Test
-  void aLostNodeIsUncleanAndBanned() {
+  void lostNodeIsUncleanAndBanned() {
     Cluster cluster = Observed.cluster("n1", "n2").lost("n2").read();
     Node node = cluster.nodes.named("n2");
     assertTrue(node.unclean());
@@ -33,7 +33,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void aNodeWithoutStateIsUncleanWithoutReason() {
+  void nodeWithoutStateIsUncleanWithoutFencingOperation() {
     Observed observed = Observed.cluster("n1", "n2");
     observed.state("n2").detach();
     Cluster cluster = observed.read();
@@ -48,7 +48,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void shutdownIsAskedForByAnythingButZero() {
+  void treatsAnyShutdownValueExceptZeroAsRequest() {
     assertTrue(shutDown("1600000000"));
     assertTrue(shutDown("00"));
     assertFalse(shutDown("0"));
@@ -64,7 +64,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void aJoiningNodeOffersTheEndOfItsTime() {
+  void schedulesRecheckAndMarksNodeUncleanAtPendingTimeout() {
     Observed observed = Observed.cluster("n1").option("node-pending-timeout", "60s");
     observed
         .state("n1")
@@ -80,7 +80,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void membershipIsATimeOrAWord() {
+  void parsesMembershipAsTimestampOrKeyword() {
     Element state = new Element("node_state");
     assertFalse(new MembershipTimes(state, 5).known());
     assertFalse(new MembershipTimes(state.set("in_ccm", "-3"), 5).known());

@@ -7,7 +7,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.rules.PolicySet;
 
-/** Clusters for tests, from what is recorded in their status. */
+/** A test fixture that builds a CIB with status entries and reads it into a cluster. */
 final class Observed {
   static final long NOW = 1_600_000_000L;
 
@@ -23,7 +23,8 @@ final class Observed {
   private int callId;
 
   /**
-   * A quorate cluster with these nodes, all active; fencing is enabled and a device is configured.
+   * Creates a quorate cluster in which the given nodes are all active. Fencing is enabled and a
+   * device is configured.
    */
   static Observed cluster(String... nodes) {
     Observed observed = new Observed();
@@ -36,7 +37,7 @@ final class Observed {
     return observed;
   }
 
-  /** The state of a node, first made as that of an active member. */
+  /** Returns a node's state element, creating it as an active member if necessary. */
   Element state(String node) {
     for (Element state : status.children("node_state")) {
       if (state.get("uname").equals(node)) {
@@ -90,7 +91,7 @@ final class Observed {
     return clone;
   }
 
-  /** Adds an element to the resources. */
+  /** Adds an element to the resources section. */
   Observed resource(Element resource) {
     resources.add(resource);
     return this;
@@ -124,7 +125,10 @@ final class Observed {
     return resource;
   }
 
-  /** Records a finished operation, after all recorded before; expected is 0, for probes 7. */
+  /**
+   * Records a completed operation after all earlier ones. The expected exit code is 7 for probes
+   * and 0 otherwise.
+   */
   Element record(String node, String resource, String task, long intervalMs, int exitCode) {
     int expected = task.equals("monitor") && intervalMs == 0 ? 7 : 0;
     callId++;
@@ -144,7 +148,7 @@ final class Observed {
                 .set("last-rc-change", Long.toString(NOW - 1000 + callId)));
   }
 
-  /** The {@code <lrm_resource>} of a resource on a node. */
+  /** Returns the {@code <lrm_resource>} of a resource on a node, creating it if necessary. */
   Element history(String node, String resource) {
     Element histories = state(node).childOrNew("lrm").childOrNew("lrm_resources");
     for (Element history : histories.children()) {
@@ -160,7 +164,7 @@ final class Observed {
             .set("type", "Dummy"));
   }
 
-  /** Reads everything. */
+  /** Reads the configuration and status into a cluster. */
   Cluster read() {
     Cluster cluster = new Cluster(cib, NOW, PolicySet.builtIn());
     ConfigurationReader.read(cluster);
@@ -172,7 +176,7 @@ final class Observed {
     return (Primitive) cluster.resource(id);
   }
 
-  /** The only action with that key; null if there is none. */
+  /** Returns the single action with the given key, or null if there is none. */
   static Action action(Cluster cluster, String key) {
     Action found = null;
     for (Action action : cluster.actions) {

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The tables of chapter 02: what results, successes, failures and connections mean. */
+/**
+ * Tests the tables of chapter 02, which define the effects of results, successes, failures and
+ * connection states.
+ */
 class OperationMeaningTest {
   private Cluster cluster;
   private Node node;
@@ -37,7 +40,7 @@ class OperationMeaningTest {
     history = new ResourceHistory(node, web);
   }
 
-  /** The same resource, as one that is connected anew after a while. */
+  /** Replaces the resource with a remote connection that has a reconnect interval. */
   private void reconnects() {
     Primitive before = web;
     web = Made.primitive("web", Made.CONNECTION, 1);
@@ -45,7 +48,7 @@ class OperationMeaningTest {
     history = new ResourceHistory(node, web);
   }
 
-  /** An operation such as {@code monitor_10000}. */
+  /** Creates a history entry for an operation such as {@code monitor_10000}. */
   private static OperationEntry entry(
       String operation, ExecutionStatus status, int exitCode, int expected) {
     String[] parts = operation.split("_(?=\\d)");
@@ -61,23 +64,23 @@ class OperationMeaningTest {
 
   @ParameterizedTest
   @CsvSource({
-    // what was not carried out keeps its status, but for missing devices and secrets
+    // an operation that did not complete keeps its status, except for missing devices and secrets
     "monitor_10000, TIMEOUT, 1, 0, false, TIMEOUT, UNKNOWN",
     "monitor_10000, NOT_CONNECTED, 7, 0, false, NOT_CONNECTED, UNKNOWN",
     "start_0, NO_FENCE_DEVICE, 5, 0, false, HARD_ERROR, UNKNOWN",
     "start_0, NO_SECRETS, 1, 0, false, HARD_ERROR, UNKNOWN",
-    // success is success where it was expected
+    // exit code 0 is a success if it was expected, or if a probe expected "not running"
     "start_0, DONE, 0, 0, false, DONE, UNKNOWN",
     "monitor_0, DONE, 0, 7, false, DONE, UNKNOWN",
     "monitor_0, DONE, 0, 8, false, ERROR, UNKNOWN",
     "monitor_10000, DONE, 0, 7, false, ERROR, UNKNOWN",
     "monitor_10000, DONE, 0, 8, false, ERROR, UNKNOWN",
-    // "not running" is good news from a probe and bad news from a monitor
+    // "not running" is normal for a probe but a failure for a recurring monitor
     "monitor_0, DONE, 7, 0, false, DONE, STOPPED",
     "monitor_10000, DONE, 7, 7, false, DONE, STOPPED",
     "monitor_10000, DONE, 7, 0, false, ERROR, UNKNOWN",
     "stop_0, DONE, 7, 0, false, ERROR, UNKNOWN",
-    // promoted instances are found by probes and expected by monitors, but old errors prove nothing
+    // "promoted" is normal for a probe or where expected; an expired unexpected result sets no role
     "monitor_0, DONE, 8, 7, false, DONE, PROMOTED",
     "monitor_0, DONE, 8, 7, true, DONE, UNKNOWN",
     "monitor_10000, DONE, 8, 8, true, DONE, PROMOTED",
@@ -86,7 +89,7 @@ class OperationMeaningTest {
     "monitor_10000, DONE, 9, 8, false, ERROR, PROMOTED",
     "monitor_10000, DONE, 9, 8, true, ERROR, UNKNOWN",
     "monitor_10000, DONE, 191, 8, false, DONE, PROMOTED",
-    // some errors cannot be cured by trying again here, or anywhere
+    // some errors cannot be fixed by retrying on the same node, or on any node
     "start_0, ERROR, 2, 0, false, HARD_ERROR, UNKNOWN",
     "start_0, ERROR, 3, 0, false, HARD_ERROR, UNKNOWN",
     "monitor_10000, ERROR, 3, 0, false, NOT_SUPPORTED, UNKNOWN",
@@ -112,7 +115,7 @@ class OperationMeaningTest {
   }
 
   @Test
-  void whatNobodyManagesMayBeStopped() {
+  void notRunningIsNotFailureForUnmanagedResource() {
     web.seen.leaveAlone();
     OperationEntry entry = entry("monitor_10000", ExecutionStatus.DONE, 7, 0);
     ResultClassifier classifier = new ResultClassifier(cluster, new FailedOperations(cluster));
@@ -127,13 +130,13 @@ class OperationMeaningTest {
     "promote_0, 0, RESTART_CONTAINER, PROMOTED, IGNORE",
     "demote_0, 0, DEMOTE, UNPROMOTED, IGNORE",
     "demote_0, 0, RESTART, UNPROMOTED, RESTART",
-    // a monitor cures only its own failure, which was one of monitor_10000
+    // a monitor clears only its own failure; here monitor_10000 failed
     "monitor_10000, 0, RESTART, STARTED, IGNORE",
     "monitor_20000, 0, RESTART, STARTED, RESTART",
     "asyncmon_0, 0, RESTART, STARTED, RESTART",
     "monitor_20000, 7, RESTART, UNKNOWN, IGNORE",
     "start_0, 5, RESTART, STOPPED, RESTART",
-    // decisions outlive a success
+    // these reactions persist after a success, except RESET_REMOTE without a reconnect interval
     "start_0, 0, BAN, STARTED, BAN",
     "start_0, 0, STOP, STARTED, STOP",
     "start_0, 0, STANDBY, STARTED, STANDBY",
@@ -152,7 +155,7 @@ class OperationMeaningTest {
   }
 
   @Test
-  void aReconnectIntervalOutlivesASuccess() {
+  void remoteResetPersistsAfterSuccessWithReconnectInterval() {
     reconnects();
     successes("start_0", 0, OnFail.RESET_REMOTE, Role.STARTED, OnFail.RESET_REMOTE);
   }
@@ -197,18 +200,18 @@ class OperationMeaningTest {
   }
 
   @Test
-  void aFailureInsideOfAGuestStopsTheGuest() {
+  void failureInsideGuestStopsGuest() {
     Observed.primitive(cluster, "host").launch(web);
     reactions(OnFail.RESTART_CONTAINER, Role.STOPPED, "failed needs-stop host_stop_0");
   }
 
   @Test
-  void aConnectionWithReconnectIntervalStaysDownForThatLong() {
+  void failedConnectionWithReconnectIntervalStaysStopped() {
     reconnects();
     reactions(OnFail.RESET_REMOTE, Role.STOPPED, "failed needs-stop stays-stopped");
   }
 
-  /** ST-13, with the roles of the connection and of what launched it, if anything did. */
+  /** Tests ST-13 for combinations of the states of the connection and its launcher, if any. */
   @ParameterizedTest
   @CsvSource({
     "STARTED, false, , false, online",
@@ -243,13 +246,13 @@ class OperationMeaningTest {
   }
 
   @Test
-  void aGuestOnALostHostMustBeReset() {
+  void guestOnLostHostNeedsReset() {
     web.seen.addActive(Observed.cluster("lost").lost("lost").read().nodes.named("lost"));
     remoteNodes(Role.STARTED, false, Role.STARTED, false, "offline reset");
   }
 
   @Test
-  void aRemoteNodeLeavesWhenItsConnectionIsToStop() {
+  void remoteNodeShutsDownWhenConnectionIsStopping() {
     web.placement.become(Role.STOPPED);
     remoteNodes(Role.STOPPED, false, null, false, "offline clean");
     assertFalse(node.shuttingDown());

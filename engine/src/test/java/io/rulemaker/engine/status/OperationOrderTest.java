@@ -9,7 +9,7 @@ import io.rulemaker.engine.port.TransitionKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification ST-23 to ST-25, ST-54. */
+/** Tests the ordering of history entries and the active window (ST-23 to ST-25, ST-54). */
 class OperationOrderTest {
   private static Element entry(String id, int callId, String node, long changedAt) {
     return new Element("lrm_rsc_op")
@@ -36,23 +36,23 @@ class OperationOrderTest {
   }
 
   @Test
-  void onOneNodeCallIdsDecide() {
+  void ordersByCallIdOnSameNode() {
     assertTrue(compare(entry("a", 3, "n1", 9), entry("b", 4, "N1", 1)) < 0);
   }
 
   @Test
-  void betweenNodesTimesDecide() {
+  void ordersByTimeAcrossNodes() {
     assertTrue(compare(entry("a", 3, "n1", 9), entry("b", 4, "n2", 1)) > 0);
     assertEquals(0, compare(entry("a", 3, "n1", 9), entry("b", 4, "n2", 9)));
   }
 
   @Test
-  void oneEntryEqualsItself() {
+  void entriesWithSameIdOnSameNodeAreEqual() {
     assertEquals(0, compare(entry("a", 3, "n1", 9), entry("a", 4, "n1", 9)));
   }
 
   @Test
-  void aPendingOperationOfAnotherAuthorIsNewer() {
+  void ordersPendingOperationByControllerAndTransition() {
     Element done = entry("a", 3, "n1", 9).set("transition-magic", "0:0;1:20:0:x");
     assertTrue(compare(done, pending("b", "n1", "-1:193;1:10:0:y")) < 0);
     assertTrue(compare(done, pending("b", "n1", "-1:193;1:20:0:x")) < 0);
@@ -62,7 +62,7 @@ class OperationOrderTest {
   }
 
   @Test
-  void equalEntriesAreTakenInReverseDocumentOrder() {
+  void sortsEqualEntriesInReverseCibOrder() {
     Element history = new Element("lrm_resource");
     history.add(entry("first", 3, "n1", 1));
     history.add(entry("second", 3, "n1", 1));
@@ -72,7 +72,7 @@ class OperationOrderTest {
   }
 
   @Test
-  void malformedKeysTellNothing() {
+  void rejectsMalformedTransitionKeys() {
     assertEquals(7, TransitionKey.targetRc("12:34:7:uuid"));
     assertEquals(-1, TransitionKey.targetRc("12:34:7"));
     assertEquals(-1, TransitionKey.targetRc("12:34:x:uuid"));
@@ -99,7 +99,7 @@ class OperationOrderTest {
   }
 
   @Test
-  void activityBeginsWithTheLastStart() {
+  void activeWindowBeginsAtLastStart() {
     ActiveWindow window =
         window(operation("stop", 0, 1), operation("start", 0, 2), operation("monitor", 0, 3));
     assertEquals(new ActiveWindow(1, 0), window);
@@ -107,14 +107,14 @@ class OperationOrderTest {
   }
 
   @Test
-  void withoutStartAMonitorImpliesOne() {
+  void successfulMonitorImpliesMissingStart() {
     assertEquals(
         new ActiveWindow(1, 0),
         window(operation("stop", 0, 1), operation("monitor", 8, 2), operation("monitor", 0, 3)));
   }
 
   @Test
-  void aStopEndsActivity() {
+  void successfulStopEndsActiveWindow() {
     ActiveWindow window = window(operation("start", 0, 1), operation("stop", 0, 2));
     assertTrue(window.stopped());
     assertEquals(2, window.begin());

@@ -14,7 +14,7 @@ import io.rulemaker.engine.value.Score;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Specification ST-18 to ST-22, CL-6 to CL-8. */
+/** Tests the mapping of histories to resources (ST-18 to ST-22, CL-6 to CL-8). */
 class ResourceMappingTest {
   private final Observed observed = Observed.cluster("n1", "n2", "n3");
 
@@ -23,7 +23,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void instancesOfAnAnonymousCloneGoToNodesInTheOrderOfTheStatus() {
+  void mapsAnonymousInstancesToNodesInStatusOrder() {
     observed.cloneOf("a");
     observed.record("n2", "a", "start", 0, 0);
     observed.record("n1", "a", "monitor", 0, 7);
@@ -35,7 +35,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void recordedNumbersDoNotMatterAndAreForgottenWhereNothingRuns() {
+  void ignoresRecordedInstanceNumberAndDropsItIfInactive() {
     observed.cloneOf("a");
     observed.record("n1", "a:7", "start", 0, 0);
     observed.record("n2", "a:1", "monitor", 0, 7);
@@ -46,7 +46,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void aSecondInstanceOnANodeIsSurplus() {
+  void treatsSecondInstanceOnNodeAsRemoved() {
     observed.cloneOf("a");
     observed.record("n1", "a:0", "start", 0, 0);
     observed.record("n1", "a:1", "start", 0, 0);
@@ -58,7 +58,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void beyondTheMaximumInstancesAreSurplus() {
+  void treatsInstancesBeyondCloneMaxAsRemoved() {
     meta(observed.cloneOf("a"), "clone-max", "1");
     observed.record("n1", "a", "start", 0, 0);
     observed.record("n2", "a", "start", 0, 0);
@@ -68,7 +68,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void afterAMigrationAnInstanceCountsWhereItArrived() {
+  void locatesMigratedInstanceOnMigrationTarget() {
     meta(observed.cloneOf("a"), "clone-max", "2");
     observed.record("n1", "a:0", "start", 0, 0);
     observed
@@ -83,7 +83,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void membersOfAGroupStayTogether() {
+  void mapsGroupMembersOnOneNodeToSameInstance() {
     Element clone = new Element("clone").set("id", "c");
     Element group = clone.add(new Element("group").set("id", "g"));
     group.add(Observed.dummy("a"));
@@ -99,7 +99,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void onANodeInDoubtAnInstanceThatNeedsNoFencingIsSurplus() {
+  void usesExtraInstanceOnLostNodeIfFencingIsNotRequired() {
     Element clone = observed.cloneOf("a");
     meta(clone, "requires", "nothing");
     meta(clone, "clone-max", "2");
@@ -111,7 +111,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void whatOnlyHistoryKnowsIsRemoved() {
+  void treatsUnconfiguredResourceInHistoryAsRemoved() {
     observed.record("n1", "old", "start", 0, 0);
     Cluster cluster = observed.read();
     Primitive old = Observed.primitive(cluster, "old");
@@ -121,14 +121,14 @@ class ResourceMappingTest {
   }
 
   @Test
-  void whatIsNotToBeStoppedIsUnmanaged() {
+  void removedResourceIsUnmanagedIfStoppingIsDisabled() {
     observed.record("n1", "old", "start", 0, 0);
     Cluster cluster = observed.option("stop-removed-resources", "false").read();
     assertFalse(cluster.resource("old").isManaged());
   }
 
   @Test
-  void anUnnumberedEntryOfAUniqueCloneIsRemoved() {
+  void treatsUnnumberedOrOutOfRangeUniqueInstanceAsRemoved() {
     meta(observed.cloneOf("a"), "globally-unique", "true");
     observed.record("n1", "a", "start", 0, 0);
     observed.record("n1", "a:1", "start", 0, 0);
@@ -140,7 +140,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void aRemovedConnectionStillLeadsToANode() {
+  void createsShuttingDownNodeForRemovedConnection() {
     observed.record("n1", "far", "start", 0, 0);
     observed.history("n1", "far").set("provider", "pacemaker").set("type", "remote");
     Cluster cluster = observed.read();

@@ -47,18 +47,19 @@ class FailureReportTest {
   }
 
   @Test
-  void whatRunsElsewhereAfterAFencingIsAwayForAWhile() throws CibException {
+  void forecastsDowntimeForFailoverAfterFencing() throws CibException {
     List<Forecast> forecasts = report(FENCED + "location l web 100: n1\n").singles();
     assertTrue(forecasts.stream().allMatch(Forecast::survived), forecasts::toString);
     Forecast loss = of(forecasts, "node n1 loses power");
-    // 2 s to notice the loss, 5 s for a fencing, 2 s for a start: the history has no times yet.
+    // 2 s detection, 5 s fencing and 2 s start: these are defaults, as the history has no timings
+    // yet.
     assertEquals(Set.of("web"), loss.away().keySet());
     assertEquals(9, loss.away().get("web"), 1);
     assertEquals(Set.of(), of(forecasts, "node n2 loses power").away().keySet());
   }
 
   @Test
-  void aForgottenBanIsNamedWithTheCommandThatMendsIt() throws CibException {
+  void suggestsClearingLeftoverBans() throws CibException {
     String bans =
         """
         location cli-ban-web-on-n2 web -inf: n2
@@ -71,14 +72,14 @@ class FailureReportTest {
   }
 
   @Test
-  void withoutQuorumNothingGoesOn() throws CibException {
+  void forecastsOutageWhenQuorumIsLost() throws CibException {
     FailureReport report = report(FENCED);
     Forecast pair = of(report.pairs(), "node n1 loses power, and node n2 loses power");
     assertEquals(List.of("web"), pair.stops());
   }
 
   @Test
-  void aNodeThatNoDeviceReachesHoldsWhatItRan() throws CibException {
+  void unfenceableNodeBlocksRecoveryOfItsServices() throws CibException {
     String text =
         FENCED.replace("fence_x", "fence_x params pcmk_host_list=\"n2 n3\"")
             + "location l web 100: n1\n";
@@ -92,7 +93,7 @@ class FailureReportTest {
   }
 
   @Test
-  void whatNothingMonitorsFailsUnseen() throws CibException {
+  void forecastsOutageAndSuggestsMonitorForUnmonitoredService() throws CibException {
     String text =
         FENCED
             + """
@@ -111,7 +112,7 @@ class FailureReportTest {
   }
 
   @Test
-  void twoServicesOnOneDiskAreKeptTogether() throws CibException {
+  void suggestsColocatingFileSystemsThatShareDisk() throws CibException {
     String disk = "ocf:heartbeat:Filesystem params device=/dev/drbd1 fstype=ext4 directory=";
     String text =
         FENCED
@@ -124,7 +125,7 @@ class FailureReportTest {
   }
 
   @Test
-  void theOnlyLinkIsMissedWhenItFails() throws CibException {
+  void forecastsOutageWhenOnlyLinkFails() throws CibException {
     Forecast loss = report(FENCED, 1).singles().get(0);
     assertEquals("the only link between members fails", loss.loss());
     assertEquals(List.of("web"), loss.stops());
@@ -135,7 +136,7 @@ class FailureReportTest {
   }
 
   @Test
-  void oneOfTwoMembersGoesOnIfTheWitnessDoes() throws CibException {
+  void twoNodeClusterSurvivesNodeFailureOnlyWithWitness() throws CibException {
     String text = FENCED.replace("node n3\n", "") + "property witness=w:7820\n";
     FailureReport report = report(text);
     assertTrue(report.singles().stream().allMatch(Forecast::survived));
@@ -143,9 +144,12 @@ class FailureReportTest {
     assertEquals(List.of("web"), both.stops());
   }
 
-  /** The result of independent losses is composed, not simulated, and must be the same. */
+  /**
+   * Forecasts for independent failures are combined rather than simulated, and must match a full
+   * simulation.
+   */
   @Test
-  void pairsAreAsIfAllWerePlayed() throws CibException {
+  void combinedPairForecastsMatchFullSimulation() throws CibException {
     String text =
         FENCED
             + """
@@ -170,7 +174,7 @@ class FailureReportTest {
   }
 
   @Test
-  void withoutFencingAServiceMayRunTwice() throws CibException {
+  void forecastsMultipleActiveWithoutFencing() throws CibException {
     String text =
         NODES + "primitive web ocf:heartbeat:Dummy\n" + UNFENCED + "location l web 100: n1\n";
     Forecast loss = of(report(text).singles(), "node n1 loses power");
@@ -179,7 +183,7 @@ class FailureReportTest {
   }
 
   @Test
-  void aCloneWithoutInterleaveRestartsWithoutNeed() throws CibException {
+  void suggestsInterleaveToAvoidUnnecessaryCloneRestart() throws CibException {
     String text =
         FENCED
             + """
@@ -195,13 +199,13 @@ class FailureReportTest {
   }
 
   @Test
-  void oneFailureThatAServiceDoesNotComeBackFromIsHarm() throws CibException {
+  void forecastsOutageAfterSingleFailureWithOnFailStop() throws CibException {
     String text = FENCED.replace("interval=10s", "interval=10s on-fail=stop");
     assertEquals(List.of("web"), of(report(text).singles(), "resource web fails once").stops());
   }
 
   @Test
-  void aConfigurationWithoutStatusHasPromotedInstancesAndGrantedTickets() throws CibException {
+  void assumesPromotionAndGrantedTicketsWhenStatusIsEmpty() throws CibException {
     String text =
         FENCED
             + """
@@ -223,7 +227,7 @@ class FailureReportTest {
   }
 
   @Test
-  void whatRunsInAGuestIsLostWithItsHost() throws CibException {
+  void hostFailureTakesDownServicesInGuest() throws CibException {
     String text =
         FENCED
             + """
@@ -238,7 +242,7 @@ class FailureReportTest {
   }
 
   @Test
-  void nodesOfOneRackAreLostTogether() throws CibException {
+  void simulatesFailureOfAllNodesInRack() throws CibException {
     String text =
         FENCED
                 .replace("node n1", "node n1 attributes rack=a")
@@ -249,7 +253,7 @@ class FailureReportTest {
   }
 
   @Test
-  void aStopThatHangsTakesTheWholeNodeWithIt() throws CibException {
+  void hangingStopFencesNodeAndInterruptsItsOtherServices() throws CibException {
     String text =
         FENCED.replace("monitor interval=10s", "monitor interval=10s op stop timeout=40s")
             + """
@@ -258,7 +262,7 @@ class FailureReportTest {
               """;
     Forecast loss = of(report(text).singles(), "resource web fails, and its stop hangs");
     assertEquals(Set.of("neighbour", "web"), loss.away().keySet());
-    // 40 s until the stop is given up, 5 s for a fencing, 2 s for a start.
+    // 40 s stop timeout, 5 s fencing and 2 s start.
     assertEquals(47, loss.away().get("web"), 2);
     String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
     Forecast held = of(report(unfenced).singles(), "resource web fails, and its stop hangs");
@@ -266,7 +270,7 @@ class FailureReportTest {
   }
 
   @Test
-  void whatNeedsANetworkMovesToWhereItIs() throws CibException {
+  void movesServiceToNodeWithConnectivity() throws CibException {
     String text =
         FENCED
             + """
@@ -283,9 +287,9 @@ class FailureReportTest {
         List.of("web"), of(forecasts, "a ping target of reach is reached from no node").stops());
   }
 
-  /** The lost node has only the fence device, which goes where the service is. */
+  /** The lost node runs only the fence device, which then moves to the service's node. */
   @Test
-  void whatNothingHoldsInPlaceMovesForBalance() throws CibException {
+  void rebalancesServiceWithoutStickinessAfterNodeFailure() throws CibException {
     String loss = "node n1 loses power";
     assertEquals(Set.of("web"), of(report(FENCED).singles(), loss).away().keySet());
     String held = FENCED + "rsc_defaults resource-stickiness=1\n";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Output of {@code pcs config} of several versions, and a published script. */
+/** Tests parsing the {@code pcs config} output of several pcs versions, and a published script. */
 class PcsTextTest {
   private static final Path FOLDER = Path.of("src/test/resources/pcs");
 
@@ -28,14 +28,16 @@ class PcsTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0.9", "0.11", "0.12", "script"})
-  void isReadAsTheConfigurationThatItShows(String name) throws IOException, CibException {
+  void parsesPcsOutputIntoEquivalentConfiguration(String name) throws IOException, CibException {
     String expected = Files.readString(FOLDER.resolve(name + ".crm")).strip();
     assertEquals(expected, read(Files.readString(FOLDER.resolve(name + ".txt"))));
   }
 
-  /** The text is what pcs 0.11.5 prints of that CIB; names and quorum are not in it. */
+  /**
+   * The expected text is the output of pcs 0.11.5 for this CIB. Names and quorum are not compared.
+   */
   @Test
-  void whatIsPrintedIsWhatPcsPrints() throws IOException, CibException {
+  void printsSameTextAsPcs() throws IOException, CibException {
     Element cib = CibReader.read(FOLDER.resolve("0.11.xml"));
     String printed = new PcsPrinter(cib.child("configuration")).all();
     String pcs = Files.readString(FOLDER.resolve("0.11.txt"));
@@ -45,7 +47,7 @@ class PcsTextTest {
   }
 
   @Test
-  void partsOfItAreRead() throws CibException {
+  void parsesPartialOutput() throws CibException {
     String text =
         """
          Group: web
@@ -56,7 +58,7 @@ class PcsTextTest {
   }
 
   @Test
-  void whatTheOldestVersionsPrintIsRead() throws CibException {
+  void parsesOutputOfOldestPcsVersions() throws CibException {
     String read =
         read(
             """
@@ -78,7 +80,7 @@ class PcsTextTest {
   }
 
   @Test
-  void whatIsNotUnderstoodIsNamedWithItsLine() {
+  void reportsUnrecognizedInputWithLineNumber() {
     CibException odd =
         assertThrows(CibException.class, () -> read("Resources:\n Sauce: x (class=ocf type=y)\n"));
     assertTrue(odd.getMessage().contains("line 2: [Sauce: x"), odd.getMessage());

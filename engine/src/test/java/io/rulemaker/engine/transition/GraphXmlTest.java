@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class GraphXmlTest {
 
   @Test
-  void aDecidedGraphIsReadAsItWasWritten() throws Exception {
+  void roundTripsScheduledGraph() throws Exception {
     TransitionGraph graph =
         Decided.of(
                 "<clone id='c'>" + primitive("a") + "</clone>" + primitive("b"),
@@ -29,7 +29,7 @@ class GraphXmlTest {
   }
 
   @Test
-  void whatAnActionDoesToNodesAndOddParametersAreKept() throws Exception {
+  void roundTripsNodeEffectsAndUnusualParameterNames() throws Exception {
     ActionHead head =
         new ActionHead(7, ActionHead.Kind.PSEUDO, "stop", "r_stop_0", "r:1_stop_0", "n", "1", "m");
     GraphAction action =

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-13 to L-17, SO-27 to SO-30. */
+/** Tests transition execution (L-13 to L-17, SO-27 to SO-30). */
 class TransitionRunTest {
   private final List<Synapse> synapses = new ArrayList<>();
 
@@ -79,7 +79,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void actionsThatWaitForEachOtherAreNamed() {
+  void reportsActionsInDependencyCycle() {
     action(1, "n1", 0);
     action(2, "n1", 0, 1, 3);
     action(3, "n2", 0, 2);
@@ -92,9 +92,9 @@ class TransitionRunTest {
     assertEquals(List.of(2, 3), ids(transition.circular()));
   }
 
-  /** Found by {@code try faults}; the graph is Pacemaker's, and would never be completed. */
+  /** Found by {@code try faults}. Pacemaker produces the same graph, which would never complete. */
   @Test
-  void aProbeIsMadeBeforeWhatItWaitsForWhereThatWaitsForIt() {
+  void breaksDependencyCycleByRunningProbe() {
     action(1, "n1", 0, 2); // the migration of a connection waits for a stop on its node
     action(2, "n2", 0, 3);
     synapse("monitor", Kind.RESOURCE, 3, "n2", 0, 1);
@@ -110,7 +110,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void anActionBeginsWhenAllItsInputsAreConfirmed() {
+  void startsActionWhenAllInputsAreConfirmed() {
     action(1, "n1", 0);
     action(2, "n2", 0);
     action(3, "n1", 0, 1, 2);
@@ -126,7 +126,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void limitsHoldActionsBack() {
+  void delaysActionsThatExceedLimits() {
     action(1, "n1", 0);
     action(2, "n1", 0);
     action(3, "n2", 0);
@@ -138,7 +138,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void aFailureBlocksWhatDependsOnItButNotItsCompletions() {
+  void failureBlocksDependentsButNotCompletionActions() {
     action(1, "n1", 0);
     action(2, "n1", 0, 1);
     event(3, Score.INFINITY, 1);
@@ -154,7 +154,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void afterAnAbortNothingBeginsAndWhatIsUnderWayIsAwaited() {
+  void abortStartsNothingAndWaitsForActionsInProgress() {
     action(1, "n1", 0);
     action(2, "n1", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
@@ -168,7 +168,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void whatWaitsForEverEndsTheTransition() {
+  void terminatesTransitionOnDeadlock() {
     action(1, "n1", 0, 2);
     action(2, "n1", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
@@ -177,7 +177,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void aLaterActionFollowsInTheSamePassAnEarlierOneWaitsForTheNext() {
+  void runsLaterActionInSamePassAndEarlierActionInNextPass() {
     action(1, "n1", 0, 3);
     action(2, "n1", 0);
     action(3, "n1", 0, 2);
@@ -186,14 +186,14 @@ class TransitionRunTest {
   }
 
   @Test
-  void whatWaitsForAnActionOutsideOfTheGraphIsNeverCarriedOut() {
+  void neverRunsActionWhoseInputIsNotInGraph() {
     action(1, "n1", 0, 99);
     action(2, "n1", 0);
     assertEquals(List.of(2), carriedOut(graph(), Outcome.TERMINATED));
   }
 
   @Test
-  void afterAFailureOnPaperOnlyEventsAndCompletionsFollow() {
+  void runsOnlyPseudoAndCompletionActionsAfterSimulatedFailure() {
     action(1, "n1", 0);
     action(2, "n1", 0);
     event(3, 0);

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A service that runs on n1 of three nodes, and policies that place it elsewhere. */
+/**
+ * Tests oscillation detection with a service on n1 of three nodes and policies that move it
+ * elsewhere.
+ */
 class OscillationTest {
   private static final String PRIMITIVE =
       "<primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>";
@@ -116,7 +119,7 @@ class OscillationTest {
   }
 
   @Test
-  void aRuleThatSendsAServiceAwayFromWhereItRunsIsNamed() {
+  void reportsRuleThatRepelsServiceFromItsCurrentNode() {
     PolicyFailure failure =
         assertThrows(
             PolicyFailure.class, () -> check("Running( resource == \"web\", $node : node )", "-5"));
@@ -146,7 +149,7 @@ class OscillationTest {
 
   @ParameterizedTest
   @CsvSource({"8, false, true", "8, true, false", "3, false, false"})
-  void aPolicyThatStopsMostOfWhatRunsNeedsTheOperatorsWord(
+  void rejectsPolicyThatStopsMostServicesUnlessLimitIsRaised(
       int services, boolean allowed, boolean refused) throws CibException, PolicyException {
     String text =
         """
@@ -173,9 +176,9 @@ class OscillationTest {
     }
   }
 
-  /** A live migration is no stop, however many there are. */
+  /** Live migrations do not count toward the stop limit. */
   @Test
-  void manyMayMigrateLive() throws CibException, PolicyException {
+  void allowsManyLiveMigrations() throws CibException, PolicyException {
     String text =
         RULE.formatted(
                 "ConfiguredResource( $r : id ) ClusterNode( $node : name, name == \"n2\" )", "5")
@@ -193,9 +196,9 @@ class OscillationTest {
     assertDoesNotThrow(() -> Oscillation.check(snapshot, decision));
   }
 
-  /** The service need not stop on one node and start on another. */
+  /** Oscillation does not have to involve a stop on one node and a start on another. */
   @Test
-  void liveMigrationsAndStopsAreMovesToo() {
+  void detectsOscillationThroughLiveMigrationOrStop() {
     PolicyFailure migrates =
         assertThrows(
             PolicyFailure.class,
@@ -212,7 +215,10 @@ class OscillationTest {
     assertTrue(stops.getMessage().contains("from nowhere to n"), stops.getMessage());
   }
 
-  /** Moves to a lasting place, by configuration and by time: no earlier placement returns. */
+  /**
+   * These rules, based on configuration or time, move the service once, so no earlier placement
+   * recurs.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -221,7 +227,7 @@ class OscillationTest {
             + " )",
         "DecisionTime( hour >= 0 ) ClusterNode( $node : name, name == \"n2\" )"
       })
-  void whatComesToRestIsLeftAlone(String condition) {
+  void acceptsPolicyThatConverges(String condition) {
     assertDoesNotThrow(() -> check(condition, "5"));
   }
 }

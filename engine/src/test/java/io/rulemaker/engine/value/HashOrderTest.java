@@ -8,15 +8,15 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HashOrderTest {
-  /** Observed in decisions of the C scheduler. */
+  /** The expected orders were observed in decisions of the C scheduler. */
   @Test
-  void fewKeysStandWhereTheirHashSays() {
+  void ordersSmallKeySetsByHashSlot() {
     assertEquals(List.of("pcmk-4", "pcmk-1"), HashOrder.of(List.of("pcmk-1", "pcmk-4")));
     assertEquals(List.of("guest1", "1", "2"), HashOrder.of(List.of("1", "2", "guest1")));
   }
 
   @Test
-  void noKeyIsLostWhenTheTableGrows() {
+  void keepsAllKeysWhenTableGrows() {
     List<String> keys = IntStream.range(0, 1000).mapToObj(i -> "node" + i).toList();
     List<String> order = HashOrder.of(keys);
     assertEquals(keys.size(), order.size());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Expressions of a configuration: POSIX extended, and never slow. */
+/** Tests that configured patterns support POSIX extended syntax and always match quickly. */
 class PosixPatternTest {
 
   private static PosixPattern pattern(String expression) {
@@ -22,7 +22,7 @@ class PosixPatternTest {
   }
 
   @Test
-  void knowsWhatPosixKnows() {
+  void supportsPosixExtendedSyntax() {
     assertTrue(pattern("^[[:alpha:]]+-[[:digit:]]{1,3}$").finds("web-12"));
     assertFalse(pattern("^[[:alpha:]]+-[[:digit:]]{1,3}$").finds("web-1234"));
     assertTrue(pattern("^(a|b)*c?$").finds("abba"));
@@ -31,7 +31,7 @@ class PosixPatternTest {
   }
 
   @Test
-  void ofSeveralMatchesTheLongestCounts() {
+  void returnsLongestMatchAndItsGroups() {
     assertEquals(List.of("webserver"), pattern("web|webserver").match("webserver"));
     assertEquals(List.of("a1", "1"), pattern("a([0-9])").match("xa1"));
     assertEquals(Arrays.asList("b", null), pattern("(a)|b").match("b"));
@@ -39,7 +39,7 @@ class PosixPatternTest {
   }
 
   @Test
-  void whatIsNoExpressionIsNone() {
+  void rejectsInvalidOrOverlongExpression() {
     for (String text : List.of("(", "[a", "*", "a".repeat(5_000), "(".repeat(3_999))) {
       assertNull(pattern(text), text);
     }
@@ -55,14 +55,14 @@ class PosixPatternTest {
         "^(([a-z])+.)+[A-Z]([a-z])+$",
         "(x+x+)+y"
       })
-  void noExpressionIsSlow(String expression) {
+  void matchesBacktrackingProneExpressionsQuickly(String expression) {
     String id = "a".repeat(500) + "x".repeat(500);
     assertTimeoutPreemptively(
         Duration.ofSeconds(5), () -> assertFalse(pattern(expression).finds(id)));
   }
 
   @Test
-  void manyOptionalPartsAreNotSlowEither() {
+  void matchesManyOptionalPartsQuickly() {
     PosixPattern many = pattern(".?".repeat(300) + "b");
     assertNotNull(many);
     assertTimeoutPreemptively(
@@ -77,12 +77,12 @@ class PosixPatternTest {
         "(a{1,1000}){1,1000}",
         "([^]a]{100}b){100}"
       })
-  void noExpressionNeedsMuchMemory(String expression) {
+  void rejectsExpressionWithExcessiveRepetition(String expression) {
     assertNull(pattern(expression));
   }
 
   @Test
-  void repetitionsOfSomeLengthAreFine() {
+  void acceptsModerateRepetitionCounts() {
     assertTrue(pattern("^([a-z]{1,20}-){3}[0-9]{1,4}$").finds("web-server-one-12"));
   }
 }

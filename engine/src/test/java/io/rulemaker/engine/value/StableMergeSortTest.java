@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 
 class StableMergeSortTest {
   @Test
-  void equalElementsKeepTheirOrder() {
+  void preservesOrderOfEqualElements() {
     List<String> list = new ArrayList<>(List.of("b1", "a1", "b2", "a2", "a3"));
     StableMergeSort.sort(list, Comparator.comparing(text -> text.charAt(0)));
     assertEquals(List.of("a1", "a2", "a3", "b1", "b2"), list);
   }
 
   @Test
-  void anyLengthIsSorted() {
+  void sortsListsOfAnyLength() {
     Random random = new Random(1);
     for (int size = 0; size < 40; size++) {
       List<Integer> list = new ArrayList<>();
@@ -31,8 +31,8 @@ class StableMergeSortTest {
   }
 
   @Test
-  void aComparatorThatContradictsItselfIsBorne() {
-    // Stone, scissors, paper: no order exists, yet the result is defined.
+  void toleratesInconsistentComparator() {
+    // Rock, paper, scissors: there is no total order, but the result is still well defined.
     List<String> list = new ArrayList<>(List.of("paper", "stone", "scissors"));
     StableMergeSort.sort(list, StableMergeSortTest::beats);
     assertEquals(List.of("paper", "stone", "scissors"), list);

@@ -13,30 +13,30 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Specification CF-4 to CF-9. */
+/** Tests the parsing of CIB values (CF-4 to CF-9). */
 class ValueSyntaxTest {
   private static final HealthColours COLOURS = new HealthColours(-Score.INFINITY, -10, 5);
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "ON", "yes", "Y", "1"})
-  void booleansThatAreTrue(String text) {
+  void parsesTrueValues(String text) {
     assertEquals(Optional.of(true), Booleans.parse(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"false", "Off", "no", "N", "0"})
-  void booleansThatAreFalse(String text) {
+  void parsesFalseValues(String text) {
     assertEquals(Optional.of(false), Booleans.parse(text));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "2", "yess", " true"})
-  void textsThatAreNoBooleans(String text) {
+  void rejectsInvalidBooleans(String text) {
     assertEquals(Optional.empty(), Booleans.parse(text));
   }
 
   @Test
-  void integersEndWhereTheDigitsEnd() {
+  void parsesLeadingDigitsOfInteger() {
     assertEquals(OptionalLong.of(10), Integers.parse("10abc"));
     assertEquals(OptionalLong.of(-3), Integers.parse("  -3"));
     assertEquals(OptionalLong.empty(), Integers.parse("abc"));
@@ -44,7 +44,7 @@ class ValueSyntaxTest {
   }
 
   @Test
-  void countsAreZeroWhenInvalidAndTheDefaultWhenAbsent() {
+  void countIsZeroIfInvalidAndDefaultIfAbsent() {
     assertEquals(7, Integers.count(null, 7));
     assertEquals(0, Integers.count("x", 7));
     assertEquals(0, Integers.count("-1", 7));
@@ -62,13 +62,13 @@ class ValueSyntaxTest {
     "5000000,1000000",
     "-12,-12"
   })
-  void scores(String text, int score) {
+  void parsesScores(String text, int score) {
     assertEquals(OptionalInt.of(score), Score.parse(text, COLOURS));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"infinity", "", "blue"})
-  void textsThatAreNoScores(String text) {
+  void rejectsInvalidScores(String text) {
     assertEquals(OptionalInt.empty(), Score.parse(text, COLOURS));
   }
 
@@ -86,7 +86,7 @@ class ValueSyntaxTest {
     "P1Y,31536000000",
     "P1M,2592000000"
   })
-  void intervals(String text, long ms) {
+  void parsesIntervals(String text, long ms) {
     assertEquals(Math.min(ms, Durations.MAX_INTERVAL_MS), Durations.intervalMs(text));
   }
 
@@ -97,14 +97,14 @@ class ValueSyntaxTest {
   }
 
   @Test
-  void timeoutsAreNoIsoDurations() {
+  void timeoutDoesNotAcceptIsoDuration() {
     assertEquals(OptionalLong.empty(), Durations.timeout("PT1M"));
     assertEquals(OptionalLong.of(20_000), Durations.timeout("20"));
   }
 
   @ParameterizedTest
   @CsvSource({"0,0", "1,1", "999,1", "1499,1", "1500,2", "60000,60"})
-  void millisecondsAsSeconds(long ms, long seconds) {
+  void roundsMillisecondsToSeconds(long ms, long seconds) {
     assertEquals(seconds, Durations.toSeconds(ms));
   }
 
@@ -127,7 +127,7 @@ class ValueSyntaxTest {
     "T06:00,2020-06-01T06:00:00Z",
     "06:00:30,2020-06-01T06:00:30Z"
   })
-  void dates(String text, String instant) {
+  void parsesDates(String text, String instant) {
     long now = Instant.parse("2020-06-01T12:00:00Z").getEpochSecond();
     assertEquals(
         OptionalLong.of(Instant.parse(instant).getEpochSecond()),
@@ -149,12 +149,12 @@ class ValueSyntaxTest {
         "2005-01-20 24:00:01",
         "2005-01-20 12:60"
       })
-  void textsThatAreNoDates(String text) {
+  void rejectsInvalidDates(String text) {
     assertEquals(OptionalLong.empty(), Dates.parse(text, 0, ZoneOffset.UTC));
   }
 
   @Test
-  void aTimeWithoutOffsetIsMeantLocallyButADateAloneIsUtc() {
+  void usesLocalZoneForTimeWithoutOffsetAndUtcForPlainDate() {
     ZoneId zone = ZoneOffset.ofHours(2);
     long day = Instant.parse("2014-05-07T00:00:00Z").getEpochSecond();
     assertEquals(OptionalLong.of(day), Dates.parse("2014-05-07", 0, zone));

@@ -41,7 +41,7 @@ class RelationTest {
   }
 
   @Test
-  void whatIsSaidOfAGroupConcernsItsMembers() throws CibException {
+  void groupMemberInheritsRelationsOfGroup() throws CibException {
     assertEquals(
         List.of(
             new Relation(Kind.WITH, "db", "near"),
@@ -51,7 +51,7 @@ class RelationTest {
   }
 
   @Test
-  void bothSidesKnowOfEachOther() throws CibException {
+  void reportsRelationsFromBothSides() throws CibException {
     assertEquals(
         List.of(
             new Relation(Kind.WITH, "site", "near"), new Relation(Kind.BEFORE, "site", "first")),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code verify} reports invalid timeouts and unsafe uses of watchdog fencing. */
+/** Tests that {@code verify} reports invalid timeouts and unsafe uses of watchdog fencing. */
 class TimeoutVerificationTest {
   @ParameterizedTest
   @CsvSource({
@@ -40,14 +40,14 @@ class TimeoutVerificationTest {
   }
 
   @Test
-  void rejectsATimeoutThatIsTooShortForTheBus() {
+  void rejectsTimeoutThatIsTooShortForBus() {
     assertEquals(
         List.of("invalid loss-detection [500ms]; specify a duration from 1s to 10min"),
         TimeoutCheck.errors(cib("loss-detection=500ms"), 1_000));
   }
 
   @Test
-  void rejectsATimeoutThatDependsOnARule() {
+  void rejectsTimeoutThatDependsOnRule() {
     Element cib = cib("loss-detection=5s");
     Element set = cib.child("configuration").child("crm_config").child("cluster_property_set");
     set.add(new Element("rule").set("id", "at-night"));

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Every mistake is reported once, with the element, and a valid configuration has no problems. */
+/**
+ * Tests that each mistake is reported once, with its element, and that a valid configuration has no
+ * problems.
+ */
 class VerificationTest {
   private static final String OPTIONS = options("fencing-enabled", "true");
   private static final String NODES =
@@ -46,7 +49,7 @@ class VerificationTest {
         + "'/></cluster_property_set></crm_config>";
   }
 
-  /** Returns all problems but missing monitors: hardly any resource here has one. */
+  /** Returns all problems except missing monitors, because almost no test resource has one. */
   private static List<String> problems(String options, String resources, String rest) {
     return allProblems(options, resources, rest).stream()
         .filter(problem -> !problem.contains("no monitor"))
@@ -108,7 +111,7 @@ class VerificationTest {
   }
 
   @Test
-  void aSoundConfigurationHasNoProblems() {
+  void reportsNothingForValidConfiguration() {
     assertEquals(
         List.of(),
         ofConstraints(
@@ -127,7 +130,7 @@ class VerificationTest {
   }
 
   @Test
-  void clustersThatCannotBeSafe() {
+  void reportsUnsafeFencingSettingsAndMisspelledOptions() {
     assertOnly("without any fence device", problems(OPTIONS, dummy("a"), ""));
     assertOnly("fencing is disabled", problems(options("fencing-enabled", "no"), dummy("a"), ""));
     assertOnly(
@@ -137,7 +140,7 @@ class VerificationTest {
   }
 
   @Test
-  void numbersThatAreNone() {
+  void reportsInvalidScoresAndOptionValues() {
     assertOnly(
         "W <rsc_colocation id=\"co\"> of score [1e99] only the digits at the start count",
         ofConstraints(colocation("co", "a", "b", "1e99")));
@@ -149,7 +152,7 @@ class VerificationTest {
   }
 
   @Test
-  void aVersionThatIsNoNumber() throws CibException {
+  void reportsInvalidCibVersion() throws CibException {
     Element cib = new Element("cib").set("epoch", "9999999999999999999999");
     cib.add(new Element("configuration"));
     assertTrue(
@@ -158,7 +161,7 @@ class VerificationTest {
   }
 
   @Test
-  void aLostQuorumThatShouldFenceWithoutFencing() {
+  void reportsSelfFencingQuorumPolicyWithoutFencing() {
     String twoOptions =
         options("fencing-enabled", "false")
             .replace(
@@ -172,7 +175,7 @@ class VerificationTest {
   }
 
   @Test
-  void idsThatAreMissingOrTaken() {
+  void reportsMissingAndDuplicateIds() {
     String ops = "<operations><op name='start'/><op id='a' name='stop'/></operations>";
     String a = dummy("a").replace("/>", ">" + ops + "</primitive>");
     List<String> found = problems(OPTIONS, FENCE + a, "");
@@ -184,7 +187,7 @@ class VerificationTest {
   }
 
   @Test
-  void anAddressWithoutNetmask() {
+  void warnsAboutAddressWithoutNetmask() {
     String ip =
         "<primitive id='ip' class='ocf' provider='heartbeat' type='IPaddr2'><instance_attributes"
             + " id='a'><nvpair id='a1' name='ip' value='10.0.0.1'/></instance_attributes>%s"
@@ -203,7 +206,7 @@ class VerificationTest {
   }
 
   @Test
-  void aResourceThatNobodyLooksAt() {
+  void warnsAboutResourceWithoutMonitor() {
     String ops = "><operations><op id='m' name='monitor' interval='%s'/></operations></primitive>";
     String watched = dummy("a").replace("/>", String.format(ops, "10s"));
     String probed = dummy("a").replace("/>", String.format(ops, "0"));
@@ -242,7 +245,7 @@ class VerificationTest {
   }
 
   @Test
-  void metaAttributesThatAreMisspelled() {
+  void warnsAboutMisspelledMetaAttribute() {
     String meta =
         "<meta_attributes id='m'><nvpair id='m1' name='target_role'"
             + " value='Stopped'/></meta_attributes>";
@@ -252,7 +255,7 @@ class VerificationTest {
   }
 
   @Test
-  void namesThatDoNotExist() {
+  void reportsReferencesToUnknownNames() {
     assertOnly(
         "E <rsc_location id=\"l\"> resource [x] does not exist",
         ofConstraints("<rsc_location id='l' rsc='x' node='n1' score='1'/>"));
@@ -273,7 +276,7 @@ class VerificationTest {
   }
 
   @Test
-  void aTicketThatARunningClusterDoesNotKnow() {
+  void warnsAboutUngrantedTicketOnlyInRunningCluster() {
     String ticket = "<rsc_ticket id='t' ticket='T' rsc='a'/>";
     Element cib = new Element("cib");
     Element configuration = cib.add(new Element("configuration"));
@@ -292,7 +295,7 @@ class VerificationTest {
   }
 
   @Test
-  void whatConstraintsNeed() {
+  void reportsMissingConstraintAttributes() {
     assertOnly("the score is missing", ofConstraints("<rsc_location id='l' rsc='a' node='n1'/>"));
     assertOnly("neither node nor rule", ofConstraints("<rsc_location id='l' rsc='a' score='1'/>"));
     assertOnly(
@@ -313,7 +316,7 @@ class VerificationTest {
   }
 
   @Test
-  void wordsThatAreUnknown() {
+  void reportsInvalidConstraintAttributeValues() {
     assertOnly("kind [foo] is unknown", ofConstraints(order("o", "a", "b", "kind='foo'")));
     assertOnly(
         "first-action [fly] is unknown",
@@ -335,7 +338,7 @@ class VerificationTest {
   }
 
   @Test
-  void rulesAreCheckedThroughout() {
+  void checksEveryExpressionInRule() {
     assertOnly(
         "E <expression id=\"e2\"> type [colour] is unknown",
         ofConstraints(
@@ -345,7 +348,7 @@ class VerificationTest {
   }
 
   @Test
-  void mandatoryOrderingsInACircle() {
+  void reportsCycleOfMandatoryOrderings() {
     assertOnly(
         "E <rsc_order id=\"o1\"> mandatory orderings [o1, o2, o3] run in a circle: none of [a, b,"
             + " c]",
@@ -368,7 +371,7 @@ class VerificationTest {
   }
 
   @Test
-  void circlesThroughGroupsClonesAndSets() {
+  void reportsOrderingCyclesThroughGroupsClonesAndSets() {
     assertOnly("mandatory orderings [o]", ofConstraints(order("o", "g2", "g1")));
     assertOnly("mandatory orderings [o]", ofConstraints(order("o", "g", "g1")));
     assertEquals(List.of(), ofConstraints(order("o", "g1", "g2")));
@@ -387,7 +390,7 @@ class VerificationTest {
   }
 
   @Test
-  void colocationsInACircleOrAtOdds() {
+  void reportsCyclicAndContradictoryColocations() {
     assertOnly(
         "W <rsc_colocation id=\"c1\"> mandatory colocations [c1, c2] run in a circle",
         ofConstraints(

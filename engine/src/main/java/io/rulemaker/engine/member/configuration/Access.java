@@ -11,8 +11,8 @@ import io.rulemaker.engine.member.Reply;
 import java.util.Optional;
 
 /**
- * What the access lists allow a user (L-37). The leader reads them in the step in which it carries
- * out the command, from the document that this changes: they may be newer than the command.
+ * Enforces the ACLs for a user (L-37). The leader reads them in the step that executes the command,
+ * from the CIB being changed, because they may have changed since the command was sent.
  */
 public final class Access {
   private static final String WHERE = "; see the section acls of the configuration";
@@ -20,7 +20,7 @@ public final class Access {
   private final String user;
   private final Element cib;
 
-  /** The lists that restrict the user; null if none do. */
+  /** The ACLs that restrict the user; null if none do. */
   private final AccessControl lists;
 
   private Access(String user, Element cib, AccessControl lists) {
@@ -30,14 +30,14 @@ public final class Access {
   }
 
   /**
-   * Reads the lists.
+   * Reads the ACLs for the user of a command.
    *
-   * @param cib the document with the lists in force; not changed
-   * @throws Denied if they cannot be read
+   * @param cib the CIB with the active ACLs; not modified
+   * @throws Denied if the ACLs cannot be read
    */
   public static Access of(Command.AskedBy asked, Element cib, long nowMs) throws Denied {
     Element upgraded = cib.copy();
-    // The histories are most of a large document, and no command here depends on them.
+    // Operation histories make up most of a large CIB, and none of these commands depends on them.
     upgraded
         .childOrNew("status")
         .children("node_state")
@@ -54,7 +54,7 @@ public final class Access {
         on ? AccessControl.of(upgraded, asked.user(), asked.groups()) : null);
   }
 
-  /** A user may not do what a command asks for. */
+  /** Thrown when a user is not permitted to execute a command. */
   public static final class Denied extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -62,13 +62,13 @@ public final class Access {
       super(message);
     }
 
-    /** The reply to the client. */
+    /** Returns the reply for the client. */
     public Reply reply() {
       return new Reply.Refused(Reply.Kind.DENIED, getMessage());
     }
   }
 
-  /** Checks that a command is allowed which does not change the configuration. */
+  /** Checks permission for a command that does not change the configuration. */
   public void check(Command command) throws Denied {
     if (lists != null && touched(command).filter(part -> lists.mayWrite(cib, part)).isEmpty()) {
       throw new Denied("user [" + user + "] may not do that" + WHERE);
@@ -76,10 +76,10 @@ public final class Access {
   }
 
   /**
-   * Returns the configuration that the user wants, with all parts that are hidden as they were.
+   * Returns the requested configuration with the parts hidden from the user restored.
    *
-   * @throws Denied if the user changed a part without permission, or wrote over a hidden part: the
-   *     reply must not depend on what is hidden
+   * @throws Denied if the user changed a part without permission or overwrote a hidden part; the
+   *     reply must not reveal hidden content
    */
   Element completed(Element wanted) throws Denied {
     if (lists == null) {
@@ -97,7 +97,7 @@ public final class Access {
     return configuration;
   }
 
-  /** The part of the document that a command changes; empty if no list covers the command. */
+  /** Returns the part of the CIB that a command changes; empty if ACLs cannot grant the command. */
   private Optional<Element> touched(Command command) {
     Element status = cib.childOrNew("status");
     if (command instanceof Command.Dampen dampen) {
@@ -117,7 +117,10 @@ public final class Access {
     return Optional.empty();
   }
 
-  /** The part that an attribute changes; empty if it makes its node leave, or fences it. */
+  /**
+   * Returns the element that an attribute change modifies; empty if the attribute shuts down or
+   * fences its node.
+   */
   private static Optional<Element> touched(Element status, Event.AttributeChanged event) {
     return AccessControl.commands(event.name())
         ? Optional.empty()

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 /**
  * A client's valid change that cannot be written until the peer of a two-node cluster is fenced.
  *
- * @param proposed the CIB with the change; it is on no disk
- * @param refusal withdraws the change and sends the client a reason; does nothing if the change no
- *     longer waits
+ * @param proposed the CIB with the change applied; not persisted anywhere
+ * @param refusal withdraws the change and sends the client a reason; does nothing if the change is
+ *     no longer waiting
  */
 public record BlockedChange(Element proposed, Consumer<String> refusal) {}

@@ -10,9 +10,9 @@ import io.rulemaker.engine.member.Reply;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** A change of the configuration on its way; without a client if the leader made it. */
+/** A pending configuration change. It has no client if the leader initiated it. */
 final class ConfigurationChange {
-  /** The origin of changes that no client asked for. */
+  /** The origin of changes that the leader initiates. */
   static final String LEADER = "rulemaker";
 
   final String expected;
@@ -20,34 +20,40 @@ final class ConfigurationChange {
   final String what;
   final String origin;
 
-  /** Gets the answer; null if the leader made this change, or after its client was answered. */
+  /**
+   * Receives the reply; null if the leader initiated the change or the client has already been
+   * answered.
+   */
   Consumer<Reply> client;
 
-  /** The user that asks for it, if access lists may restrict that user; else null. */
+  /** The requesting user, if ACLs may apply; otherwise null. */
   Command.AskedBy asker;
 
-  /** As {@link Command.ChangeConfiguration#written} says. */
+  /** See {@link Command.ChangeConfiguration#written}. */
   String written;
 
-  /** As {@link Command.ChangeConfiguration#undoAfterMs} says. */
+  /** See {@link Command.ChangeConfiguration#undoAfterMs}. */
   long undoAfterMs;
 
-  /** The policies in it that all members can use; null if the members were not asked. */
+  /** The policies that all members confirmed they can use; null if no check has been made. */
   Element agreed;
 
-  /** The voters once this is in force; null if they stay. */
+  /** The voters after this change is committed; null if unchanged. */
   Voters voters;
 
-  /** Changes the members list once this is in force; null if it stays. */
+  /** The update that this change makes to the member list; null if none. */
   UnaryOperator<Members> members;
 
-  /** The ticket change that is committed with this document; null for none. */
+  /** The ticket change committed together with this change; null if none. */
   Event.TicketChanged ticket;
 
-  /** The version that this change replaces, and that some disks may have; null for none. */
+  /**
+   * The uncommitted version that this change supersedes, which some members may have persisted;
+   * null if none.
+   */
   CibVersion insteadOf;
 
-  /** The document with this change; set by {@link DocumentBuilder}. */
+  /** The CIB with this change applied; set by {@link DocumentBuilder}. */
   Element cib;
 
   ConfigurationChange(
@@ -59,7 +65,7 @@ final class ConfigurationChange {
     this.client = client;
   }
 
-  /** Creates a change that the leader makes by itself; null leaves the configuration as it is. */
+  /** Creates a leader-initiated change. A null configuration leaves the configuration unchanged. */
   ConfigurationChange(Element configuration, String what) {
     this(null, configuration, what, LEADER, null);
   }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The copies of a leader's newest document on the disks of its followers, its own included. Each
- * follower gets the document again until it has stored it.
+ * Replicates the leader's newest CIB to the disks of its followers and to its own. The CIB is
+ * resent to each follower until that follower has persisted it.
  */
 public final class Copies {
   private final Core core;
@@ -31,14 +31,14 @@ public final class Copies {
   private long sentMs;
   private final Set<String> storedBy = new HashSet<>();
 
-  /** The nodes that could not store a document. */
+  /** The nodes that failed to persist a CIB. */
   private final Set<String> behind = new HashSet<>();
 
   /**
-   * Begins without a document.
+   * Creates an instance with no CIB yet.
    *
-   * @param notes takes texts for the operator
-   * @param whenStored is called when one more disk has a document that is not in force yet
+   * @param notes receives messages for the operator
+   * @param whenStored called each time another node has persisted the uncommitted CIB
    */
   Copies(Core core, long epoch, Followers followers, Consumer<String> notes, Runnable whenStored) {
     this.core = core;
@@ -48,7 +48,7 @@ public final class Copies {
     this.whenStored = whenStored;
   }
 
-  /** Sends a new document to all followers. */
+  /** Persists a new CIB locally and sends it to all followers. */
   void send(Element cib) {
     newest = new Replicate(epoch, ++numbers, epoch, cib);
     committed = false;
@@ -58,14 +58,14 @@ public final class Copies {
     core.out.sendAll(followers.others(), newest);
   }
 
-  /** Takes the document in force as the newest one; no other document is under way. */
+  /** Records the committed CIB as the newest one; no other is being replicated. */
   void inForce(MemberDocument document) {
     newest = new Replicate(epoch, ++numbers, document.writtenIn(), document.cib());
     committed = true;
     storedBy.clear();
   }
 
-  /** The nodes that have the newest document on disk, as far as they have said so. */
+  /** Returns the nodes that have acknowledged persisting the newest CIB. */
   Set<String> storedBy() {
     return storedBy;
   }
@@ -76,7 +76,7 @@ public final class Copies {
         copy.writtenIn(), copy.cib(), problem -> storedBy(core.node(), copy.number(), problem));
   }
 
-  /** Takes a node's answer that it has stored a document, or could not. */
+  /** Handles a node's report that it persisted a CIB, or failed to. */
   public void storedBy(String node, long number, String problem) {
     if (problem != null) {
       if (behind.add(node)) {
@@ -91,11 +91,11 @@ public final class Copies {
     }
   }
 
-  /** Sends the document again to followers that could not store it or did not answer. */
+  /** Resends the CIB to followers that failed to persist it or did not respond. */
   public void repeat() {
     behind.retainAll(followers.names());
     if (!committed && core.nowMs() - sentMs >= core.leaseMs()) {
-      // A node that did not follow yet when the message came has dropped it.
+      // A node that was not yet a follower when the message arrived has dropped it.
       sentMs = core.nowMs();
       for (String node : followers.others()) {
         if (!storedBy.contains(node) && !behind.contains(node)) {
@@ -112,7 +112,9 @@ public final class Copies {
     }
   }
 
-  /** Sends the document to a new follower, unless that has the one in force. */
+  /**
+   * Sends the newest CIB to a new follower, unless it is committed and the follower already has it.
+   */
   public void bringUpToDate(String node, DocumentOrder has) {
     MemberDocument document = new MemberDocument(0, newest.writtenIn(), newest.cib());
     if (!committed || has.compareTo(DocumentOrder.of(document)) != 0) {

@@ -16,15 +16,15 @@ import io.rulemaker.engine.port.Require;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Makes the next document from a change, or refuses the change. */
+/** Builds the next CIB from a change, or rejects the change. */
 record DocumentBuilder(Core core, WritingLeader leader) {
   private static final String NOTHING = "nothing was changed: ";
 
   /**
    * Sets {@link ConfigurationChange#cib}.
    *
-   * @param inForce the document in force; not changed
-   * @return the refusal if the change cannot be made; else empty
+   * @param inForce the committed CIB; not modified
+   * @return the rejection if the change cannot be made; otherwise empty
    */
   Optional<Reply> build(ConfigurationChange change, Element inForce) {
     CibVersion version = CibVersion.of(inForce);
@@ -77,7 +77,7 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     if (change.configuration == null) {
       version
           .afterStatusChange()
-          .writeTo(change.cib); // newer, but with the epoch that clients know
+          .writeTo(change.cib); // a newer version, but clients see the same CIB epoch
       return Optional.empty();
     }
     writeConfiguration(change, version);
@@ -123,7 +123,10 @@ record DocumentBuilder(Core core, WritingLeader leader) {
         .set("update-reason", change.what);
   }
 
-  /** Writes members and voters; only after members have been changed for the first time. */
+  /**
+   * Writes the member list and the voters. The list is stored only once membership has been changed
+   * for the first time.
+   */
   private void writeMembers(ConfigurationChange change, Element inForce) {
     Voters voters = change.voters == null ? core.voters(inForce) : change.voters;
     Members members = core.members(inForce);

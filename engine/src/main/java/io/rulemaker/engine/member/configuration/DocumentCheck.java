@@ -14,26 +14,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads a document as a leader would, before it is sent to any disk: each later leader has to be
- * able to use what a quorum has on disk.
+ * Validates a CIB before it is replicated by parsing it as a leader would. Every future leader must
+ * be able to use a CIB that a quorum has persisted.
  */
 public final class DocumentCheck {
   /**
-   * The most bytes for all parameters of one resource together. Linux gives a process 2 MiB for
-   * arguments and environment, and other variables need a part of it.
+   * The maximum total size of a resource's parameters, in bytes. Linux allows a process 2 MiB for
+   * arguments and environment, and other variables use part of that.
    */
   private static final long RESOURCE_BYTES = 1 << 20;
 
-  /** The longest id of a resource; names of instances and operations add to it. */
+  /** The maximum length of a resource id; leaves room for instance and operation suffixes. */
   private static final int ID_CHARACTERS = 500;
 
   private DocumentCheck() {}
 
   /**
-   * Returns why a leader could not use a document.
+   * Returns why a leader could not use a CIB.
    *
-   * @param cib not changed
-   * @return one line; empty if a leader can use it
+   * @param cib the CIB; not modified
+   * @return a one-line message; empty if the CIB is usable
    */
   public static Optional<String> problem(Element cib) {
     if (!cib.is("cib") || cib.child("configuration") == null) {
@@ -77,8 +77,8 @@ public final class DocumentCheck {
   }
 
   /**
-   * Checks that each section stands once, where it belongs. Readers find sections anywhere: one
-   * within a resource would change the options of the whole cluster.
+   * Checks that each section appears at most once and in the right place. Readers find sections at
+   * any depth, so one nested in a resource would change the options of the whole cluster.
    */
   private static Optional<String> sections(Element configuration) {
     Set<String> known = new HashSet<>();
@@ -102,7 +102,9 @@ public final class DocumentCheck {
     return Optional.ofNullable(found[0]);
   }
 
-  /** Checks that nodes have unique names and ids: else one would count as unseen, and be fenced. */
+  /**
+   * Checks that node names and ids are unique; a duplicate would be treated as unseen and fenced.
+   */
   private static Optional<String> nodes(Element configuration) {
     Element section = configuration.child("nodes");
     Set<String> known = new HashSet<>();
@@ -120,13 +122,16 @@ public final class DocumentCheck {
     return Optional.empty();
   }
 
-  /** Checks for values that no agent can get: a stop would fail, too, and the node be fenced. */
+  /**
+   * Checks for values too large to pass to an agent. Even a stop would fail, and the node would be
+   * fenced.
+   */
   private static Optional<String> tooLong(Element configuration) {
     String[] found = new String[1];
     configuration.walk(
         element -> {
           if (element.is("policy")) {
-            return; // agents do not get policies, whose compiler has its own limit
+            return; // policies are not passed to agents, and their compiler has its own limit
           }
           long[] sum = new long[1];
           element.forEachAttribute(

@@ -14,12 +14,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Asks all members whether they can use policies, before these are in force. A member with another
- * version of the program may not know a fact or a function, and would decide by other rules when it
- * leads. The leader checks the policies first, and asks the others only if it can use them.
+ * Checks that all members can use new policies before they are committed. A member running a
+ * different version may lack a fact or function, and would apply different rules as leader. The
+ * leader checks the policies itself first and queries the others only if that succeeds.
  */
 public final class PolicyAgreement {
-  /** How long a member may take to answer, in ms. */
+  /** The timeout for a member's response, in ms. */
   static final long PATIENCE_MS = 10_000;
 
   private final Core core;
@@ -38,10 +38,11 @@ public final class PolicyAgreement {
   }
 
   /**
-   * Asks all members.
+   * Checks the policies on all members.
    *
-   * @param policies as they stand in a configuration
-   * @param whenKnown gets one line that says which member cannot use them and why; null if all can
+   * @param policies the policies element from a configuration
+   * @param whenKnown receives a one-line message naming the member that cannot use them and why;
+   *     null if all can
    */
   void ask(Element policies, Consumer<String> whenKnown) {
     core.checkPolicies(
@@ -59,7 +60,7 @@ public final class PolicyAgreement {
         });
   }
 
-  /** Takes a member's answer. */
+  /** Handles a member's response. */
   public void answered(String node, PoliciesChecked answer) {
     Question question = open.get(answer.number());
     if (question != null && question.awaited().remove(node)) {
@@ -70,7 +71,7 @@ public final class PolicyAgreement {
     }
   }
 
-  /** Ends questions that are answered or take too long, and repeats the others. */
+  /** Completes the checks that are fully answered or have timed out, and resends the others. */
   public void look() {
     Collection<String> there = followers.names();
     for (Question question : List.copyOf(open.values())) {

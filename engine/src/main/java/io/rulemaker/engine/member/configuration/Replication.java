@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Changes the configuration for a leader: one change after the other. Each is in force, and
- * answered, when a quorum has it on disk (L-9, L-10).
+ * Replicates the leader's configuration changes, one at a time. A change is committed, and its
+ * client answered, once a quorum has persisted it (L-9, L-10).
  */
 public final class Replication {
   private final WritingLeader leader;
@@ -44,23 +44,23 @@ public final class Replication {
   private final PolicyAgreement agreement;
   private final Deque<ConfigurationChange> waiting = new ArrayDeque<>();
 
-  /** The changes that wait for members to say whether they can use the policies. */
+  /** The changes waiting for members to confirm that they can use the new policies. */
   private final Set<ConfigurationChange> unagreed = new LinkedHashSet<>();
 
   private ConfigurationChange underWay;
   private MemberDocument inForce;
 
-  /** The tickets of the committed document, without the grants that expired before this term. */
+  /** The tickets of the committed CIB, without the grants that expired before this epoch. */
   private TicketRecord tickets;
 
-  /** Whether the leader's own entries may be missing, and could not be written yet. */
+  /** Whether the leader's own entries may be missing and have not been written yet. */
   private boolean unsettled;
 
   /**
-   * Begins with the newest document among the followers.
+   * Starts from the newest CIB among the followers.
    *
-   * @param document has no status; the caller does not change it any more
-   * @param tickets the tickets of that document that are still valid
+   * @param document the CIB, without status; the caller must not modify it afterwards
+   * @param tickets the tickets in that CIB that are still valid
    */
   public Replication(
       WritingLeader leader,
@@ -87,30 +87,30 @@ public final class Replication {
     copies.inForce(document);
   }
 
-  /** Brings the newest document to the disks of the followers. */
+  /** Returns the component that replicates the newest CIB to the followers' disks. */
   public Copies copies() {
     return copies;
   }
 
-  /** Asks members whether they can use policies. */
+  /** Returns the component that checks whether members can use new policies. */
   public PolicyAgreement agreement() {
     return agreement;
   }
 
-  /** Whether no change is under way or waits. */
+  /** Returns whether no change is in progress or queued. */
   public boolean idle() {
     return underWay == null && waiting.isEmpty();
   }
 
-  /** The version of the configuration in force. */
+  /** Returns the version of the committed configuration. */
   public DocumentOrder order() {
     return DocumentOrder.of(inForce);
   }
 
   /**
-   * Takes a client's change.
+   * Submits a client's change.
    *
-   * @param asker the user, if access lists may restrict it; else null
+   * @param asker the user, if ACLs may apply; otherwise null
    */
   public void request(
       Command.ChangeConfiguration command, Command.AskedBy asker, Consumer<Reply> client) {
@@ -123,7 +123,7 @@ public final class Replication {
     request(change);
   }
 
-  /** Confirms a change that would be undone otherwise. */
+  /** Confirms a change that would otherwise be reverted. */
   public void confirm(Consumer<Reply> client) {
     ConfigurationChange change =
         new ConfigurationChange(
@@ -175,9 +175,9 @@ public final class Replication {
   }
 
   /**
-   * Completes the leader's own entries in the configuration, and writes the document in this epoch.
-   * That settles changes which an earlier leader may have left on a few disks only. If it is not
-   * possible now, it is done later.
+   * Adds the leader's own entries to the configuration and rewrites the CIB in this epoch. This
+   * resolves changes that an earlier leader may have replicated only partially. Deferred if it is
+   * not possible now.
    */
   public void settle() {
     unsettled = true;
@@ -207,9 +207,9 @@ public final class Replication {
   }
 
   /**
-   * Changes the members list.
+   * Changes the member list.
    *
-   * @param how returns the new list; throws {@link Require.NotMet} if it cannot be made
+   * @param how computes the new list; throws {@link Require.NotMet} if the change is invalid
    */
   public void changeMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
     ConfigurationChange change =
@@ -219,8 +219,8 @@ public final class Replication {
   }
 
   /**
-   * Writes the nodes that may run something, the watchdog promises, the policy record and the
-   * ticket holders, if one of them changed.
+   * Persists the nodes that may be running resources, the watchdog promises, the policy record and
+   * the ticket holders, if any of them changed.
    */
   public void writeNodes() {
     if (idle()
@@ -233,21 +233,22 @@ public final class Replication {
     }
   }
 
-  /** The document in force, without status; callers must not change it. */
+  /** Returns the committed CIB, without status; callers must not modify it. */
   public Element inForce() {
     return inForce.cib();
   }
 
-  /** The nodes that may run something, by the document in force. */
+  /** Returns the nodes that may be running resources, according to the committed CIB. */
   public Set<String> named() {
     return UpNodes.of(inForce.cib());
   }
 
   /**
-   * Whether the next leader will certainly know that a node may run something. A change under way
-   * counts if it removes the name. A document of an earlier leader does not count: yet another
-   * leader may have left a newer one without the name on a few disks. With {@code two_node} it does
-   * count, since each member gets every document in force before it can be quorate alone.
+   * Returns whether the next leader is guaranteed to see that a node may be running resources.
+   * Returns false if the change in progress removes the node. A CIB from an earlier leader is not
+   * sufficient, because another leader may have partially replicated a newer one without the node.
+   * With {@code two_node} it is sufficient, since a member receives every committed CIB before it
+   * can have quorum alone.
    */
   public boolean isNamed(String node) {
     boolean own = inForce.writtenIn() == epoch || core.votes.oneOfTwo();
@@ -257,25 +258,30 @@ public final class Replication {
         && (underWay == null || UpNodes.of(underWay.cib).contains(node));
   }
 
-  /** A node that has withdrawn or weakened its promise starts nothing until that is stored. */
+  /**
+   * Returns false if a node has withdrawn or weakened its watchdog promise and that is not
+   * persisted yet. Until then, the node must not start resources.
+   */
   private boolean keepsStoredPromise(String node) {
     WatchdogPromise stored = WatchdogPromise.readAll(inForce.cib()).get(node);
     WatchdogPromise current = leader.watchdogPromises().get(node);
     return stored == null || (current != null && current.waitMs() <= stored.waitMs());
   }
 
-  /** Whether no other leader can write now. */
+  /** Returns whether no other leader can currently write. */
   public boolean isSoleWriter() {
     return quorum.isSoleWriter();
   }
 
-  /** Returns a client's oldest valid change that waits because the peer may write, too. */
+  /**
+   * Returns the oldest valid client change that is blocked because the peer may also be writing.
+   */
   public Optional<BlockedChange> blocked() {
     for (ConfigurationChange change : List.copyOf(waiting)) {
       if (!quorum.mayWrite() && change.client != null && change.configuration != null) {
         Element requested = change.configuration;
         Optional<Reply> refusal = builder.build(change, inForce.cib());
-        change.configuration = requested; // it is built again when its turn comes
+        change.configuration = requested; // rebuilt when the change is dequeued
         if (refusal.isEmpty()) {
           return Optional.of(
               new BlockedChange(
@@ -297,7 +303,7 @@ public final class Replication {
     }
   }
 
-  /** Takes the steps that are possible now, after followers, votes or disks changed. */
+  /** Makes whatever progress is possible after followers, votes or acknowledgements changed. */
   public void proceed() {
     commitIfStored();
     giveWay();
@@ -306,10 +312,9 @@ public final class Replication {
   }
 
   /**
-   * Replaces a change of the voters that the present followers cannot bring into force, since it
-   * would hold up all other changes, and orders to new followers. The previous voters are written
-   * again. That is safe: a leader with the change in force needs a quorum of the previous voters,
-   * too.
+   * Reverts a voter change that the current followers cannot commit, since it would block all other
+   * changes and any actions for new followers. The previous voters are written again. This is safe
+   * because a leader that has the change also needs a quorum of the previous voters.
    */
   private void giveWay() {
     if (underWay != null
@@ -332,7 +337,7 @@ public final class Replication {
       ConfigurationChange change = waiting.remove();
       if (prepare(change)) {
         underWay = change;
-        leader.publish(); // says that a change is under way
+        leader.publish(); // reports that a change is in progress
         copies.send(change.cib);
       }
     }
@@ -354,7 +359,10 @@ public final class Replication {
     change.client.accept(new Reply.Refused(Kind.INVALID, "nothing was changed: " + why));
   }
 
-  /** Whether all members can use the policies; if that is not known yet, the change waits. */
+  /**
+   * Returns whether all members can use the change's policies. If that is not known yet, starts a
+   * check and requeues the change when it succeeds.
+   */
   private boolean isAgreed(ConfigurationChange change) {
     Element policies =
         ConfiguredPolicies.changed(
@@ -367,7 +375,7 @@ public final class Replication {
         policies.copy(),
         problem -> {
           if (!unagreed.remove(change)) {
-            return; // the client was told that there is no leader any more
+            return; // already rejected because leadership was lost
           }
           if (problem != null) {
             refuse(change, problem);
@@ -379,7 +387,7 @@ public final class Replication {
     return false;
   }
 
-  /** Brings the change under way into force if enough disks have it. */
+  /** Commits the change in progress if enough members have persisted it. */
   private void commitIfStored() {
     if (underWay == null
         || !leader.leads()
@@ -410,13 +418,16 @@ public final class Replication {
     leader.committed();
   }
 
-  /** Refuses all changes that wait; the client of the one under way is told that it may be made. */
+  /**
+   * Rejects all queued changes. The client of the change in progress is informed that its outcome
+   * is unknown.
+   */
   public void refuseAll(Kind kind, String why) {
     if (underWay != null && underWay.client != null) {
       underWay.client.accept(
           new Reply.Refused(
               Kind.NO_LEADER, why + "; the change may have been made: read the configuration"));
-      underWay.client = null; // the change may still come into force later
+      underWay.client = null; // the change may still be committed later
     }
     Queue<ConfigurationChange> refused = new ArrayDeque<>(waiting);
     refused.addAll(unagreed);

@@ -9,30 +9,33 @@ import io.rulemaker.engine.port.MemberDocument;
 import java.util.Collection;
 import java.util.Set;
 
-/** Which disks need a leader's document before it is in force, and whether it may write one now. */
+/**
+ * Determines which members must persist a leader's CIB before it is committed, and whether the
+ * leader may write now.
+ */
 record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers followers) {
   /**
-   * Whether no other leader can write now. Normally another quorate leader would need one of this
-   * leader's followers. With {@code two_node} the other member may be quorate alone while it is out
-   * of sight, so it has to follow or be down: otherwise this leader's changes could win over those
-   * that the other one acknowledged.
+   * Returns whether no other leader can currently write. Normally, another leader with quorum would
+   * need one of this leader's followers. With {@code two_node}, the peer may have quorum alone
+   * while it is unreachable, so it must be a follower or be down; otherwise this leader's changes
+   * could overwrite changes that the peer acknowledged.
    */
   boolean isSoleWriter() {
     return !core.votes.oneOfTwo() || leader.othersAreDown();
   }
 
   /**
-   * Whether a client's change may begin. With {@code two_node} and without fencing a member never
-   * knows that the other one is down: each changes its own copy while apart, and the later leader's
-   * wins.
+   * Returns whether a client's change may start. With {@code two_node} and no fencing, a member can
+   * never confirm that its peer is down: during a partition each changes its own copy, and the copy
+   * of the later leader wins.
    */
   boolean mayWrite() {
     return isSoleWriter() || !leader.fences();
   }
 
   /**
-   * Whether a document on these disks cannot be lost, because every later quorum has one of them.
-   * With {@code two_node} that takes the disks of all followers.
+   * Returns whether a CIB persisted by these members cannot be lost, because every future quorum
+   * includes one of them. With {@code two_node}, all followers must have persisted it.
    */
   boolean isStored(Element cib, Set<String> storedBy) {
     boolean byAll = storedBy.containsAll(followers.names());
@@ -42,8 +45,8 @@ record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers follow
     if (isQuorum(storedBy, core.voters(cib))) {
       return true;
     }
-    // The witness has no copy. It stores the version, and then refuses its vote to members without
-    // it: so all followers need it first.
+    // The witness stores only the version, and then refuses its vote to members that lack it, so
+    // all followers must have the CIB first.
     return byAll
         && isQuorum(votesOf(storedBy), core.voters(cib))
         && core.witness.keeps(DocumentOrder.of(new MemberDocument(0, epoch, cib)), epoch);
@@ -53,12 +56,12 @@ record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers follow
     return core.enough(votes) && core.votes.enough(votes, after);
   }
 
-  /** Whether the followers would be a quorum by the voters of a document. */
+  /** Returns whether the followers form a quorum of the voters defined in a CIB. */
   boolean isPossible(Element cib) {
     return core.votes.enough(votesOf(followers.names()), core.voters(cib));
   }
 
-  /** These members, and the witness if this leader has its vote. */
+  /** Returns the given members, plus the witness if this leader holds its vote. */
   private Set<String> votesOf(Collection<String> members) {
     return core.witness.with(members, epoch);
   }

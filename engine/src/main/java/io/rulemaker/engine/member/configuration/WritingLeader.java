@@ -7,43 +7,43 @@ import io.rulemaker.engine.control.WatchdogPromise;
 import java.util.Map;
 import java.util.Set;
 
-/** The leader that {@link Replication} writes for. */
+/** The view of the leader that {@link Replication} needs. */
 public interface WritingLeader {
-  /** Whether the followers are a quorum. */
+  /** Returns whether the followers form a quorum. */
   boolean quorate();
 
-  /** Whether this member still leads. */
+  /** Returns whether this member is still the leader. */
   boolean leads();
 
-  /** Whether lost nodes are fenced. */
+  /** Returns whether lost nodes are fenced. */
   boolean fences();
 
-  /** Whether all members that do not follow are known to be down. */
+  /** Returns whether all members that are not followers are known to be down. */
   boolean othersAreDown();
 
-  /** The nodes that may run something, which the document has to name. */
+  /** Returns the nodes that may be running resources, which the CIB must list. */
   Set<String> nodesToName();
 
-  /** The members' promises to fence themselves, by node name, which the document has to store. */
+  /** Returns the members' promises to self-fence, by node name, which the CIB must store. */
   Map<String, WatchdogPromise> watchdogPromises();
 
-  /** The record of the operator's policies, which is a part of the document. */
+  /** Returns the record of the user policies, which is stored in the CIB. */
   PolicyRecord policyRecord();
 
-  /** Adds what a leader itself writes into a configuration. */
+  /** Adds the entries that the leader itself maintains to a configuration. */
   void complete(Element configuration);
 
-  /** Sends the status to the followers, which says that a change is under way. */
+  /** Sends the status to the followers, showing that a change is in progress. */
   void publish();
 
   void note(String text);
 
-  /** Passes on that the configuration changed. */
+  /** Delivers an event that results from a committed change. */
   void take(Event event);
 
-  /** Runs work as soon as this member is sure to lead. */
+  /** Runs a callback as soon as this member's lease is known to be valid. */
   void whenSure(Runnable work);
 
-  /** Goes on after a change came into force. */
+  /** Called after a change has been committed. */
   void committed();
 }

@@ -1,2 +1,5 @@
-/** The replicated configuration: one change after the other, in force once a quorum stored it. */
+/**
+ * Replicates the configuration one change at a time. A change is committed once a quorum has
+ * persisted it.
+ */
 package io.rulemaker.engine.member.configuration;

@@ -12,20 +12,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The variables that alert agents get for each kind of event (L-36). Ids are those of the node in
- * the configuration, null if unknown; times are ms since the epoch.
+ * Builds the variables passed to alert agents for each kind of event (L-36). Ids are node ids from
+ * the configuration, or null if unknown; times are in ms since the Unix epoch.
  */
 final class AlertEvents {
   private AlertEvents() {}
 
-  /** A node joined or was lost. */
+  /** Creates the event for a node that joined or was lost. */
   static AlertEvent node(String node, String id, boolean member, long atMs) {
     Map<String, String> variables = about(node, id);
     variables.put("desc", member ? "member" : "lost");
     return new AlertEvent(Kind.NODE, atMs, variables);
   }
 
-  /** A fencing ended. */
+  /** Creates the event for a completed fencing. */
   static AlertEvent fencing(Reply.Fencing fencing, String id, long atMs) {
     boolean failed = fencing.outcome().equals("failed");
     Map<String, String> variables = about(fencing.target(), id);
@@ -45,7 +45,7 @@ final class AlertEvents {
     return new AlertEvent(Kind.FENCING, atMs, variables);
   }
 
-  /** An operation ended, or a recurring one has another result than before. */
+  /** Creates the event for a completed operation, or a recurring one whose result changed. */
   static AlertEvent resource(OperationFinished end, String id, long atMs) {
     OperationResult result = end.result();
     Map<String, String> variables = about(end.request().node(), id);
@@ -65,9 +65,9 @@ final class AlertEvents {
   }
 
   /**
-   * A transient attribute of a node has another value.
+   * Creates the event for a change to a node's transient attribute.
    *
-   * @param value empty if it was removed
+   * @param value the new value; empty if the attribute was removed
    */
   static AlertEvent attribute(String node, String id, String name, String value, long atMs) {
     Map<String, String> variables = about(node, id);

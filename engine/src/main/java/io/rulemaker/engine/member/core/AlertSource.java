@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the events of which alert agents are told (L-36). Each member reports nodes, fencings and
- * attributes, and the operations on its own node; the leader reports those on executors, too.
+ * Detects the events that trigger alert agents (L-36). Each member reports node, fencing and
+ * attribute events, and the operations on its own node; the leader also reports operations on
+ * executors.
  */
 public final class AlertSource {
   private final Core core;
@@ -33,7 +34,10 @@ public final class AlertSource {
     this.core = core;
   }
 
-  /** Reports the end of an operation here or on an executor, except of an expected probe. */
+  /**
+   * Reports an operation that completed on this node or on an executor, unless it was cancelled or
+   * is a probe with the expected result.
+   */
   public void operation(Event event) {
     if (event instanceof OperationFinished end && isNews(end)) {
       tell(AlertEvents.resource(end, idOf(end.request().node()), core.wallMs()));
@@ -46,7 +50,7 @@ public final class AlertSource {
     return !expected && end.result().status() != ExecutionStatus.CANCELLED;
   }
 
-  /** Finds news in the view and in the status at the end of a step. */
+  /** Detects changes in the view and the status at the end of a step. */
   public void look() {
     if (!core.cutOff()) {
       nodes();
@@ -56,7 +60,7 @@ public final class AlertSource {
       number = core.status.number();
       fencings();
       attributes();
-      knowsStatus = true; // what a member learns when it joins is no news
+      knowsStatus = true; // the initial status received on joining raises no alerts
     }
   }
 

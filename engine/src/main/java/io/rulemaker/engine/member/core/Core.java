@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What a member knows and does, whether it leads, follows or has no leader. */
+/** The state and operations that a member has in every role: leader, follower or leaderless. */
 public final class Core {
   private static final long DEADTIME_MS = 20_000;
 
@@ -45,12 +45,12 @@ public final class Core {
   public final WitnessVote witness = new WitnessVote(this);
   public final Map<String, String> instances = new HashMap<>();
 
-  /** The nodes whose messages count as those of members. */
+  /** The nodes whose messages are accepted as coming from members. */
   private final KnownMembers known;
 
   private List<String> inTouch = List.of();
 
-  /** Whether any configuration has named this node as a member. */
+  /** Whether any configuration has ever listed this node as a member. */
   private boolean wasMember;
 
   private List<String> view = List.of();
@@ -62,19 +62,19 @@ public final class Core {
   private long nowMs;
   private long wallOffsetMs;
 
-  /** The time of this member's first step, ms since the epoch; negative before it. */
+  /** The monotonic time of this member's first step, in ms; negative before that step. */
   private long startedMs = -1;
 
   /**
-   * Keys of the orders that the executor of this node got and has not answered yet. It answers each
-   * order, even a recurring one that is cancelled before its first result.
+   * The keys of the actions pending on the local executor. The executor responds to every action,
+   * even a recurring one that is cancelled before its first result.
    */
   public final Set<String> underWay = new HashSet<>();
 
   /**
-   * A fencing that this node executes.
+   * A fencing that this node is executing.
    *
-   * @param instance the one that ran on the target when the fencing began; null if unknown
+   * @param instance the instance that ran on the target when the fencing began; null if unknown
    */
   private record StartedFencing(FenceNode order, String instance) {}
 
@@ -83,7 +83,7 @@ public final class Core {
   private final DuplicateFilter received = new DuplicateFilter();
   private boolean leaving;
 
-  /** The callbacks of questions whether this program can use some policies, by number. */
+  /** The callbacks of pending policy checks, by request number. */
   private final Map<Long, Consumer<String>> policyChecks = new HashMap<>();
 
   private long highestEpoch;
@@ -112,7 +112,10 @@ public final class Core {
     wallOffsetMs = offsetMs;
   }
 
-  /** Returns the date of this step, for rules and timestamps, in ms since 1970. It may jump. */
+  /**
+   * Returns the wall-clock time of this step, for rules and timestamps, in ms since the Unix epoch.
+   * It may jump.
+   */
   public long wallMs() {
     return nowMs + wallOffsetMs;
   }
@@ -122,67 +125,67 @@ public final class Core {
     return nowMs;
   }
 
-  /** The members in touch, this one included, in order of seniority. */
+  /** Returns the connected members, including this one, in order of seniority. */
   public List<String> view() {
     return view;
   }
 
-  /** The executors in touch. */
+  /** Returns the connected executors. */
   public List<String> executors() {
     return executors;
   }
 
-  /** Whether this member has no contact to the brokers that carry the messages. */
+  /** Returns whether this member is disconnected from the message brokers. */
   public boolean cutOff() {
     return cutOff;
   }
 
-  /** Notes whether this member has no contact to those brokers. */
+  /** Records whether this member is disconnected from the message brokers. */
   public void setCutOff(boolean away) {
     cutOff = away;
   }
 
-  /** Notes which of the operator's policies this node has. */
+  /** Records the user policies loaded on this node. */
   public void policiesLoaded(MemberInput.PoliciesLoaded news) {
     policySets = news.sets();
     ownRules = news.rules();
     policyProblem = news.problem();
   }
 
-  /** The operator's sets of policies on this node, by their content, newest first. */
+  /** Returns the content-derived names of the user policy sets on this node, newest first. */
   public List<String> policySets() {
     return policySets;
   }
 
-  /** The number of rules in the newest of these sets. */
+  /** Returns the number of rules in the newest user policy set. */
   public int ownRules() {
     return ownRules;
   }
 
-  /** Why this node cannot use the policies of the configuration; null if it can. */
+  /** Returns why this node cannot use the configured policies, or null if it can. */
   public String policyProblem() {
     return policyProblem;
   }
 
-  /** Notes that a client asked this node to leave. */
+  /** Records that a client requested this node's shutdown. */
   public void leave() {
     leaving = true;
   }
 
-  /** Whether a client asked this node to leave. */
+  /** Returns whether a client requested this node's shutdown. */
   public boolean leaving() {
     return leaving;
   }
 
-  /** The members list of a document, or of this node's own file if the document has none. */
+  /** Returns the member list of a CIB, or that of this node's own file if the CIB has none. */
   public Members members(Element cib) {
     return Members.of(cib).orElseGet(settings::members);
   }
 
   /**
-   * Takes the members and the voters from a document that is in force.
+   * Adopts the members and voters of a committed CIB.
    *
-   * @return whether the members list changed
+   * @return whether the member list changed
    */
   public boolean adopt(Element cib, DocumentOrder order) {
     votes.expect(members(cib), voters(cib));
@@ -191,9 +194,9 @@ public final class Core {
   }
 
   /**
-   * Takes the members list of another member if it is newer.
+   * Adopts another member's member list if it is newer.
    *
-   * @return whether the other member has an older list than this one
+   * @return whether the other member's list is older than this one's
    */
   public boolean learn(MemberMessage.Hello hello) {
     changed(known.learn(hello));
@@ -204,12 +207,15 @@ public final class Core {
     if (others) {
       see(inTouch);
       out.add(new MemberOutput.KnowMembers(known.members()));
-      sayHello(); // members that were removed learn it, too
+      sayHello(); // also notifies members that were removed
     }
     return others;
   }
 
-  /** Whether the configuration on this node names it as a member; if not, it claims nothing. */
+  /**
+   * Returns whether the local configuration lists this node as a member. A non-member does not
+   * start elections.
+   */
   public boolean isMember() {
     return votes.members().all().containsKey(node());
   }
@@ -219,7 +225,7 @@ public final class Core {
     return disk.durable().recovering();
   }
 
-  /** Whether this node was a member, and was removed. */
+  /** Returns whether this node used to be a member and has been removed. */
   public boolean wasRemoved() {
     return wasMember && !known.has(node());
   }
@@ -245,7 +251,7 @@ public final class Core {
     return cib;
   }
 
-  /** The voters of a document. */
+  /** Returns the voters defined by a CIB. */
   public Voters voters(Element cib) {
     return Voters.of(cib, members(cib).names());
   }
@@ -264,7 +270,7 @@ public final class Core {
         .orElse(new FailureTimeout(settings.leaseMs()));
   }
 
-  /** The cluster's options in a document, at the time of this step. */
+  /** Returns the cluster options in a CIB, evaluated at the time of this step. */
   public ClusterProperties options(Element cib) {
     return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
@@ -277,21 +283,23 @@ public final class Core {
     }
   }
 
-  /** Gives an order to the fencer of this node. */
+  /** Dispatches a fencing action to the local fencer. */
   public void fence(FenceNode order) {
     fence(order, null);
   }
 
-  /** Likewise, with the devices of a proposed CIB; null for those of the stored one. */
+  /**
+   * Dispatches a fencing action using the devices of a proposed CIB, or of the stored CIB if null.
+   */
   public void fence(FenceNode order, Element proposed) {
     fencings.add(new StartedFencing(order, instances.get(order.request().target())));
     out.add(new MemberOutput.Fence(order, proposed));
   }
 
   /**
-   * Notes that a fencing by this node ended.
+   * Records that a fencing executed by this node has completed.
    *
-   * @return the instance that was to be fenced; null if this member did not know it
+   * @return the instance that was targeted; null if unknown
    */
   public String fenced(FencingFinished result) {
     for (StartedFencing started : fencings) {
@@ -304,16 +312,16 @@ public final class Core {
     return null;
   }
 
-  /** Returns a new number for a question to the service. */
+  /** Returns a new number for a request to the node service. */
   public long nextQuestion() {
     return ++questions;
   }
 
   /**
-   * Checks whether this program can use some policies.
+   * Checks whether this node can use the given policies.
    *
-   * @param policies as they stand in a configuration
-   * @param whenKnown gets the reason why not, or null
+   * @param policies the policies element from a configuration
+   * @param whenKnown receives the reason if it cannot, or null if it can
    */
   public void checkPolicies(Element policies, Consumer<String> whenKnown) {
     long question = nextQuestion();
@@ -321,7 +329,7 @@ public final class Core {
     out.add(new MemberOutput.CheckPolicies(question, policies));
   }
 
-  /** Takes the answer whether this program can use some policies. */
+  /** Handles the result of a policy check. */
   public void policiesChecked(MemberInput.PoliciesChecked answer) {
     Consumer<String> whenKnown = policyChecks.remove(answer.question());
     if (whenKnown != null) {
@@ -334,7 +342,7 @@ public final class Core {
     out.broadcast(hello());
   }
 
-  /** Sends {@code Hello} to some nodes. */
+  /** Sends {@code Hello} to the given nodes. */
   public void sayHello(Collection<String> some) {
     out.sendAll(some, hello());
   }
@@ -344,55 +352,62 @@ public final class Core {
         settings.instance(), disk.promised(), known.order(), known.members().text());
   }
 
-  /** The rest of {@code dc-deadtime}, in which other nodes may still start, in ms (L-2). */
+  /**
+   * Returns the remainder of {@code dc-deadtime}, the grace period for other nodes to start, in ms
+   * (L-2).
+   */
   public long deadtimeLeftMs() {
     long deadtimeMs = options(disk.durable().cib()).durationMs("dc-deadtime", DEADTIME_MS);
     return Math.max(0, startedMs + deadtimeMs - nowMs);
   }
 
-  /** Whether these voters are a quorum now; a member that is cut off never has one. */
+  /** Returns whether these voters form a quorum; always false if this member is isolated. */
   public boolean quorate(Collection<String> present) {
     return !cutOff && votes.quorate(present);
   }
 
-  /** Like {@link #quorate}, but does not note that all members were seen together. */
+  /** Like {@link #quorate}, but does not record that all members were seen together. */
   public boolean enough(Collection<String> present) {
     return !cutOff && votes.enough(present);
   }
 
-  /** Whether nothing that a leader ordered can run here, as after a start. */
+  /**
+   * Returns whether this node cannot be running anything dispatched by a leader, as after startup.
+   */
   public boolean runsNothing() {
     return status.epoch() == 0 && underWay.isEmpty();
   }
 
-  /** Takes the names of all nodes in touch. */
+  /** Updates the view from the names of all connected nodes. */
   public void see(List<String> names) {
     inTouch = names;
     view = names.stream().filter(this::votes).toList();
     executors = names.stream().filter(name -> !votes(name)).toList();
   }
 
-  /** Whether a node is a member, and not an executor. */
+  /** Returns whether a node is a member rather than an executor. */
   public boolean votes(String name) {
     return name.equals(node()) || known.has(name);
   }
 
-  /** The members in touch except this one. */
+  /** Returns the connected members other than this one. */
   public List<String> others() {
     return view.stream().filter(name -> !name.equals(node())).toList();
   }
 
-  /** The highest epoch that this member has promised or heard of. */
+  /** Returns the highest epoch that this member has promised or seen. */
   public long highestEpoch() {
     return highestEpoch;
   }
 
-  /** Notes an epoch, so that later claims of this member are higher. */
+  /** Records an epoch, so that this member's later vote requests use a higher one. */
   public void heardOf(long epoch) {
     highestEpoch = Math.max(highestEpoch, epoch);
   }
 
-  /** An epoch above all that this member has heard of, which no other member can claim. */
+  /**
+   * Returns an epoch that is higher than any this member has seen and that no other member can use.
+   */
   public long nextEpoch() {
     return (highestEpoch / Members.RANKS + 1) * Members.RANKS + votes.members().rank(node());
   }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What this member keeps on disk. It writes one document at a time; changes that come meanwhile are
- * written together, in the next one.
+ * A member's persistent state. Only one write is in progress at a time; changes made during a write
+ * are batched into the next one.
  */
 public final class Disk {
   private final Outbox out;
@@ -22,12 +22,12 @@ public final class Disk {
   /** Whether the highest promise is a vote, which is withdrawn if it cannot be written. */
   private boolean voting;
 
-  /** Gets the result of a write. */
+  /** A callback for the result of a write. */
   public interface Waiting {
     /**
-     * Notes that the document was written, or not.
+     * Called when the write has completed or failed.
      *
-     * @param problem why it was not; null if it was
+     * @param problem why it failed; null on success
      */
     void done(String problem);
   }
@@ -38,27 +38,27 @@ public final class Disk {
     this.wanted = document;
   }
 
-  /** The latest document that was to be written, whether or not it is on disk. */
+  /** Returns the most recently submitted state, whether or not it has been persisted. */
   public MemberDocument wanted() {
     return wanted;
   }
 
-  /** The document that is on disk. */
+  /** Returns the persisted state. */
   public MemberDocument durable() {
     return durable;
   }
 
-  /** The highest promised epoch. It binds at once, even if it is not on disk yet. */
+  /** Returns the highest promised epoch. It is binding immediately, even before it is persisted. */
   public long promised() {
     return wanted.promised();
   }
 
-  /** Whether a document is being written. */
+  /** Returns whether a write is in progress. */
   public boolean isBusy() {
     return underWay != null;
   }
 
-  /** Promises to obey no lower epoch. */
+  /** Promises to reject all epochs lower than the given one, and persists the promise. */
   public void promise(long epoch, Waiting whenDone) {
     Invariant.holds(epoch >= wanted.promised(), "no epoch is promised after a higher one");
     out.add(new MemberOutput.Obey(epoch));
@@ -75,12 +75,12 @@ public final class Disk {
     keep(wanted.withPromise(epoch), whenDone);
   }
 
-  /** Stores a configuration; the caller does not change it any more. */
+  /** Persists a configuration; the caller must not modify it afterwards. */
   public void keep(long writtenIn, Element cib, Waiting whenDone) {
     keep(new MemberDocument(wanted.promised(), writtenIn, cib, wanted.recovering()), whenDone);
   }
 
-  /** Stores that this member has caught up, so that its vote counts again. */
+  /** Persists that this member has caught up, so that its vote counts again. */
   public void endRecovery(Waiting whenDone) {
     keep(new MemberDocument(wanted.promised(), wanted.writtenIn(), wanted.cib()), whenDone);
   }
@@ -100,7 +100,7 @@ public final class Disk {
     out.add(new MemberOutput.Store(++tickets, underWay));
   }
 
-  /** Takes the disk's answer. */
+  /** Handles the result of a write. */
   public void answered(long ticket, String problem) {
     if (ticket != tickets || underWay == null) {
       return;

@@ -18,7 +18,7 @@ public final class EpochFilter {
   /** How far a voter may be ahead: 17 billion elections, or a thousandth of the range. */
   private static final long MAX_VOTER_LEAD = 1L << 40;
 
-  /** The epoch up to which executors may raise that of the members: 67 million elections. */
+  /** The highest epoch to which executors may advance the members: 67 million elections. */
   private static final long MAX_EXECUTOR_EPOCH = 1L << 32;
 
   private final Outbox out;
@@ -29,14 +29,16 @@ public final class EpochFilter {
     this.out = out;
   }
 
-  /** The highest epoch to accept from a member or witness, given the highest one known so far. */
+  /**
+   * Returns the highest epoch to accept from a member or witness, given the highest known epoch.
+   */
   public static long voterLimit(long known) {
     return known + MAX_VOTER_LEAD;
   }
 
   /**
-   * The highest epoch to accept from an executor, given the highest one known so far. Executors are
-   * not trusted, so the limit is absolute: a series of messages cannot raise it step by step.
+   * Returns the highest epoch to accept from an executor, given the highest known epoch. Executors
+   * are not trusted, so the limit is absolute: a series of messages cannot raise it step by step.
    */
   public static long executorLimit(long known) {
     return Math.max(known, MAX_EXECUTOR_EPOCH);
@@ -55,8 +57,8 @@ public final class EpochFilter {
   }
 
   /**
-   * The highest epoch in a message that its receiver may adopt. Epochs that are only compared with
-   * the receiver's own are harmless and count as 0.
+   * Returns the highest epoch in a message that its receiver may adopt. Epochs that are only
+   * compared with the receiver's own are harmless and count as 0.
    */
   public static long highestIn(Message message) {
     if (message instanceof MemberMessage.Hello hello) {

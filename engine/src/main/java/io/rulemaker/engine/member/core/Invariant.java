@@ -1,8 +1,8 @@
 package io.rulemaker.engine.member.core;
 
 /**
- * Checks what must hold after each step. If it does not, the step has failed: a leader resigns, and
- * its orders of that step are not sent.
+ * Checks invariants that must hold after each step. A violation fails the step: a leader resigns,
+ * and the actions from that step are not dispatched.
  */
 public final class Invariant {
   private Invariant() {}

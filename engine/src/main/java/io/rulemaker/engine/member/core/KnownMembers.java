@@ -5,9 +5,10 @@ import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
 
 /**
- * The members whose messages count, by the newest document that this node has or has heard of from
- * another member. Without that, a member that was away while members changed would not listen to a
- * new one that leads. Whose votes count is another matter: that is in the document on disk only.
+ * The members whose messages are accepted, according to the newest CIB that this node has or has
+ * learned of from another member. Without this, a member that was down during a membership change
+ * would ignore a newly added leader. Votes, in contrast, are counted only according to the
+ * persisted CIB.
  */
 public final class KnownMembers {
   private Members members;
@@ -21,7 +22,7 @@ public final class KnownMembers {
     return members;
   }
 
-  /** The version of the document that has this members list. */
+  /** Returns the version of the CIB that this member list came from. */
   DocumentOrder order() {
     return order;
   }
@@ -31,9 +32,9 @@ public final class KnownMembers {
   }
 
   /**
-   * Takes the members list of a document, unless a newer one is known.
+   * Adopts the member list of a CIB, unless a newer one is known.
    *
-   * @return whether names or addresses of members changed
+   * @return whether member names or addresses changed
    */
   public boolean learn(Members others, DocumentOrder in) {
     if (in.compareTo(order) < 0) {
@@ -45,7 +46,7 @@ public final class KnownMembers {
     return changed;
   }
 
-  /** Takes the members list from a {@code Hello}; that of an older program has none. */
+  /** Adopts the member list from a {@code Hello}; older releases do not send one. */
   public boolean learn(MemberMessage.Hello hello) {
     return hello.document() != null
         && Members.parse(hello.members())

@@ -25,7 +25,10 @@ public final class Lease {
     return current;
   }
 
-  /** Switches to a timeout, and has the service reconfigure the bus if it is a new one. */
+  /**
+   * Switches to a timeout and, if it differs from the current one, makes the service reconfigure
+   * the bus.
+   */
   public void use(FailureTimeout timeout, long nowMs) {
     if (!timeout.equals(current)) {
       previous = current;
@@ -35,7 +38,7 @@ public final class Lease {
     }
   }
 
-  /** Returns when the timeout last changed, in ms since the epoch. */
+  /** Returns the monotonic time of the last timeout change, in ms. */
   public long changedMs() {
     return changedMs;
   }

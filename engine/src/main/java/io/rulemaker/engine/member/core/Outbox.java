@@ -38,10 +38,10 @@ public final class Outbox {
   }
 
   /**
-   * Adds an internal error to the log, and makes the reply for the client.
+   * Logs an internal error and creates the reply for the client.
    *
    * @param instance the instance of this member
-   * @return the reply for the client that asked, if one did
+   * @return the reply to send if the failed input was a client request
    */
   public Reply failed(String instance, MemberInput input, Throwable cause) {
     String id = instance.substring(0, Math.min(8, instance.length())) + "-" + ++failures;

@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The reports of this node that may not have reached a leader for good. A leader that is lost may
- * have been the only one that knew them, so that they are sent to the next one again.
+ * This node's reports that have not been durably acknowledged yet. They are resent to each new
+ * leader, because a failed leader may have been the only node that received them.
  */
 public final class Reports {
   private final String node;
@@ -37,7 +37,7 @@ public final class Reports {
     return report;
   }
 
-  /** Removes the reports that a leader has taken, and that other members know, too. */
+  /** Removes the reports that a leader has acknowledged and replicated to other members. */
   public void taken(List<Taken> all) {
     for (Taken taken : all) {
       if (taken.node().equals(node) && taken.instance().equals(instance)) {
@@ -48,7 +48,7 @@ public final class Reports {
     }
   }
 
-  /** Returns the reports to send again because an answer is overdue, oldest first. */
+  /** Returns the reports to resend because their acknowledgement is overdue, oldest first. */
   public List<Report> toSend(long nowMs, long afterMs) {
     if (open.isEmpty() || nowMs - sentMs < afterMs) {
       return List.of();
@@ -57,17 +57,17 @@ public final class Reports {
     return open();
   }
 
-  /** The number of the last report that was taken for good. */
+  /** Returns the number of the last durably acknowledged report. */
   public long taken() {
     return number - open.size();
   }
 
-  /** The number of the last report. */
+  /** Returns the number of the last report. */
   public long last() {
     return number;
   }
 
-  /** The reports that were not taken yet, oldest first. */
+  /** Returns the unacknowledged reports, oldest first. */
   public List<Report> open() {
     return List.copyOf(open);
   }

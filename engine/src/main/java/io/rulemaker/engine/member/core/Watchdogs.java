@@ -6,10 +6,11 @@ import io.rulemaker.engine.config.WatchdogOptions;
 import io.rulemaker.engine.member.SelfFencing.Mode;
 
 /**
- * Fencing without a device (L-32). A member feeds its watchdog only while a quorate leader counts
- * on it; otherwise the watchdog resets it. In its answers to heartbeats each member promises within
- * what time that happens, and only then the others count it as reset after that time. With {@code
- * two_node} and no witness no member promises: cut off from each other, both would be quorate.
+ * Watchdog-based self-fencing (L-32). A member feeds its watchdog only while a leader with quorum
+ * considers it active; otherwise the watchdog resets the machine. Each member promises a maximum
+ * time until reset in its heartbeat responses, and only with that promise do the others consider it
+ * fenced after that time. With {@code two_node} and no witness, no promises are made, because both
+ * members would have quorum in a partition.
  */
 public final class Watchdogs {
   private final Core core;
@@ -23,25 +24,26 @@ public final class Watchdogs {
   }
 
   /**
-   * Returns the timeout of the watchdog with which this member promises to fence itself.
+   * Returns the watchdog timeout within which this member promises to self-fence.
    *
-   * @return in ms; 0 for no promise: there is no watchdog, or the cluster does not use it
+   * @return the timeout in ms; 0 if there is no watchdog or the cluster does not use it
    */
   public long promisedMs() {
     return mode() == Mode.REQUIRED ? deviceMs : 0;
   }
 
-  /** Takes the timeout that the watchdog device confirmed, in ms; 0 if there is none. */
+  /** Records the timeout that the watchdog device confirmed, in ms; 0 if there is none. */
   public void armed(long timeoutMs) {
     deviceMs = timeoutMs;
   }
 
   /**
-   * Takes the leader's word on whether it has stopped relying on this node's watchdog. The document
-   * on this node's disk is not enough, because it may never be committed.
+   * Records whether the leader reports that it no longer relies on this node's watchdog. The CIB on
+   * this node's disk is not sufficient, because it may never be committed.
    */
   public void released(boolean byLeader) {
-    // A new leader cannot release anyone before it has committed a document, but binds nobody.
+    // A new leader cannot confirm a release before it has committed a CIB, but that does not revoke
+    // an earlier release.
     released = byLeader || (released && !reliedUpon());
   }
 
@@ -56,13 +58,13 @@ public final class Watchdogs {
     return released ? Mode.OFF : Mode.ENDING;
   }
 
-  /** Whether two members that do not see each other may both be quorate. */
+  /** Returns whether both members of a partitioned two-node cluster may have quorum. */
   public boolean bothAreQuorate() {
     boolean two = core.votes.members().willBeOneOfTwo();
     return core.votes.oneOfTwo() || (two && core.witness.address() == null);
   }
 
-  /** Whether the cluster is configured to rely on watchdogs. */
+  /** Returns whether the cluster is configured to rely on watchdogs. */
   public boolean reliedUpon() {
     Element cib = core.disk.durable().cib();
     if (cib != asked) {

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The vote of the cluster's witness, while this member has it. It counts from the time of the last
- * question that was answered. So it ends here before the witness may give it to another member.
+ * Tracks this member's lease on the witness's vote. The lease is measured from the send time of the
+ * last granted request, so it expires here before the witness can grant the vote to another member.
  */
 public final class WitnessVote {
   /** The cluster option that names the witness. */
@@ -26,28 +26,31 @@ public final class WitnessVote {
   private String named;
   private String address;
 
-  /** The last answer of the witness, whether or not it gave its vote. */
+  /** The witness's last response to a vote request, whether granted or refused. */
   private VoteAnswer last;
 
-  /** The last answer to a vote request or a poll; null if there is none. */
+  /** The last response to a vote request or a poll; null if there is none. */
   private VoteAnswer observed;
 
-  /** When this member may poll the witness again, ms since the epoch. */
+  /** The monotonic time at which the witness may next be polled, in ms. */
   private long nextPollMs;
 
-  /** The epoch in which this member has the vote; 0 if it does not. */
+  /** The epoch in which this member holds the vote; 0 if it does not. */
   private long epoch;
 
-  /** When this member sent the last question by which it got the vote, ms since the epoch. */
+  /** The monotonic send time of the last granted request, in ms. */
   private long givenMs;
 
-  /** How long the witness granted the vote, in ms; the failure timeout may have changed since. */
+  /** The lease that the witness granted, in ms; the failure timeout may have changed since. */
   private long givenForMs;
 
-  /** Answers to questions before this time do not prove the vote, ms since the epoch. */
+  /** Responses to requests sent before this monotonic time, in ms, do not confirm the vote. */
   private long sinceMs;
 
-  /** Since when this member waits for the vote of another one, ms since the epoch; or negative. */
+  /**
+   * The monotonic time at which this member began waiting for another to release the vote, in ms;
+   * negative if it is not waiting.
+   */
   private long waitsSinceMs = -1;
 
   private DocumentOrder keep;
@@ -57,9 +60,9 @@ public final class WitnessVote {
   }
 
   /**
-   * The address of the witness by this member's configuration; null for none. While another member
-   * is away and the vote is needed, the address stays, whatever the configuration says: another
-   * witness can have a vote only when all members were together.
+   * Returns the witness address from this member's configuration, or null if there is none. While
+   * another member is absent and the vote is needed, a configured change of address is deferred: a
+   * new witness can become a voter only when all members are connected.
    */
   public String address() {
     Element cib = core.disk.durable().cib();
@@ -69,7 +72,7 @@ public final class WitnessVote {
     }
     if (!Objects.equals(named, address) && (address == null || !isNeeded())) {
       address = named;
-      last = null; // that was another witness
+      last = null; // that response came from the previous witness
       observed = null;
       epoch = 0;
     }
@@ -80,12 +83,12 @@ public final class WitnessVote {
     return core.votes.voters().haveWitness() && !core.view().containsAll(core.votes.established());
   }
 
-  /** How long a vote is given for, in ms. */
+  /** Returns the lease duration of a vote, in ms. */
   public long leaseMs() {
     return core.lease.timeout().witnessLeaseMs();
   }
 
-  /** Asks for the vote in an epoch, or prolongs it. */
+  /** Requests or renews the vote in an epoch. */
   public void ask(long inEpoch) {
     ask(inEpoch, leaseMs());
   }
@@ -98,7 +101,7 @@ public final class WitnessVote {
     }
   }
 
-  /** Asks the witness for its state without requesting the vote, at most once per vote lease. */
+  /** Queries the witness's state without requesting the vote, at most once per vote lease. */
   public void poll() {
     if (core.nowMs() >= nextPollMs && address() != null) {
       nextPollMs = core.nowMs() + leaseMs();
@@ -106,7 +109,10 @@ public final class WitnessVote {
     }
   }
 
-  /** Whether the witness would vote for this member if the other failed; null without a witness. */
+  /**
+   * Returns whether the witness would vote for this member if the other failed; null without a
+   * witness.
+   */
   public WitnessVerdict verdict() {
     if (address() == null) {
       return null;
@@ -129,12 +135,12 @@ public final class WitnessVote {
     return observed != null && core.nowMs() - observed.sentMs() <= 3 * leaseMs();
   }
 
-  /** Whether the witness recently reported that another member holds its vote. */
+  /** Returns whether the witness recently reported that another member holds its vote. */
   public boolean isHeldByAnother() {
     return isObservedRecently() && observed.heldMs() > 0 && !core.node().equals(observed.holder());
   }
 
-  /** Gives the vote back, so that the next leader need not wait. */
+  /** Releases the vote, so that the next leader need not wait for the lease to expire. */
   public void giveBack(long inEpoch) {
     keep = null;
     if (epoch == inEpoch) {
@@ -144,7 +150,7 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns a vote that an earlier process of this member still holds. A follower must do so, or
+   * Releases a vote that an earlier process of this member still holds. A follower must do so, or
    * its leader would lose quorum if the follower failed again.
    */
   public void returnAbandonedVote(VoteAnswer answer) {
@@ -155,7 +161,10 @@ public final class WitnessVote {
     }
   }
 
-  /** Processes an answer of the witness, and returns whether it answers a vote request. */
+  /**
+   * Processes a response from the witness. Returns true if it answers a vote request rather than a
+   * poll.
+   */
   public boolean answered(VoteAnswer answer) {
     core.heardOf(answer.promised());
     if (observed == null || answer.sentMs() >= observed.sentMs()) {
@@ -178,29 +187,32 @@ public final class WitnessVote {
     return true;
   }
 
-  /** A re-elected leader returns the old vote and requests the new one at the same instant. */
+  /**
+   * Orders responses by send time, then by epoch: a re-elected leader releases the old vote and
+   * requests the new one at the same instant.
+   */
   private static boolean isOlder(VoteAnswer answer, VoteAnswer other) {
     return answer.sentMs() == other.sentMs()
         ? answer.asked() < other.asked()
         : answer.sentMs() < other.sentMs();
   }
 
-  /** Notes that the vote is needed now: only later answers prove that it is given. */
+  /** Requires a fresh confirmation of the vote: only requests sent from now on count. */
   public void prove() {
     sinceMs = core.nowMs();
   }
 
-  /** Whether this member has the vote in an epoch. */
+  /** Returns whether this member holds an unexpired vote in an epoch. */
   private boolean counts(long inEpoch) {
     return epoch == inEpoch && core.nowMs() - givenMs <= givenForMs;
   }
 
-  /** Whether the vote was given since it is needed. */
+  /** Returns whether the vote has been granted since the last call to {@code prove}. */
   public boolean isProven() {
     return givenMs >= sinceMs;
   }
 
-  /** These members, and the witness if this member has its vote in an epoch. */
+  /** Returns the given members, plus the witness if this member holds its vote in the epoch. */
   public Set<String> with(Collection<String> members, long inEpoch) {
     Set<String> all = new HashSet<>(members);
     if (counts(inEpoch)) {
@@ -209,7 +221,9 @@ public final class WitnessVote {
     return all;
   }
 
-  /** These members, and the witness, whether or not it gives its vote. */
+  /**
+   * Returns the given members, plus the witness if it is known, whether or not it grants its vote.
+   */
   public Set<String> withAny(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
     if (observed != null) {
@@ -219,8 +233,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Whether the witness has stored that this configuration came into force by its vote, which it
-   * gave in this epoch. If it has not, it is asked to.
+   * Returns whether the witness has granted its vote in this epoch and persisted this configuration
+   * version as the minimum for future votes. The first call for a version sends the request.
    */
   public boolean keeps(DocumentOrder order, long inEpoch) {
     if (!order.equals(keep)) {
@@ -230,27 +244,30 @@ public final class WitnessVote {
     return counts(inEpoch) && last.kept().compareTo(order) >= 0;
   }
 
-  /** Whether the witness gives its vote in a higher epoch only. */
+  /** Returns whether the witness refused because it has already voted in a higher epoch. */
   public boolean isOutbid(long inEpoch) {
     return hasAnswered(inEpoch) && last.refusal() == Refusal.OUTBID;
   }
 
-  /** Whether the witness refuses its vote for a document that no write in this epoch supersedes. */
+  /**
+   * Returns whether the witness refused because it has recorded a CIB version that no write in this
+   * epoch can supersede.
+   */
   public boolean keepsLaterHistory(long inEpoch) {
     return hasAnswered(inEpoch)
         && last.refusal() == Refusal.OUTDATED
         && last.kept().writtenIn() >= inEpoch;
   }
 
-  /** Whether the witness has answered a question in this epoch. */
+  /** Returns whether the witness has responded to a request in this epoch. */
   public boolean hasAnswered(long inEpoch) {
     return last != null && last.asked() == inEpoch;
   }
 
   /**
-   * How long to wait until the witness can take its vote from the member that has it, in ms.
+   * Returns how long to wait for the current holder's lease on the vote to expire, in ms.
    *
-   * @return 0 if no other member has the vote, or if that one prolonged it during an earlier wait
+   * @return 0 if no other member holds the vote, or if the holder renewed it during an earlier wait
    */
   public long waitMs() {
     if (last == null || last.refusal() != Refusal.HELD) {
@@ -260,12 +277,15 @@ public final class WitnessVote {
     return core.nowMs() - waitsSinceMs < leaseMs() ? last.heldMs() + 1 : 0;
   }
 
-  /** Ends the waiting for the holder of the vote. */
+  /** Stops waiting for the holder of the vote. */
   public void endWait() {
     waitsSinceMs = -1;
   }
 
-  /** The witness that should vote: the configured one if it answers, else the present one. */
+  /**
+   * Returns the witness that should be a voter: the configured one if it has responded, otherwise
+   * the current one.
+   */
   public Set<String> voters(Set<String> before) {
     if (address() == null) {
       return Set.of();

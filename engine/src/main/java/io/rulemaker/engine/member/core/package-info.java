@@ -1,2 +1,2 @@
-/** What each member knows and does, leader or not: its disk, reports, watchdog and view. */
+/** The state that every member has, leader or not: its disk, reports, watchdog and view. */
 package io.rulemaker.engine.member.core;

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A member's attempts to lead. It claims, again if refused, and then leads the members that
- * granted.
+ * A member's attempts to become leader. It requests votes, retries if it is rejected, and then
+ * leads the members that voted for it.
  */
 public final class Candidacy {
   private static final int ATTEMPTS = 3;
 
-  /** How long a candidate waits for slow disks without which it has no quorum, in ms. */
+  /**
+   * How long a candidate waits for members with slow disks whose votes it needs for quorum, in ms.
+   */
   private static final long MAX_DISK_WAIT_MS = 30_000;
 
   private final Core core;
@@ -36,10 +38,10 @@ public final class Candidacy {
   private long persistMs;
 
   /**
-   * Creates a candidacy without a claim.
+   * Creates a candidacy with no election in progress.
    *
-   * @param lead takes the lead of the members that granted the claim
-   * @param giveUp ends the leadership that this member had before the claim, if any
+   * @param lead makes this member the leader of the members that voted for it
+   * @param giveUp ends any leadership that this member held before the election
    */
   public Candidacy(Core core, Consumer<Election> lead, Runnable giveUp) {
     this.core = core;
@@ -52,7 +54,7 @@ public final class Candidacy {
     return election != null && election.isReelection();
   }
 
-  /** Whether a claim waits for answers. */
+  /** Returns whether an election is in progress. */
   public boolean lasts() {
     return election != null;
   }
@@ -104,7 +106,7 @@ public final class Candidacy {
     election.requestVotes();
   }
 
-  /** Takes a change of the view. */
+  /** Handles a view change. */
   public void viewed() {
     if (core.view().size() > viewSize) {
       viewGrewMs = core.nowMs();
@@ -116,7 +118,7 @@ public final class Candidacy {
     }
   }
 
-  /** Takes a member's {@code Hello}, by which that member shows that it is in touch. */
+  /** Handles a {@code Hello}, which shows that its sender is connected. */
   public void sees(String member) {
     if (election != null) {
       election.sees(member);
@@ -133,19 +135,22 @@ public final class Candidacy {
     conclude(false);
   }
 
-  /** Notes that a member is persisting its vote; ignored if there is no election. */
+  /** Records that a member is persisting its vote; ignored if there is no election. */
   public void take(String sender, MemberMessage.VotePending notice) {
     if (election != null) {
       election.take(sender, notice);
     }
   }
 
-  /** Takes an answer of the witness. */
+  /** Handles a response from the witness. */
   public void witnessAnswered() {
     conclude(false);
   }
 
-  /** Ends a round: members that have not answered will not follow, unless their disk is slow. */
+  /**
+   * Handles the timeout of a round. Members that have not responded do not become followers, unless
+   * they are still persisting their vote.
+   */
   public void timeIsOver() {
     if (election == null) {
       return;
@@ -198,8 +203,9 @@ public final class Candidacy {
   }
 
   /**
-   * A member that has just reconnected sees the others one by one. It must not lead the first as a
-   * minority, and stop their resources, before the rest had time to appear.
+   * Returns whether more members may be about to appear. A member that has just reconnected
+   * discovers the others one at a time. It must not lead the first few as a minority, and stop
+   * their resources, before the rest have had time to appear.
    */
   private boolean mayMissMembers() {
     return viewGrewMs > core.nowMs() - core.leaseMs()
@@ -213,14 +219,14 @@ public final class Candidacy {
     core.out.timer(Timers.ELECTION, delayMs);
   }
 
-  /** Gives up the claim; answers that still come are ignored. */
+  /** Abandons the current election; late responses are ignored. */
   public void abandon() {
     election = null;
     core.out.cancel(Timers.CLAIM);
     core.out.cancel(Timers.ELECTION);
   }
 
-  /** Ends the candidacy, because there is a leader: another member or this one. */
+  /** Ends the candidacy because this or another member has become leader. */
   public void over() {
     attempts = 0;
     core.witness.endWait();

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One claim to lead, with the answers to it. It ends when all members in touch have answered (L-3),
- * or when the time for answers is over; members that did not answer do not follow.
+ * One vote request and the responses to it. The election ends when all connected members have
+ * responded (L-3) or the timeout expires; members that did not respond do not become followers.
  */
 public final class Election {
   private final Core core;
@@ -51,8 +51,9 @@ public final class Election {
   }
 
   /**
-   * Starts a round by sending the claim to all members and the witness. This member's own vote must
-   * be on its disk. A repeated claim also keeps the members that have voted from campaigning.
+   * Starts a round by sending the vote request to all members and the witness. This member's own
+   * vote must already be persisted. Repeating the request also keeps members that have voted from
+   * campaigning.
    */
   void requestVotes() {
     requested = true;
@@ -77,19 +78,21 @@ public final class Election {
     return grants;
   }
 
-  /** The members that would follow, this one included. */
+  /** Returns the members that voted for this candidate, including itself. */
   Set<String> followers() {
     Set<String> followers = new HashSet<>(grants.keySet());
     followers.add(core.node());
     return followers;
   }
 
-  /** Whether the members that would follow are a quorum, by the newest configuration among them. */
+  /**
+   * Returns whether the votes form a quorum according to the newest configuration among the voters.
+   */
   boolean enough() {
     return enough(core.witness.with(followers(), epoch));
   }
 
-  /** Whether they would be a quorum only with the vote of the witness. */
+  /** Returns whether the votes form a quorum only with the witness's vote. */
   boolean needsWitness() {
     return !enough(followers()) && enough(core.witness.withAny(followers()));
   }
@@ -100,9 +103,9 @@ public final class Election {
   }
 
   /**
-   * Whether another leader in touch may be as quorate as the claimant would be. With {@code
-   * two_node} each of two members is quorate alone (L-33): one that wakes up and finds that the
-   * other one leads has to follow it.
+   * Returns whether another connected leader may also have quorum. With {@code two_node}, each
+   * member has quorum alone (L-33), so a member that comes back and finds its peer leading must
+   * follow it.
    */
   boolean othersAreEnough() {
     Set<String> others = new HashSet<>(core.view());
@@ -125,17 +128,17 @@ public final class Election {
     return askedLate;
   }
 
-  /** Whether the claim was sent. */
+  /** Returns whether the vote request has been sent. */
   boolean requested() {
     return requested;
   }
 
-  /** Whether a connected member is still persisting its vote. */
+  /** Returns whether a connected member is still persisting its vote. */
   boolean hasPendingVotes() {
     return !pending.isEmpty();
   }
 
-  /** Whether the votes that are still being persisted would complete a quorum. */
+  /** Returns whether the votes that are still being persisted would complete a quorum. */
   boolean needsPendingVotes() {
     Set<String> votes = core.witness.with(followers(), epoch);
     votes.addAll(pending);
@@ -157,8 +160,9 @@ public final class Election {
   }
 
   /**
-   * Takes a refusal. It does not count if the sender still follows a leader that this member has
-   * lost: the sender will soon notice that loss, say {@code Hello}, and be asked again.
+   * Handles a rejection. It is ignored if the sender still follows a leader that this member has
+   * lost: the sender will soon detect the failure and send {@code Hello}, and the request is then
+   * repeated.
    */
   void take(String sender, Deny denial) {
     if (denial.epoch() == epoch && core.view().contains(sender)) {
@@ -177,8 +181,8 @@ public final class Election {
   }
 
   /**
-   * Sends the claim again to a member that says {@code Hello} and has not voted. It may have
-   * ignored the claim because it did not see this member yet, or may have lost its leader since.
+   * Resends the vote request to a member that sent {@code Hello} and has not voted. It may have
+   * ignored the request because it did not see this member yet, or may have lost its leader since.
    */
   void sees(String member) {
     if (requested && core.view().contains(member) && !grants.containsKey(member)) {
@@ -200,7 +204,10 @@ public final class Election {
     }
   }
 
-  /** Whether all members in touch have answered, and the witness if its vote matters. */
+  /**
+   * Returns whether all connected members have responded, as well as the witness if its vote
+   * matters.
+   */
   boolean complete() {
     Set<String> open = new HashSet<>(core.view());
     open.remove(core.node());
@@ -212,20 +219,23 @@ public final class Election {
   }
 
   /**
-   * A denial in favor of another leader is provisional until that leader has answered, too. The
-   * sender may just not have noticed its failure yet, and would be fenced for that.
+   * A rejection in favor of another leader is provisional until that leader has also responded. The
+   * sender may not have detected the leader's failure yet, and would otherwise be fenced.
    */
   private boolean hasFinallyDenied(String member) {
     Deny denial = denials.get(member);
     return denial != null && (denial.leader() == null || denials.containsKey(denial.leader()));
   }
 
-  /** Whether the vote of the witness makes no difference. */
+  /** Returns whether the witness's vote cannot affect the result. */
   private boolean isSureWithoutWitness() {
     return core.witness.address() == null || enough(followers());
   }
 
-  /** A leader in touch that another member follows, and that the claimant waits for; or null. */
+  /**
+   * Returns a connected leader that another member follows and this candidate must wait for, or
+   * null.
+   */
   String otherLeader() {
     for (Deny denial : denials.values()) {
       String leader = denial.leader();
@@ -236,7 +246,7 @@ public final class Election {
     return null;
   }
 
-  /** Whether a member or the witness promised a higher epoch. */
+  /** Returns whether a member or the witness has promised a higher epoch. */
   boolean outbid() {
     return core.witness.isOutbid(epoch)
         || denials.values().stream().anyMatch(denial -> denial.promised() > epoch);

@@ -3,9 +3,9 @@ package io.rulemaker.engine.member.election;
 /**
  * The leader that a member follows.
  *
- * @param untilMs when the lease of this leader ends unless another heartbeat comes, ms since the
- *     epoch
- * @param quorate whether the leader has quorum, by its last heartbeat
- * @param fenced whether the leader has this member fenced, by its last heartbeat
+ * @param untilMs the monotonic time at which the leader's lease expires unless a heartbeat renews
+ *     it, in ms
+ * @param quorate whether the leader has quorum, according to its last heartbeat
+ * @param fenced whether this member is being fenced, according to the leader's last heartbeat
  */
 public record Following(String leader, long epoch, long untilMs, boolean quorate, boolean fenced) {}

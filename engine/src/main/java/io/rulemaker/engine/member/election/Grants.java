@@ -6,11 +6,14 @@ import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.List;
 
-/** Creates the messages by which a member grants a claim. */
+/** Builds the messages with which a member grants its vote. */
 final class Grants {
   private Grants() {}
 
-  /** Grants a claim whose promise is on disk, and adds what the claimant may not know. */
+  /**
+   * Builds the response for a vote that has been persisted, including any state the candidate may
+   * lack.
+   */
   static MemberMessage.Grant to(MemberMessage.Claim claim, Core core) {
     MemberDocument document = core.disk.durable();
     DocumentOrder order = DocumentOrder.of(document);

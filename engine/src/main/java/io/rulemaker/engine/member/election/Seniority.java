@@ -4,9 +4,10 @@ import io.rulemaker.engine.config.ClusterProperties;
 import io.rulemaker.engine.member.core.Core;
 
 /**
- * When a member without a leader claims to lead. The most senior member claims at once, each other
- * one half a lease after the one before it. After a start all members wait for each other for up to
- * {@code dc-deadtime} (L-2), because a member that is missing at the first decision may be fenced.
+ * Determines when a member without a leader starts an election. The most senior member starts
+ * immediately, and each of the others half a lease after the previous one. After startup, members
+ * wait for each other for up to {@code dc-deadtime} (L-2), because a member that is missing at the
+ * first decision may be fenced.
  */
 public final class Seniority {
   private static final long ESCALATION_MS = 20 * 60_000L;
@@ -19,18 +20,20 @@ public final class Seniority {
     this.core = core;
   }
 
-  /** Notes that there is a leader. */
+  /** Records that a leader has been found. */
   public void foundLeader() {
     foundOnce = true;
     lost = null;
   }
 
-  /** Notes that the leader is lost, so that no member waits for its claim. */
+  /** Records that the leader was lost, so that this member does not wait for it to campaign. */
   public void lost(String leader) {
     lost = leader;
   }
 
-  /** How long this member waits before it claims, in ms; 0 to claim at once. */
+  /**
+   * Returns how long this member waits before starting an election, in ms; 0 to start immediately.
+   */
   public long delayMs() {
     long before = 0;
     for (String member : core.view()) {
@@ -51,12 +54,17 @@ public final class Seniority {
     return waitMs;
   }
 
-  /** How long a node that leaves waits at most for its resources to stop, in ms. */
+  /**
+   * Returns the maximum time that a node waits for its resources to stop during shutdown, in ms.
+   */
   public long escalationMs() {
     return options().durationMs("shutdown-escalation", ESCALATION_MS);
   }
 
-  /** Whether {@code no-quorum-policy=ignore} lets a node without quorum act as if it had quorum. */
+  /**
+   * Returns whether {@code no-quorum-policy=ignore} lets a node without quorum act as if it had
+   * quorum.
+   */
   public boolean ignoresQuorum() {
     return options().text("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isPresent();
   }

@@ -25,12 +25,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a new leader starts from: the newest configuration of all, and the best copy of each node's
- * status (L-5).
+ * The initial state of a new leader: the newest configuration among its voters, and the best copy
+ * of each node's status (L-5).
  *
- * <p>For a follower, that is the newest copy made under the leader that it followed last; no other
- * member can know more of it. For a node that does not follow, it is the copy that was confirmed
- * last. A follower without a status was just started, and is probed.
+ * <p>For a follower, the best copy is the newest one made under the leader that it last followed;
+ * no other member can have more recent information about it. For any other node, it is the most
+ * recently confirmed copy. A follower without a status has just started and is probed.
  */
 public final class Takeover {
   private final Core core;
@@ -74,7 +74,7 @@ public final class Takeover {
     findAbsent();
   }
 
-  /** The newest configuration of this member and of the members that granted its claim. */
+  /** Returns the newest configuration among this member and the members that voted for it. */
   public static MemberDocument newest(Core core, Map<String, Grant> grants) {
     MemberDocument newest = core.disk.durable();
     for (Grant grant : grants.values()) {
@@ -95,8 +95,9 @@ public final class Takeover {
   }
 
   /**
-   * The newest status that a quorate leader made. It is the best source for executors, since these
-   * obey quorate leaders only; a later leader without quorum knows less of them.
+   * Returns the newest status produced by a leader with quorum. This is the best source for
+   * executors, which accept only such leaders; a later leader without quorum has less information
+   * on them.
    */
   private StatusCopy newestOfQuorum() {
     StatusCopy best = null;
@@ -178,9 +179,9 @@ public final class Takeover {
   }
 
   /**
-   * Finds the nodes that may run something because the document names them, whatever the status
-   * says. If no member remembers a status, all were started anew, and a node out of sight may not
-   * be up yet: startup-fencing says whether it counts as lost.
+   * Finds the nodes that may be running resources because the CIB lists them, regardless of the
+   * status. If no member has a status, all were restarted and an unreachable node may not be up
+   * yet; startup-fencing then determines whether it counts as lost.
    */
   private void findNamed() {
     boolean feared = remembered() || startupFencing;
@@ -191,8 +192,8 @@ public final class Takeover {
       if (!votes(name) && !core.executors().contains(name)) {
         lostExecutors.add(name);
         if (startupFencing) {
-          // The status may say that it left, although it came back later. Fencing needs a node that
-          // was not seen since the start, not one that left.
+          // The status may show that it left even though it rejoined later. Drop the entry: a node
+          // is fenced if it has not been seen since startup, but not if it left.
           forgotten.add(name);
         }
       }
@@ -210,36 +211,39 @@ public final class Takeover {
     return sources.stream().anyMatch(source -> source.epoch() > 0);
   }
 
-  /** The members that may run something and are out of sight. */
+  /** Returns the unreachable members that may be running resources. */
   public List<String> lost() {
     return lost;
   }
 
-  /** The executors that may run something and are out of sight. */
+  /** Returns the unreachable executors that may be running resources. */
   public List<String> lostExecutors() {
     return lostExecutors;
   }
 
-  /** The executors that were up, whether or not they are in touch. */
+  /** Returns the executors that were up, whether or not they are connected. */
   public List<String> namedExecutors() {
     return namedExecutors;
   }
 
-  /** Whether to fence an executor that was up and is lost before it was probed. */
+  /** Returns whether to fence an executor that was up and is lost before it has been probed. */
   public boolean startupFencing() {
     return startupFencing;
   }
 
   /**
-   * How long to wait for executors that are out of sight, in ms. If no member remembers a status,
-   * the whole cluster was started anew: executors may take as long to start as members, so that
-   * they get the rest of {@code dc-deadtime}.
+   * Returns how long to wait for unreachable executors, in ms. If no member has a status, the whole
+   * cluster was restarted. Executors may take as long to start as members, so they are then given
+   * the remainder of {@code dc-deadtime}.
    */
   public long patienceMs() {
     return remembered() ? core.leaseMs() : Math.max(core.leaseMs(), core.deadtimeLeftMs());
   }
 
-  /** The members that may run something, but count as down by {@code startup-fencing=false}. */
+  /**
+   * Returns the members that may be running resources but are assumed to be down because of {@code
+   * startup-fencing=false}.
+   */
   public List<String> assumedDown() {
     return assumedDown;
   }
@@ -259,12 +263,12 @@ public final class Takeover {
     return node.equals(core.node()) || grants.containsKey(node);
   }
 
-  /** The newest configuration, with the epoch in which it was written. */
+  /** Returns the newest configuration, with the epoch in which it was written. */
   public MemberDocument document() {
     return document;
   }
 
-  /** The last known status, with the entries of the nodes that do not follow. */
+  /** Returns the last known status, with entries for the nodes that are not followers. */
   public StatusCopy before() {
     return new StatusCopy(
         newest.epoch(),
@@ -279,7 +283,7 @@ public final class Takeover {
         newest.findings());
   }
 
-  /** The CIB with which the leader's controller begins. */
+  /** Returns the initial CIB for the leader's controller. */
   public Element cib() {
     Element cib = document.cib().copy();
     cib.children("status").forEach(Element::detach);
@@ -304,31 +308,35 @@ public final class Takeover {
     return cib;
   }
 
-  /** The committed tickets; grants have expired if all their holders were restarted or lost. */
+  /** Returns the committed tickets. Grants expire if all their holders were restarted or lost. */
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(core.settings.instance()));
     grants.values().forEach(grant -> instances.add(grant.instance()));
     return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
   }
 
-  /** The event that tells the controller which nodes joined, are lost, or left. */
+  /** Returns the event that reports joined, lost and departed nodes to the controller. */
   public Event.MembershipChanged membership(boolean quorate) {
     List<String> joined = new ArrayList<>();
     core.view().stream().filter(this::follows).forEach(joined::add);
     return new Event.MembershipChanged(core.node(), joined, lost, left, quorate, histories);
   }
 
-  /** For each executor, the number of its last report that an earlier leader took. */
+  /**
+   * Returns, for each executor, the number of its last report acknowledged by an earlier leader.
+   */
   public List<Taken> takenOfExecutors() {
     return ofExecutors.taken().stream().filter(each -> !votes(each.node())).toList();
   }
 
-  /** For each follower, the number of its last report that an earlier leader took. */
+  /**
+   * Returns, for each follower, the number of its last report acknowledged by an earlier leader.
+   */
   public List<Taken> taken() {
     return taken;
   }
 
-  /** The reports that no leader has taken yet, by follower, oldest first. */
+  /** Returns the reports that no leader has acknowledged yet, by follower, oldest first. */
   public Map<String, List<Report>> reports() {
     Map<String, List<Report>> reports = new LinkedHashMap<>();
     reports.put(core.node(), core.reports.open());

@@ -5,16 +5,16 @@ import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Core;
 
 /**
- * How a member answers a claim. It grants the claim only if it follows no other leader, leads no
- * quorum itself, and promised no higher epoch. It answers when the promise is on its disk: from
- * then on it obeys no lower epoch, not even after a restart.
+ * Handles vote requests. A member grants its vote only if it follows no other leader, does not lead
+ * a quorum itself, and has not promised a higher epoch. It grants the vote only after persisting
+ * the promise, so it rejects lower epochs even after a restart.
  */
 public record Vote(Core core) {
   /**
-   * Returns why a claim cannot be granted; null if it can.
+   * Returns why a vote request must be rejected, or null if it can be granted.
    *
-   * @param leadsQuorum whether this member is sure to lead a quorum
-   * @param following the leader that this member follows; null if it follows none
+   * @param leadsQuorum whether this member is known to lead a quorum
+   * @param following the leader that this member follows; null if none
    */
   public String objection(
       String claimant, MemberMessage.Claim claim, boolean leadsQuorum, Following following) {
@@ -31,9 +31,9 @@ public record Vote(Core core) {
   }
 
   /**
-   * Refuses a claim.
+   * Rejects a vote request.
    *
-   * @param leader the leader that this member knows of; null if it knows of none
+   * @param leader the leader known to this member; null if none
    */
   public void deny(String claimant, MemberMessage.Claim claim, String leader, String why) {
     core.out.send(
@@ -41,8 +41,8 @@ public record Vote(Core core) {
   }
 
   /**
-   * Promises the claimant's epoch, and grants the claim when the promise is on disk, unless a
-   * higher epoch was promised meanwhile.
+   * Promises the candidate's epoch and grants the vote once the promise is persisted, unless a
+   * higher epoch has been promised in the meantime.
    */
   public void grant(String claimant, MemberMessage.Claim claim) {
     if (claim.epoch() == core.disk.durable().promised()) {

@@ -1,2 +1,2 @@
-/** How a leader is elected: claims, promises, and the state that a new leader begins with. */
+/** Leader election: vote requests, promises, and the initial state of a new leader. */
 package io.rulemaker.engine.member.election;

@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The executors that were up under earlier leaders, and have not attended to this leader yet. A new
- * leader may see them a little later than its members. It has them fenced only if they do not
- * appear within a while, or disappear after that.
+ * The executors that were up under earlier leaders and have not registered with this leader yet.
+ * They may become visible slightly later than the members, so they are fenced only if they do not
+ * appear within a grace period, or appear and then disappear.
  */
 public final class AwaitedExecutors {
-  /** The timer that ends this while. */
+  /** The timer that ends the grace period. */
   public static final String TIMER = "executors that were up";
 
   private final Set<String> names;
@@ -25,17 +25,17 @@ public final class AwaitedExecutors {
     this.names = new TreeSet<>(names);
   }
 
-  /** The executors that are awaited. */
+  /** Returns the names of the awaited executors. */
   public Set<String> names() {
     return new TreeSet<>(names);
   }
 
-  /** Whether any executor is awaited. */
+  /** Returns whether any executor is awaited. */
   public boolean any() {
     return !names.isEmpty();
   }
 
-  /** Whether any of these executors is awaited. */
+  /** Returns whether any of these executors is awaited. */
   boolean anyOf(Collection<String> some) {
     return some.stream().anyMatch(names::contains);
   }
@@ -44,19 +44,24 @@ public final class AwaitedExecutors {
     return names.contains(name);
   }
 
-  /** Removes an executor that attends, or is known to be down; returns whether it was awaited. */
+  /**
+   * Removes an executor that has registered or is known to be down; returns whether it was awaited.
+   */
   public boolean remove(String name) {
     return names.remove(name);
   }
 
-  /** Ends the while: executors that did not appear are lost. Returns false if it was over. */
+  /**
+   * Ends the grace period, after which absent executors count as lost. Returns false if it had
+   * already ended.
+   */
   public boolean timeIsOver() {
     boolean first = !overdue;
     overdue = true;
     return first;
   }
 
-  /** Returns the executors that are lost, and ends the waiting for them. */
+  /** Removes and returns the executors that are considered lost. */
   public List<String> takeLost(Collection<String> inTouch) {
     List<String> lost = new ArrayList<>();
     for (String name : names) {

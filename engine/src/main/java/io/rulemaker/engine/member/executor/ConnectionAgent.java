@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The connections of a member to executors: what {@code ocf:pacemaker:remote} stands for (L-38).
- * There is nothing to connect, because all nodes share one bus. The start of a connection succeeds
- * as soon as the executor is in touch, and its monitor fails as soon as it is not. Thread-safe.
+ * Implements {@code ocf:pacemaker:remote}, a member's connection to an executor (L-38). No real
+ * connection is opened, because all nodes share one bus. A start succeeds as soon as the executor
+ * is connected to the bus, and a monitor fails as soon as it is not. Thread-safe.
  */
 public final class ConnectionAgent implements Executor {
   /**
-   * How long a start waits for its executor, in ms. If it failed at once, and failures did not keep
-   * the connection from being started again, attempts would follow each other without end.
+   * How long a start waits for its executor, in ms. Failing immediately would cause a tight retry
+   * loop if failures do not prevent the connection from being restarted.
    */
   static final long PATIENCE_MS = 2_000;
 
@@ -35,19 +35,19 @@ public final class ConnectionAgent implements Executor {
   /** A start that waits for its executor. */
   private record Attempt(OperationRequest request, Consumer<OperationResult> whenDone) {}
 
-  /** Begins without executors in touch. */
+  /** Creates an agent with no connected executors. */
   public ConnectionAgent(TaskTimer timers) {
     this.timers = timers;
   }
 
-  /** Whether an agent stands for connections. */
+  /** Returns whether an agent is the remote connection agent. */
   public static boolean isFor(AgentId agent) {
     return "ocf".equals(agent.standard())
         && "pacemaker".equals(agent.provider())
         && "remote".equals(agent.type());
   }
 
-  /** Whether an operation can succeed only if its executor is in touch. */
+  /** Returns whether an operation can succeed only if its executor is connected. */
   public static boolean isAttempt(OperationRequest request) {
     return isFor(request.agent()) && starts(request);
   }
@@ -56,7 +56,7 @@ public final class ConnectionAgent implements Executor {
     return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
   }
 
-  /** Takes the names of the nodes in touch. */
+  /** Updates the set of connected nodes. */
   public void see(Collection<String> names) {
     List<Attempt> successful = new ArrayList<>();
     synchronized (this) {
@@ -113,7 +113,7 @@ public final class ConnectionAgent implements Executor {
           return lost(executor);
         }
       }
-      default -> {} // its other actions have nothing to do
+      default -> {} // all other actions are no-ops
     }
     return OperationResult.done(ExitCode.OK);
   }

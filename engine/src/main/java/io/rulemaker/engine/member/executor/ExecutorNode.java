@@ -26,13 +26,14 @@ import io.rulemaker.engine.port.Message;
 import java.util.List;
 
 /**
- * A node without a vote (L-38): it runs agents for a quorate leader, and reports. It decides
- * nothing and keeps no configuration. On disk it keeps the highest epoch that it obeyed, so that it
- * obeys no earlier leader, not even after a restart.
+ * A non-voting node (L-38) that runs agents for a leader with quorum and reports the results. It
+ * makes no decisions and stores no configuration. It persists the highest epoch that it has
+ * accepted, so that it rejects earlier leaders even after a restart.
  *
- * <p>Without a leader its resources go on running. When that lasts, it follows {@code
- * no-quorum-policy} by itself, as the last leader told it. If it is asked to leave then, it stops
- * its resources and leaves. It leaves as a node that runs nothing only if it is sure of that.
+ * <p>Without a leader, its resources keep running. After a timeout it applies the {@code
+ * no-quorum-policy} received from the last leader. If it is asked to shut down in that state, it
+ * stops its resources and exits. It reports a clean shutdown only if it is certain that no resource
+ * is running.
  */
 public final class ExecutorNode implements Participant {
   /** The attribute of the stored document that records whether the cluster unfences nodes. */
@@ -44,10 +45,13 @@ public final class ExecutorNode implements Participant {
   private static final String SURE = "and it runs no resources";
   private static final String UNSURE = "and it may run resources that were not probed yet";
 
-  /** The number of this node's own questions to the leader; no client has it. */
+  /** The request number for this node's own requests to the leader; never used by clients. */
   private static final long OWN_QUESTION = -1;
 
-  /** How long no quorate leader may be in touch before this node follows the policy, in ms. */
+  /**
+   * How long this node waits without a leader that has quorum before it applies the no-quorum
+   * policy, in ms.
+   */
   private final long patienceMs;
 
   private final MemberSettings settings;
@@ -71,21 +75,23 @@ public final class ExecutorNode implements Participant {
   private int runs;
   private boolean gone;
 
-  /** When a quorate leader was heard last; at first, when this node began to listen. */
+  /** When a leader with quorum was last heard from; initially, the time of the first step. */
   private Long heardMs;
 
-  /** Whether this node was asked to leave, and agreed. */
+  /** Whether this node has accepted a shutdown request. */
   private boolean leaving;
 
-  /** Whether this node leaves without a leader, so that no other node takes over its resources. */
+  /**
+   * Whether this node is shutting down without a leader, so no other node takes over its resources.
+   */
   private boolean leavesAlone;
 
   /**
-   * Starts.
+   * Creates an executor.
    *
-   * @param settings name a node that is no member
-   * @param patienceMs how long no leader may be heard before this node follows the policy, in ms
-   * @param document the document that was stored last; null at the very first start
+   * @param settings the settings of a node that is not a member
+   * @param patienceMs how long to wait without a leader before applying the no-quorum policy, in ms
+   * @param document the last persisted state; null on the first start
    */
   public ExecutorNode(MemberSettings settings, long patienceMs, MemberDocument document) {
     this.settings = settings;
@@ -116,7 +122,7 @@ public final class ExecutorNode implements Participant {
     return storageFencing ? new Element("cib").set(STORAGE_FENCING, "true") : new Element("cib");
   }
 
-  /** Takes a new instance name, so that leaders probe this node. */
+  /** Switches to a new instance name, so that the leader probes this node. */
   private void beginAnew() {
     instance = settings.instance() + (runs++ == 0 ? "" : "~" + runs);
     reports = new Reports(settings.node(), instance);
@@ -125,7 +131,7 @@ public final class ExecutorNode implements Participant {
     attended = false;
   }
 
-  /** The instance name by which leaders know this node at present. */
+  /** Returns the instance name by which leaders currently identify this node. */
   public String instance() {
     return instance;
   }
@@ -198,7 +204,7 @@ public final class ExecutorNode implements Participant {
       if (message instanceof MemberMessage.Heartbeat) {
         askWhoIsMember();
       }
-      return; // messages of other executors do not count here
+      return; // ignore messages from other executors
     }
     if (message instanceof MemberMessage.Hello hello && members.learn(hello)) {
       out.add(new MemberOutput.KnowMembers(members.members()));
@@ -210,7 +216,7 @@ public final class ExecutorNode implements Participant {
         leave(false, "this node was fenced, or confirmed to be down, and must not go on");
       }
     } else if (!sender.equals(leader)) {
-      return; // orders and answers count from the leader only
+      return; // accept actions and responses only from the leader
     } else if (message instanceof MemberMessage.Attended word) {
       attended(word);
     } else if (message instanceof MemberMessage.Probed word) {
@@ -226,7 +232,7 @@ public final class ExecutorNode implements Participant {
     } else if (message instanceof Effect.LetLeave order && order.epoch() == disk.promised()) {
       if (!dismissed) {
         dismissed = true;
-        here.end(Ending.ALL); // what the leader did not know of, or could not stop
+        here.end(Ending.ALL); // resources the leader did not track or could not stop
       }
       leaveWhenEmpty();
     }
@@ -245,19 +251,22 @@ public final class ExecutorNode implements Participant {
   }
 
   /**
-   * Asks the members for the newest members list, because a node leads that is not on this node's
-   * list. Members may have changed while this node was away.
+   * Requests the newest member list, because the leader is not in this node's list. Membership may
+   * have changed while this node was disconnected.
    */
   private void askWhoIsMember() {
     MemberMessage.Attend question = attendance(disk.durable().promised());
     view.stream().filter(members::has).forEach(member -> out.send(member, question));
   }
 
-  /** Takes a heartbeat. Only quorate leaders are obeyed: of two leaders in touch at most one is. */
+  /**
+   * Handles a heartbeat. Only a leader with quorum is accepted; at most one connected leader has
+   * it.
+   */
   private void heartbeat(String sender, MemberMessage.Heartbeat beat) {
     if (!beat.quorate() || beat.epoch() < disk.promised()) {
       if (beat.quorate() && nowMs - heardMs > patienceMs) {
-        // This node has promised an epoch in which no member leads.
+        // This node has promised an epoch that has no leader.
         out.send(sender, attendance(disk.promised()));
       }
       return;
@@ -265,7 +274,7 @@ public final class ExecutorNode implements Participant {
     if (!sender.equals(leader) || beat.epoch() > disk.promised()) {
       loseLeader();
       leader = sender;
-      dismissed = false; // only the previous leader did that
+      dismissed = false; // the permission to leave came from the previous leader
     }
     lease.use(new FailureTimeout(beat.leaseMs()), nowMs);
     heardMs = nowMs;
@@ -278,7 +287,7 @@ public final class ExecutorNode implements Participant {
       disk.promise(beat.epoch(), this::promised);
     } else if (!obeys(beat.epoch())) {
       if (!disk.isBusy()) {
-        disk.promise(beat.epoch(), this::promised); // the disk may have room again
+        disk.promise(beat.epoch(), this::promised); // retry: disk space may be available again
       }
     } else if (!attended) {
       attend();
@@ -292,7 +301,7 @@ public final class ExecutorNode implements Participant {
   }
 
   private void promised(String problem) {
-    if (problem != null) { // tried again at the next heartbeat
+    if (problem != null) { // retried on the next heartbeat
       if (!promiseFailed) {
         String what =
             "this executor cannot obey a leader, because it could not store the promise: "
@@ -311,7 +320,9 @@ public final class ExecutorNode implements Participant {
   private void attend() {
     if (here.changedAlone()) {
       beginAnew();
-      out.add(new MemberOutput.LookForStarted(instance)); // no probe finds what was deleted since
+      out.add(
+          new MemberOutput.LookForStarted(
+              instance)); // regular probes miss resources deleted since then
     }
     out.send(leader, attendance(disk.promised()));
   }
@@ -330,13 +341,13 @@ public final class ExecutorNode implements Participant {
       disk.keep(0, stored(word.storageFencing()), problem -> {});
     }
     reports.taken(List.of(new MemberMessage.Taken(settings.node(), instance, word.taken())));
-    if (word.missed()) { // no probe finds what was deleted since
+    if (word.missed()) { // regular probes miss resources deleted since then
       out.add(new MemberOutput.LookForStarted(instance));
     }
     if (!attended) {
       attended = true;
       reports.open().forEach(each -> out.send(leader, each));
-      if (leaving && !dismissed) { // an earlier leader may not have told the others
+      if (leaving && !dismissed) { // an earlier leader may not have replicated the request
         Event wish = new Event.ShutdownRequested(settings.node());
         out.send(leader, new MemberMessage.Forward(OWN_QUESTION, new Command.Happen(wish)));
       }
@@ -344,7 +355,7 @@ public final class ExecutorNode implements Participant {
   }
 
   private void ordered(PerformOperation order) {
-    // Orders of an earlier leadership, or for another node, are awaited by no leader.
+    // Ignore actions from another epoch or for another node; no leader is waiting for them.
     if (obeys(order.epoch()) && order.request().node().equals(settings.node())) {
       here.perform(order);
     }
@@ -361,7 +372,7 @@ public final class ExecutorNode implements Participant {
     leaveWhenEmpty();
   }
 
-  /** Follows {@code no-quorum-policy}, because no leader was heard for too long (08). */
+  /** Applies {@code no-quorum-policy} after the timeout without a leader has expired (08). */
   private void followPolicy() {
     out.add(
         new MemberOutput.Tell(
@@ -375,7 +386,7 @@ public final class ExecutorNode implements Participant {
       case "stop" -> here.endAll();
       case "demote" -> here.end(Ending.PROMOTED);
       case "suicide", "fence" -> leave(false, "no leader was heard for too long");
-      default -> {} // ignore and freeze: what runs goes on
+      default -> {} // ignore and freeze: resources keep running
     }
   }
 

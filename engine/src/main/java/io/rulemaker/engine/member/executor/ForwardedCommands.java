@@ -30,9 +30,9 @@ final class ForwardedCommands {
   }
 
   /**
-   * Passes the leader's answer on to the client that waits for it, if one does.
+   * Relays the leader's reply to the waiting client, if there is one.
    *
-   * @return whether the leader has agreed that this node leaves
+   * @return whether the leader has accepted this node's shutdown request
    */
   boolean answer(long id, Reply reply) {
     long request = ids.requestOf(id);
@@ -44,13 +44,13 @@ final class ForwardedCommands {
     return reply instanceof Reply.Done && asked.asksToLeave(node);
   }
 
-  /** Answers a client without the leader. */
+  /** Replies to a client locally. */
   void answerHere(long request, Reply reply) {
     open.remove(request);
     out.add(new MemberOutput.Answer(request, reply));
   }
 
-  /** Answers all clients that wait. */
+  /** Rejects all pending commands because the leader was lost. */
   void leaderLost() {
     for (long request : List.copyOf(open.keySet())) {
       answerHere(request, new Reply.Refused(Reply.Kind.NO_LEADER, "the leader was lost"));

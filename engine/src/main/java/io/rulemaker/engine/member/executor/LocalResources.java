@@ -21,14 +21,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The resources that run on an executor, as far as it knows, and the operations under way: enough
- * to stop all of them without a leader, also those that are still being started.
+ * Tracks the resources running on an executor and its pending operations, so that it can stop them
+ * all without a leader, including those that are still starting.
  */
 final class LocalResources {
-  /** The action number of this node's own orders; no action of a transition has it. */
+  /** The action number of locally initiated operations; never used in a transition. */
   private static final int OWN_ACTION = 0;
 
-  /** The exit codes for a resource that runs, well or not. */
+  /** The exit codes that indicate an active resource, healthy or not. */
   private static final Set<Integer> ACTIVE =
       Set.of(
           ExitCode.OK,
@@ -37,10 +37,10 @@ final class LocalResources {
           ExitCode.DEGRADED,
           ExitCode.DEGRADED_PROMOTED);
 
-  /** The exit codes for a resource that certainly does not run. */
+  /** The exit codes that indicate a resource is definitely not running. */
   private static final Set<Integer> ABSENT = Set.of(ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED);
 
-  /** What the executor stops or demotes without an order of a leader. */
+  /** Which resources the executor stops or demotes on its own initiative. */
   enum Ending {
     NOTHING,
     PROMOTED,
@@ -51,18 +51,18 @@ final class LocalResources {
   private final Disk disk;
   private final Outbox out;
 
-  /** The operation by which each resource that runs was started or found, in that order. */
+  /** The operation that started or discovered each running resource, in chronological order. */
   private final Map<String, OperationRequest> running = new LinkedHashMap<>();
 
   private final Set<String> promoted = new HashSet<>();
 
-  /** The probes that did not tell whether their resource runs, by resource. */
+  /** The inconclusive probes, by resource. */
   private final Map<String, OperationRequest> doubtful = new LinkedHashMap<>();
 
   /** The resources whose last stop failed. */
   private final Set<String> stuck = new HashSet<>();
 
-  /** The orders that were not answered yet, by key. */
+  /** The pending actions, by key. */
   private final Map<String, PerformOperation> underWay = new LinkedHashMap<>();
 
   private final DuplicateFilter received = new DuplicateFilter();
@@ -71,7 +71,7 @@ final class LocalResources {
   private long ownOrders;
   private boolean changedAlone;
 
-  /** Whether a leader had every resource probed since the service began. */
+  /** Whether a leader has probed every resource since the service started. */
   private boolean probed;
 
   LocalResources(String node, Disk disk, Outbox out) {
@@ -80,13 +80,13 @@ final class LocalResources {
     this.out = out;
   }
 
-  /** Gives this node's own orders in the name of another instance from now on. */
+  /** Sets the instance name used for locally initiated operations from now on. */
   void beginAnew(String as) {
     instance = as;
     changedAlone = false;
   }
 
-  /** Whether this instance has performed operations that no leader ordered. */
+  /** Returns whether this instance has performed operations that no leader requested. */
   boolean changedAlone() {
     return changedAlone;
   }
@@ -99,7 +99,7 @@ final class LocalResources {
     }
   }
 
-  /** Performs operations that no leader ordered. */
+  /** Performs locally initiated operations. */
   private void undo(List<OperationRequest> requests) {
     for (OperationRequest request : requests) {
       changedAlone = true;
@@ -108,43 +108,45 @@ final class LocalResources {
     }
   }
 
-  /** The resources of orders that were not answered yet. */
+  /** Returns the resources that have pending actions. */
   List<String> busy() {
     return underWay.values().stream().map(each -> each.request().resource()).distinct().toList();
   }
 
-  /** Notes that a leader had everything probed: a resource that is not known does not run. */
+  /** Records that a leader has probed all resources, so untracked resources are not running. */
   void probed() {
     probed = true;
   }
 
-  /** Whether no operation is under way, and no resource is known to run. */
+  /** Returns whether no operation is pending and no resource is known to be running. */
   boolean empty() {
     return underWay.isEmpty() && running.isEmpty();
   }
 
-  /** Whether certainly nothing runs: all was probed, and each probe had a clear result. */
+  /**
+   * Returns whether it is certain that nothing is running: all resources were probed conclusively.
+   */
   boolean surelyEmpty() {
     return empty() && probed && doubtful.isEmpty();
   }
 
-  /** The resources that cannot be stopped; empty while other operations are under way. */
+  /** Returns the resources that cannot be stopped; empty while other operations are pending. */
   Set<String> stuck() {
     return underWay.isEmpty() && stuck.containsAll(running.keySet()) ? running.keySet() : Set.of();
   }
 
-  /** Lets resources run on, because a leader gives the orders again. */
+  /** Ends automatic stopping and demoting, because a leader is in control again. */
   void goOn() {
     ending = Ending.NOTHING;
   }
 
-  /** Ends resources from now on, until {@link #goOn}. The one that was started last ends first. */
+  /** Stops or demotes resources, in reverse start order, from now until {@link #goOn} is called. */
   void end(Ending what) {
     ending = what;
     undo(endings(running.values()));
   }
 
-  /** Ends all resources, also those whose probes did not tell whether they run. */
+  /** Stops all resources, including those with inconclusive probes. */
   void endAll() {
     end(Ending.ALL);
     undo(endings(doubtful.values()));
@@ -166,7 +168,9 @@ final class LocalResources {
     return lastFirst.stream().map(each -> each.withTask(task)).toList();
   }
 
-  /** Whether this node has ordered that already, and the operation is under way. */
+  /**
+   * Returns whether a locally initiated operation for this resource and task is already pending.
+   */
   private boolean isEnding(String resource, String task) {
     return underWay.values().stream()
         .filter(order -> order.key().action() == OWN_ACTION)
@@ -174,13 +178,16 @@ final class LocalResources {
         .anyMatch(each -> each.resource().equals(resource) && each.task().equals(task));
   }
 
-  /** Takes the result of an operation. If a resource started too late for {@link #end}, it ends. */
+  /**
+   * Handles the result of an operation. A resource that became active after {@link #end} was called
+   * is stopped or demoted now.
+   */
   void ended(OperationFinished done) {
     underWay.remove(done.key().toString());
     OperationRequest request = done.request();
     OperationResult result = done.result();
     if (result.status() == ExecutionStatus.INVALID) {
-      return; // refused: nothing was done, and nothing seen
+      return; // rejected: the operation never ran
     }
     boolean ok = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
     String resource = request.resource();
@@ -222,9 +229,10 @@ final class LocalResources {
   }
 
   /**
-   * Takes the result of a probe or monitor, which may find what an earlier service started.
+   * Handles the result of a probe or monitor, which may find a resource that an earlier instance of
+   * the service started.
    *
-   * @return whether it was unknown that the resource runs, or that it is promoted
+   * @return whether the resource was newly found to be running or promoted
    */
   private boolean looked(OperationRequest request, OperationResult result) {
     String resource = request.resource();

@@ -9,21 +9,22 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Holds back the starts of a new leader until it knows what executors do. The previous leader may
- * be cut off from the members, not notice that for up to a lease, and start something on an
- * executor that it still reaches. No member knows of that. An executor that obeys the new leader
- * takes no more orders of the old one, and reports what it did. So nothing is started anywhere
- * until all executors that were up obey, or are out of sight and will be fenced.
+ * Delays a new leader's start actions until the state of the executors is known. The previous
+ * leader may be isolated from the members for up to a lease without detecting it, and start a
+ * resource on an executor that it can still reach; no member would see this. An executor that has
+ * accepted the new leader rejects actions from the old one and reports what it has done. Therefore
+ * nothing is started anywhere until every executor that was up has accepted the new leader, or is
+ * unreachable and will be fenced.
  *
- * <p>If all members were started anew, no member remembers what the executors run. Then each
- * resource waits until it was probed on all of them.
+ * <p>If all members were restarted, none has a record of what the executors are running. Each
+ * resource then waits until it has been probed on all of them.
  *
- * <p>An executor that is in touch and does not obey, because its disk is full or its process stands
- * still, must not hold up the cluster. So the leader waits for reports for five leases at most, and
- * an executor that was not probed and does not attend within that time is lost.
+ * <p>An executor that is connected but does not accept the leader, because its disk is full or its
+ * process hangs, must not block the cluster. The leader therefore waits at most five leases for
+ * reports, and an unprobed executor that does not register within that time is considered lost.
  */
 public final class StartBarrier {
-  /** How long a leader waits for executors that are in touch and do not attend, in leases. */
+  /** How long a leader waits for connected executors to register, in leases. */
   public static final int PATIENCE_LEASES = 5;
 
   private final Core core;
@@ -34,9 +35,10 @@ public final class StartBarrier {
   private final List<PerformOperation> held = new ArrayList<>();
 
   /**
-   * Begins to wait for the executors that were up.
+   * Starts waiting for the executors that were up.
    *
-   * @param mayRunUnseen whether a resource may run on an executor that was not probed for it yet
+   * @param mayRunUnseen tests whether a resource may be running on an executor where it has not
+   *     been probed yet
    */
   public StartBarrier(Core core, AwaitedExecutors awaited, Predicate<String> mayRunUnseen) {
     this.core = core;
@@ -45,22 +47,22 @@ public final class StartBarrier {
     this.untilMs = core.nowMs() + PATIENCE_LEASES * core.leaseMs();
   }
 
-  /** Notes that an executor obeys, and has reports up to this number. */
+  /** Records that an executor has registered and has reports up to the given number. */
   public void attends(String executor, long reported) {
     toReport.put(executor, reported);
   }
 
-  /** Notes that a report of an executor was taken. */
+  /** Records that an executor's report has been processed. */
   public void took(String executor, long number) {
     toReport.computeIfPresent(executor, (name, last) -> number >= last ? null : last);
   }
 
-  /** Forgets an executor that is out of sight: its fencing ends what it does. */
+  /** Stops waiting for an unreachable executor; fencing will stop whatever it runs. */
   public void lost(String executor) {
     toReport.remove(executor);
   }
 
-  /** Keeps an order if it is too early to give it; returns whether it did. */
+  /** Defers an action if it is too early to dispatch it; returns whether it was deferred. */
   public boolean holds(PerformOperation order) {
     boolean early = isBeginning(order) && (!isOver() || isUnseen(order));
     if (early) {
@@ -69,13 +71,15 @@ public final class StartBarrier {
     return early;
   }
 
-  /** Whether an order starts something that could run twice; a connection could not. */
+  /**
+   * Returns whether an action could make a resource active twice. Connection resources cannot be.
+   */
   private static boolean isBeginning(PerformOperation order) {
     return order.request().type().isBeginning() && !ConnectionAgent.isFor(order.request().agent());
   }
 
   private boolean isUnseen(PerformOperation order) {
-    // A fence device may run on many nodes, and is needed to fence those out of touch.
+    // A fence device may run on several nodes, and is needed to fence the unreachable ones.
     boolean device = order.request().agent().isFenceDevice();
     return !device && mayRunUnseen.test(order.request().resource());
   }
@@ -84,7 +88,7 @@ public final class StartBarrier {
     return core.nowMs() >= untilMs || (toReport.isEmpty() && !awaited.anyOf(core.executors()));
   }
 
-  /** Returns the orders that may be given now. */
+  /** Removes and returns the deferred actions that may be dispatched now. */
   public List<PerformOperation> release() {
     if (!isOver()) {
       return List.of();
@@ -94,7 +98,7 @@ public final class StartBarrier {
     return due;
   }
 
-  /** Returns the orders that were not given, and forgets them. */
+  /** Removes and returns all deferred actions. */
   public List<PerformOperation> takeBack() {
     List<PerformOperation> orders = List.copyOf(held);
     held.clear();

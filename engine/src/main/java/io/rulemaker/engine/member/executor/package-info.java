@@ -1,2 +1,4 @@
-/** Executors: nodes without a vote, and what a new leader has to know of them first. */
+/**
+ * Executors (non-voting nodes), and how a new leader learns their state before starting resources.
+ */
 package io.rulemaker.engine.member.executor;

@@ -12,16 +12,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** The fencings that ended under this leader and earlier ones, oldest first. */
+/** The fencings completed under this leader and earlier ones, oldest first. */
 public final class FencingHistory {
   private static final int HISTORY = 50;
 
-  /** How often the cluster fences a node that comes back, before it leaves that to the operator. */
+  /**
+   * How many times the cluster fences a node that keeps rejoining before it defers to the operator.
+   */
   private static final int ROUNDS = 3;
 
   private static final long ROUNDS_MS = 30 * 60_000L;
 
-  /** Two reports of one fencing, by two leaders, may be this far apart, in ms. */
+  /** The maximum interval between two leaders' reports of the same fencing, in ms. */
   private static final long SAME_MS = 2_000;
 
   public static final String CLUSTER = "the cluster";
@@ -36,12 +38,12 @@ public final class FencingHistory {
     before.stream().filter(fencing -> !fencing.outcome().equals("pending")).forEach(fencings::add);
   }
 
-  /** Returns all fencings, in a list that the caller may change. */
+  /** Returns a mutable copy of all fencings. */
   List<Fencing> all() {
     return new ArrayList<>(fencings);
   }
 
-  /** Notes that a fencing began or changed. */
+  /** Records that a fencing started or changed. */
   void changed() {
     changed = true;
   }
@@ -54,16 +56,16 @@ public final class FencingHistory {
   }
 
   /**
-   * Adds a fencing that this leader ordered.
+   * Records a fencing that this leader initiated.
    *
-   * @param tookMs how long it took, in ms; 0 if that is not known
+   * @param tookMs its duration in ms; 0 if unknown
    */
   void ended(FencingRequest request, String origin, FencingResult result, long tookMs) {
     ended(request, origin, result, tookMs, null, null);
   }
 
   /**
-   * Likewise, with details.
+   * Records a fencing that this leader initiated, with device and instance details.
    *
    * @param proposed the CIB whose devices were used; null for the stored one
    * @param instance the instance that ran on the target; null if unknown
@@ -90,7 +92,7 @@ public final class FencingHistory {
             byDevice && !request.unfences() ? instance : null));
   }
 
-  /** Adds a fencing that an earlier leader ordered. */
+  /** Records a fencing that an earlier leader initiated. */
   public void foreign(FencingFinished event) {
     ended(event.request(), EARLIER_LEADER, event.result(), 0);
   }
@@ -109,8 +111,8 @@ public final class FencingHistory {
   }
 
   /**
-   * Whether the cluster fenced a node so often lately that once more will not help. A fencing or
-   * confirmation by the operator starts the count anew.
+   * Returns whether the cluster has recently fenced a node so often that fencing it again is
+   * futile. A fencing or confirmation by the operator resets the count.
    */
   public boolean isInVain(String target) {
     int rounds = 0;
@@ -122,7 +124,7 @@ public final class FencingHistory {
         continue;
       }
       if (!one.origin().equals(CLUSTER) && !one.origin().equals(EARLIER_LEADER)) {
-        rounds = 0; // by a client or operator
+        rounds = 0; // requested by a client or operator
       } else if (core.wallMs() - one.atMs() < ROUNDS_MS && !isSame(last, one)) {
         rounds++;
       }

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** The fencings that a leader ordered: which node carries each out, and how it ended (L-18). */
+/** Tracks the fencings that a leader initiated: which node executes each, and its result (L-18). */
 public final class Fencings {
   /** A second restart within this time, in ms, indicates a crash loop. */
   private static final long CRASH_LOOP_MS = 30 * 60_000L;
@@ -31,16 +31,16 @@ public final class Fencings {
   /** The last fenced instance of each executor. */
   private final Map<String, String> fenced = new HashMap<>();
 
-  /** The executors that were fenced and have not attended since. */
+  /** The executors that were fenced and have not registered since. */
   private final Set<String> down = new HashSet<>();
 
-  /** When each node last voided a wait for its watchdog by restarting its service, in ms. */
+  /** When each node last invalidated a wait for its watchdog by restarting its service, in ms. */
   private final Map<String, Long> restartedMs = new HashMap<>();
 
   /** The last failed fencing of each node that has neither been fenced nor come up since. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
-  /** A fencing under way. */
+  /** A fencing in progress. */
   public final class Running {
     public final FenceNode order;
     final String targetInstance;
@@ -57,16 +57,16 @@ public final class Fencings {
     /** The CIB whose devices are used; null for the stored one. */
     private Element proposed;
 
-    /** The request as the current fencer got it. */
+    /** The request as sent to the current fencer. */
     private FencingRequest sent;
 
     /** The devices that the previous fencers left to other nodes. */
     private List<String> remaining = List.of();
 
-    /** Later orders that this fencing fulfils, too. */
+    /** Later fencing actions that this fencing also satisfies. */
     private final List<FenceNode> joined = new ArrayList<>();
 
-    /** Whether the target is known to run nothing after this result. */
+    /** Returns whether this result proves that the target is running nothing. */
     public boolean makesDown(FencingResult result) {
       return new FencingFinished(order.key(), order.request(), result).makesDown();
     }
@@ -79,7 +79,9 @@ public final class Fencings {
       this.client = client;
     }
 
-    /** Records a fencer's failure. An agent's error explains more than a missing device. */
+    /**
+     * Records a fencer's failure, preferring an agent error over a missing device as the reason.
+     */
     private void failed(FencingResult result) {
       if (worst == null || worst.outcome() == Outcome.NO_DEVICE) {
         worst = result;
@@ -89,17 +91,20 @@ public final class Fencings {
       }
     }
 
-    /** The client that asked for this fencing; null if the controller did. */
+    /**
+     * Returns the callback of the client that requested this fencing, or null if the controller
+     * did.
+     */
     public Consumer<FencingResult> client() {
       return client;
     }
 
-    /** Whether another instance than the one to be fenced has come up on the target. */
+    /** Returns whether a different instance than the targeted one has started on the node. */
     public boolean isOutlived() {
       return outlived;
     }
 
-    /** The events that tell the controller how it ended. */
+    /** Returns the events that report the result to the controller. */
     public List<Event> answers(FencingResult result) {
       List<Event> answers = answersAwaited(result);
       return answers.isEmpty()
@@ -107,7 +112,10 @@ public final class Fencings {
           : answers;
     }
 
-    /** The events that the controller waits for; none if only a client wanted this fencing. */
+    /**
+     * Returns the events that the controller is waiting for; empty if only a client requested this
+     * fencing.
+     */
     public List<Event> answersAwaited(FencingResult result) {
       List<Event> answers = new ArrayList<>();
       if (client == null) {
@@ -117,7 +125,7 @@ public final class Fencings {
       return answers;
     }
 
-    /** Whether this fencing, which a client asked for, also fulfils an order of the cluster. */
+    /** Returns whether this is a client-requested fencing that also satisfies the given action. */
     private boolean fulfils(FenceNode other, String instance) {
       String action = order.request().action();
       return client != null
@@ -136,9 +144,9 @@ public final class Fencings {
   }
 
   /**
-   * Begins a fencing.
+   * Starts a fencing.
    *
-   * @param client takes the result if a client asked for it; else null
+   * @param client receives the result if a client requested the fencing; otherwise null
    */
   public void begin(
       FenceNode order,
@@ -168,7 +176,7 @@ public final class Fencings {
     return lastFailed.get(node);
   }
 
-  /** Repeats a failed fencing on this node, with the devices of a CIB that is not committed. */
+  /** Retries a failed fencing from this node, using the devices of an uncommitted CIB. */
   public void retry(
       FenceNode order, Element proposed, String targetInstance, Consumer<FencingResult> client) {
     Running one = new Running(order, "a configuration change", targetInstance, client);
@@ -179,7 +187,10 @@ public final class Fencings {
     one.forOneOnly = true;
   }
 
-  /** Passes no unfencing of a node on to another fencer, which could undo a later fencing. */
+  /**
+   * Prevents pending unfencings of a node from being retried on another fencer, which could undo a
+   * later fencing.
+   */
   private void stopUnfencing(String target) {
     for (Running one : running) {
       FencingRequest request = one.order.request();
@@ -187,7 +198,10 @@ public final class Fencings {
     }
   }
 
-  /** Has the next node try: this one first, the target itself last. Returns whether one is left. */
+  /**
+   * Dispatches the fencing to the next candidate: this node first, the target itself last. Returns
+   * false if no candidate remains.
+   */
   private boolean next(Running one, Collection<String> able) {
     if (one.forOneOnly) {
       return false;
@@ -221,8 +235,9 @@ public final class Fencings {
   }
 
   /**
-   * Returns a report with the result that it proves. A watchdog that was not fed proves nothing if
-   * another instance has come up since, or if the report comes from the target itself.
+   * Validates a fencing result, turning an unproven watchdog success into a failure. A watchdog
+   * timeout proves nothing if another instance has started since, or if the target itself reported
+   * it.
    */
   public FencingFinished proven(String fencer, FencingFinished event) {
     Running one = find(fencer, event);
@@ -232,7 +247,7 @@ public final class Fencings {
       return event;
     }
     if (one != null) {
-      one.forOneOnly = true; // another fencer would wait in vain, too
+      one.forOneOnly = true; // waiting on another fencer would be futile too
       restartedMs.put(target, core.nowMs());
     }
     String why =
@@ -244,9 +259,9 @@ public final class Fencings {
   }
 
   /**
-   * Takes the result of a fencer.
+   * Handles a fencer's result.
    *
-   * @return the fencing that ended with it; null if another fencer tries, or if it is unknown
+   * @return the completed fencing; null if it is being retried on another fencer or is unknown
    */
   public Running finished(String fencer, FencingFinished event, Collection<String> able) {
     Running one = find(fencer, event);
@@ -288,7 +303,7 @@ public final class Fencings {
     }
   }
 
-  /** The nodes that are being fenced, except those where another instance has come up. */
+  /** Returns the nodes being fenced, except those on which another instance has started. */
   public List<String> targets() {
     return running.stream()
         .filter(one -> !one.outlived)
@@ -299,7 +314,7 @@ public final class Fencings {
         .toList();
   }
 
-  /** The nodes that are being fenced and may be reset by their watchdogs. */
+  /** Returns the nodes being fenced that may be reset by their watchdogs. */
   public List<String> watchdogTargets() {
     return running.stream()
         .filter(one -> !one.outlived)
@@ -323,7 +338,7 @@ public final class Fencings {
                 !one.outlived && waitsForWatchdog(one, node) && (crashLoop || one.client != null));
   }
 
-  /** Notes the instance that runs on a node: fencings of earlier instances do not concern it. */
+  /** Records the instance running on a node; fencings of earlier instances do not apply to it. */
   public void cameUp(String node, String instance) {
     down.remove(node);
     lastFailed.remove(node);
@@ -343,25 +358,28 @@ public final class Fencings {
     return request.target().equals(node) && request.watchdogMs() > 0 && !request.unfences();
   }
 
-  /** Whether an instance of an executor was fenced, so that its message was sent before that. */
+  /**
+   * Returns whether this executor instance was fenced, in which case its messages predate the
+   * fencing.
+   */
   public boolean wasFenced(String executor, String instance) {
     return instance.equals(fenced.get(executor));
   }
 
   /**
-   * Whether an executor was fenced and has not attended since. Its connection fails as a
-   * consequence, which must not cause a second fencing. Members have no connection that could fail.
+   * Returns whether an executor was fenced and has not registered since. Its connection resource
+   * fails as a result, which must not cause a second fencing. Members have no connection resource.
    */
   public boolean isDown(String executor) {
     return down.contains(executor);
   }
 
-  /** Whether a report belongs to a fencing under way. */
+  /** Returns whether a report belongs to a fencing in progress. */
   public boolean knows(String fencer, FencingFinished event) {
     return find(fencer, event) != null;
   }
 
-  /** The result of a fencing that several nodes may have tried. */
+  /** Returns the overall result of a fencing that several nodes may have attempted. */
   public static FencingResult resultOf(Running one, FencingFinished event) {
     return event.result().succeeded() ? event.result() : one.worst;
   }
@@ -380,9 +398,9 @@ public final class Fencings {
   }
 
   /**
-   * Has other nodes carry out the fencings of a follower that is lost.
+   * Reassigns the fencings that a lost follower was executing to other nodes.
    *
-   * @return the events for fencings that no node is left for
+   * @return the failure events for fencings that no remaining node can execute
    */
   public List<Event> abandon(String fencer, Collection<String> able) {
     List<Event> failed = new ArrayList<>();
@@ -402,14 +420,14 @@ public final class Fencings {
   }
 
   /**
-   * Lets no other node try the fencings under way, because quorum was lost. A new decision says
-   * whether their targets are fenced nevertheless.
+   * Stops the controller's pending fencings from being retried on other nodes, because quorum was
+   * lost. The next decision determines whether their targets are still fenced.
    */
   public void quorumLost() {
     running.stream().filter(one -> one.client == null).forEach(one -> one.forOneOnly = true);
   }
 
-  /** Ends all fencings of a node, because the operator confirmed that it is down. */
+  /** Ends all fencings of a node because the operator has confirmed that it is down. */
   public List<Running> confirmed(String target) {
     List<Running> over = new ArrayList<>();
     for (Running one : List.copyOf(running)) {
@@ -430,7 +448,7 @@ public final class Fencings {
     return history;
   }
 
-  /** The newest fencings if any changed since the last call; else null. */
+  /** Returns the recent and pending fencings if any changed since the last call; otherwise null. */
   public List<Fencing> news() {
     if (!history.takeChanged()) {
       return null;

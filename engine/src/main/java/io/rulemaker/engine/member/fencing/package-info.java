@@ -1,2 +1,2 @@
-/** The fencings that a leader ordered: which node carries them out, and how they ended. */
+/** Tracks the fencings that a leader initiated: which node executes them, and their results. */
 package io.rulemaker.engine.member.fencing;

@@ -8,7 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Tells executors that they attend, and which of their reports the leader has taken. */
+/** Confirms executors' registrations and acknowledges their reports. */
 final class Acknowledgements {
   private static final String TIMER = "reports of executors";
 
@@ -19,7 +19,10 @@ final class Acknowledgements {
   private final AttendingExecutors executors;
   private final Set<String> due = new LinkedHashSet<>();
 
-  /** The executors that have to look for what they started, and may not have got that message. */
+  /**
+   * The executors that must probe the resources they started, and may not have received that
+   * request.
+   */
   private final Set<String> toLook = new HashSet<>();
 
   Acknowledgements(
@@ -36,11 +39,11 @@ final class Acknowledgements {
   }
 
   /**
-   * Takes note of a report. One message answers several reports: the executor does not need it
-   * before half a lease is over.
+   * Schedules an acknowledgement. Acknowledgements are batched, since the executor does not resend
+   * a report until half a lease has passed.
    */
   void sendSoon(String node) {
-    toLook.remove(node); // it attends, so it got that message
+    toLook.remove(node); // a report proves that it received the request
     if (due.isEmpty()) {
       core.out.timer(TIMER, core.leaseMs() / 8);
     }
@@ -48,10 +51,10 @@ final class Acknowledgements {
   }
 
   /**
-   * Sends the message now.
+   * Sends an acknowledgement immediately.
    *
-   * @param anew whether the status of the executor was dropped. It then looks for what it started
-   *     itself, because no probe finds a resource that is not configured any more.
+   * @param anew whether the executor's status was discarded. The executor then probes the resources
+   *     it started, because regular probes miss resources that are no longer configured.
    */
   void send(String node, boolean anew) {
     due.remove(node);
@@ -71,12 +74,12 @@ final class Acknowledgements {
             control.usesStorageFencing()));
   }
 
-  /** Forgets an executor that does not attend any more. */
+  /** Drops the pending acknowledgement of an executor that is no longer registered. */
   void forget(String node) {
     due.remove(node);
   }
 
-  /** Handles a timer; returns false if it is another one. */
+  /** Handles a timer; returns false if the timer does not belong to this class. */
   boolean timer(String name) {
     boolean own = name.equals(TIMER);
     if (own) {

@@ -12,7 +12,7 @@ import io.rulemaker.engine.member.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a node begins to follow a leader that leads already. */
+/** Admits a node as a follower of an established leader. */
 public final class Admission {
   private final Core core;
   private final Term term;
@@ -40,21 +40,24 @@ public final class Admission {
     this.replication = replication;
     this.fencings = fencings;
     this.registry = registry;
-    // A node counts as down only because of startup-fencing=false: one that knows more is heard
-    // first.
+    // If a node is assumed to be down only because of startup-fencing=false, a joining node with
+    // more information takes precedence.
     this.assumes = !start.assumedDown().isEmpty();
     this.partition = partition;
     this.reports = reports;
   }
 
-  /** Takes the {@code Grant} of a node that did not follow, or had lost sight of this leader. */
+  /**
+   * Handles a {@code Grant} from a node that was not a follower or had lost contact with this
+   * leader.
+   */
   void joined(String node, Grant grant) {
     if (grant.instance().equals(term.followers().instance(node))) {
       sendStatus(node);
-      return; // the follower had lost sight of this leader
+      return; // an existing follower that had lost contact with this leader
     }
     if (!term.followers().has(node) && fencings.quarantines(node)) {
-      return; // it is asked again with each heartbeat
+      return; // each heartbeat prompts it to try again
     }
     Joining joining = new Joining(core, term, replication.order(), assumes, node, grant);
     if (joining.lacksStatus()) {
@@ -84,7 +87,7 @@ public final class Admission {
 
   private void begins(String node, Joining joining, Grant grant) {
     if (!grant.instance().equals(term.followers().instance(node))) {
-      return; // the node was lost while this leader was not sure to lead
+      return; // the node was lost while this leader's lease was in doubt
     }
     List<Event> events = new ArrayList<>();
     events.add(joining.membership(term.quorate()));
@@ -98,15 +101,16 @@ public final class Admission {
   }
 
   /**
-   * Sends the status to a new follower, now that it holds what that node remembers. Earlier it may
-   * describe a previous run of the node's service, and the node could take the lead with that.
+   * Sends the status to a new follower, now that it includes that node's own history. Before that,
+   * it may describe a previous run of the node's service, and the node could become leader with
+   * stale data.
    */
   private void introduce(String node) {
     term.followers().introduce(node);
     sendStatus(node);
   }
 
-  /** Sends the whole status to a follower. */
+  /** Sends the full status to a follower. */
   void sendStatus(String node) {
     if (term.followers().isIntroduced(node)) {
       core.out.send(node, new MemberMessage.StatusFull(core.status.copy()));

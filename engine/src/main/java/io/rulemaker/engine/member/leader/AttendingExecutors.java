@@ -7,13 +7,15 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The executors that obey ("attend to") a leader, and those that were up and are awaited. */
+/**
+ * The executors that are registered with a leader, and those that were up and are still awaited.
+ */
 final class AttendingExecutors {
   private final Core core;
   private final AwaitedExecutors awaited;
   private final Map<String, String> instances = new TreeMap<>();
 
-  /** Begins with the awaited executors only. */
+  /** Creates an instance with the awaited executors and no registered ones. */
   AttendingExecutors(Core core, AwaitedExecutors awaited) {
     this.core = core;
     this.awaited = awaited;
@@ -23,7 +25,7 @@ final class AttendingExecutors {
     return awaited;
   }
 
-  /** Adds an executor; returns the instance that attended before on its node, or null. */
+  /** Registers an executor; returns the instance previously registered for its node, or null. */
   String add(String node, String instance) {
     return instances.put(node, instance);
   }
@@ -32,7 +34,7 @@ final class AttendingExecutors {
     instances.remove(node);
   }
 
-  /** The names of the executors that attend now. */
+  /** Returns the names of the registered executors. */
   Collection<String> names() {
     return Collections.unmodifiableSet(instances.keySet());
   }
@@ -41,22 +43,22 @@ final class AttendingExecutors {
     return instances.containsKey(node);
   }
 
-  /** The instance that attends on a node; null if none does. */
+  /** Returns the instance registered for a node, or null if there is none. */
   String instance(String node) {
     return instances.get(node);
   }
 
-  /** Whether an executor is out of touch and not awaited. */
+  /** Returns whether an executor is neither connected nor awaited. */
   boolean isAway(String node) {
     return !isInTouch(node) && !awaited.has(node);
   }
 
-  /** Whether an executor is in touch, whether or not it attends already. */
+  /** Returns whether an executor is connected, whether or not it has registered. */
   boolean isInTouch(String node) {
     return has(node) || core.executors().contains(node);
   }
 
-  /** Whether an executor is awaited and not in touch yet. */
+  /** Returns whether an executor is awaited and not connected yet. */
   boolean isUnseen(String node) {
     return awaited.has(node) && !core.executors().contains(node);
   }

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Evaluates values such as {@code value++}, which add to the present value of a transient attribute
- * (L-26). The leader does this, not the sender: if two nodes counted at once, one would be lost.
+ * Evaluates values such as {@code value++}, which increment a transient attribute (L-26). The
+ * leader evaluates them, not the sender, so that concurrent increments are not lost.
  */
 final class Attributes {
   private static final Pattern SUM = Pattern.compile("value(\\+\\+|\\+=(-?\\d{1,9}))");

@@ -11,11 +11,11 @@ import io.rulemaker.engine.port.FencingRequest;
 import java.util.List;
 
 /**
- * Resolves configuration changes that wait for a fencing that does not succeed.
+ * Resolves configuration changes that are blocked by a failing fencing.
  *
- * <p>With {@code two_node}, a member writes nothing until its lost peer is fenced: the peer may be
- * quorate, too, and one of two diverging configurations would be lost. If the fence device is
- * misconfigured, its correction would therefore wait for itself. So the failed fencing is repeated
+ * <p>With {@code two_node}, a member writes nothing until its lost peer is fenced: the peer may
+ * also have quorum, and one of two diverging configurations would be lost. If the fence device is
+ * misconfigured, the change that fixes it would deadlock. The failed fencing is therefore retried
  * with the devices of the proposed configuration, which exists only in memory. If that succeeds,
  * this member is the only writer and commits the change as usual; otherwise the change is rejected.
  */

@@ -15,12 +15,12 @@ import io.rulemaker.engine.port.FencingResult.Outcome;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Carries out the commands that clients send to the leader. */
+/** Executes the commands that clients send to the leader. */
 public record CommandHandler(Core core, Leadership leader) {
   /** The default of the option {@code fencing-timeout}, in ms. */
   private static final long FENCING_TIMEOUT_MS = 60_000;
 
-  /** Carries out a command as soon as the leader is sure to lead, and answers the client. */
+  /** Executes a command once the leader's lease is known to be valid, and replies to the client. */
   void handle(Command command, Consumer<Reply> client) {
     leader.term().whenSure(() -> fulfil(command, client));
   }
@@ -63,9 +63,9 @@ public record CommandHandler(Core core, Leadership leader) {
   }
 
   /**
-   * Whether a name is that of a node of this cluster: a member, an executor, a node that may run
-   * something, or a node that a resource brings up. An entry in the list of nodes is not enough,
-   * because the machine of that name may belong to another cluster.
+   * Returns whether a name belongs to a node of this cluster: a member, an executor, a node that
+   * may be running resources, or a node that a resource brings up. An entry in the node list is not
+   * sufficient, because the machine with that name may belong to another cluster.
    */
   private boolean isOfCluster(String name) {
     return leader.registry().mayRunSomething(name) || leader.control().isBroughtUp(name);
@@ -73,7 +73,7 @@ public record CommandHandler(Core core, Leadership leader) {
 
   private void restricted(Command.AskedBy asked, Consumer<Reply> client) {
     if (asked.command() instanceof Command.ChangeConfiguration change) {
-      leader.replication().request(change, asked, client); // checks access itself
+      leader.replication().request(change, asked, client); // performs its own access check
       return;
     }
     try {
@@ -89,7 +89,7 @@ public record CommandHandler(Core core, Leadership leader) {
     return new Reply.Refused(Kind.INVALID, why);
   }
 
-  /** The node that a command is about; null if it is about none, or about all. */
+  /** Returns the node that a command targets, or null if it targets none or all. */
   private static String nodeOf(Command command) {
     if (command instanceof Command.Dampen wish) {
       return wish.change().node();
@@ -110,7 +110,7 @@ public record CommandHandler(Core core, Leadership leader) {
 
   private void happen(Event event, Consumer<Reply> client) {
     if (event instanceof Event.ShutdownRequested request) {
-      // Answered first: a node that runs nothing may be gone before the answer reaches it.
+      // Reply first: a node without resources might otherwise exit before the reply reaches it.
       client.accept(new Reply.Done(request.node() + " leaves when its resources are gone"));
       if (leader.attending().has(request.node())) {
         leader.executors().departures().ask(request.node());

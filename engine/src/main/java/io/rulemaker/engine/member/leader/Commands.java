@@ -18,7 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The commands of this member's clients that were not answered yet. */
+/** The pending commands of this member's clients. */
 public final class Commands {
   private static final String CUT_OFF =
       "this node is cut off: it cannot reach the brokers that carry the members' messages";
@@ -49,26 +49,26 @@ public final class Commands {
     return received.isNew(sender, command);
   }
 
-  /** Carries out a command on this member, which leads. */
+  /** Executes a command on this member, which is the leader. */
   public void handle(long request, Command command, CommandHandler handler) {
     open.add(request);
     handler.handle(command, reply -> answer(request, reply));
   }
 
-  /** Answers a client, unless it was answered already. */
+  /** Replies to a client, unless a reply has already been sent. */
   public void answer(long request, Reply reply) {
     if (open.remove(request)) {
       core.out.add(new MemberOutput.Answer(request, reply));
     }
   }
 
-  /** Answers a client whose command failed by an internal error. */
+  /** Replies to a client whose command failed with an internal error. */
   public void failed(long request, Reply reply) {
     open.add(request);
     answer(request, reply);
   }
 
-  /** Refuses a command because there is no leader. */
+  /** Rejects a command because there is no leader. */
   public void refuse(long request) {
     core.out.add(
         new MemberOutput.Answer(
@@ -80,7 +80,7 @@ public final class Commands {
                     : "the members in touch " + core.view() + " have no leader yet; try again")));
   }
 
-  /** Answers all clients that wait, because the leader was lost. */
+  /** Fails all pending commands because the leader was lost. */
   public void leaderLost() {
     for (long request : List.copyOf(open)) {
       answer(
@@ -93,10 +93,10 @@ public final class Commands {
   }
 
   /**
-   * The state of the cluster, as this member knows it.
+   * Returns the cluster state as seen by this member.
    *
-   * @param leadership the leadership of this member; null if it does not lead
-   * @param following the leader that this member follows; null if it follows none
+   * @param leadership this member's leadership; null if it is not the leader
+   * @param following the leader that this member follows; null if none
    */
   public Reply.State state(Leadership leadership, Following following) {
     Element cib;

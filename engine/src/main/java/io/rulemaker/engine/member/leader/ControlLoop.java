@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Passes events to the leader's controller, asks for the decisions that it needs, and has its
- * effects carried out. Followers get a change of the status before any order that follows from it.
+ * Passes events to the leader's controller, requests the decisions it needs, and executes its
+ * effects. Followers receive a status change before any action that results from it.
  */
 public final class ControlLoop {
   private final Core core;
@@ -43,11 +43,11 @@ public final class ControlLoop {
   private boolean begun;
 
   /**
-   * Creates the controller.
+   * Creates the control loop and its controller.
    *
-   * @param cib the configuration and the status to begin with
-   * @param complete adds to events what follows from them for awaited executors
-   * @param carryOut carries out the controller's effects
+   * @param cib the initial configuration and status
+   * @param complete adds the derived events for awaited executors to a list of events
+   * @param carryOut executes the controller's effects
    */
   ControlLoop(
       Core core,
@@ -86,26 +86,26 @@ public final class ControlLoop {
     return recorder;
   }
 
-  /** Keeps what decisions are made from. */
+  /** Returns the component that stores decision inputs. */
   DecisionInputs inputs() {
     return inputs;
   }
 
-  /** The configuration and the status. */
+  /** Returns the CIB, with configuration and status. */
   Element cib() {
     return controller.cib();
   }
 
-  /** Whether the controller knows the status of each follower. */
+  /** Returns whether the controller has the status of every follower. */
   boolean hasBegun() {
     return begun;
   }
 
   /**
-   * Begins to send changes of the status to the followers, now that it is complete.
+   * Starts publishing status changes to the followers, now that the status is complete.
    *
    * @param before the status that this member had as a follower
-   * @return the whole status, for the followers to begin with
+   * @return the full status, as the followers' initial copy
    */
   StatusCopy beginToPublish(StatusCopy before) {
     begun = true;
@@ -113,7 +113,9 @@ public final class ControlLoop {
     return publisher.begin(cib(), before, settled());
   }
 
-  /** Whether nothing is in progress. A write that lacks a quorum can make no progress. */
+  /**
+   * Returns whether nothing is in progress. A write without quorum cannot progress and is ignored.
+   */
   boolean settled() {
     return controller.idle()
         && !controller.owesDecision()
@@ -121,13 +123,13 @@ public final class ControlLoop {
         && term.guard().nothingWaits();
   }
 
-  /** Whether lost nodes are fenced, as of the last decision. */
+  /** Returns whether fencing is enabled, as of the last decision. */
   boolean fences() {
     return controller.decision() == null
         || controller.decision().cluster().options().fencingEnabled;
   }
 
-  /** What executors do when they have no leader; null before the first decision. */
+  /** Returns the policy that executors apply without a leader; null before the first decision. */
   String noQuorumPolicy() {
     return controller.decision() == null
         ? null
@@ -140,28 +142,28 @@ public final class ControlLoop {
     return last == null ? null : fences() && last.cluster().unfencingInUse();
   }
 
-  /** Whether a resource brings this node up, as of the last decision. */
+  /** Returns whether a resource brings up the named node, as of the last decision. */
   boolean isBroughtUp(String name) {
     Decision last = controller.decision();
     Node node = last == null ? null : last.cluster().nodes.named(name);
     return node != null && node.connection() != null;
   }
 
-  /** Passes events to the controller, and carries out the effects. */
+  /** Passes events to the controller and executes the effects. */
   void run(List<Event> events) {
     run(events, () -> {});
   }
 
   /**
-   * Passes events to the controller, and carries out the effects.
+   * Passes events to the controller and executes the effects.
    *
-   * @param whenKnown runs as soon as the followers have the changed status
+   * @param whenKnown runs after the status change is published and before the effects are executed
    */
   void run(List<Event> events, Runnable whenKnown) {
     carryOut(step(events), whenKnown);
   }
 
-  /** Passes events to the controller; the caller carries out the effects. */
+  /** Passes events to the controller; the caller executes the effects. */
   Effects step(List<Event> news) {
     List<Event> events = complete.apply(news);
     recorder.stepping(events);
@@ -170,7 +172,7 @@ public final class ControlLoop {
     return effects;
   }
 
-  /** Asks for a decision; until it comes, nothing changes the status. */
+  /** Requests a decision. The status is frozen until the decision arrives. */
   private Decision decide(ClusterSnapshot snapshot) {
     inputs.deciding(snapshot);
     recorder.deciding();
@@ -179,14 +181,14 @@ public final class ControlLoop {
     return null;
   }
 
-  /** Checks how long the present decision has taken, if one is being made. */
+  /** Checks the duration of the decision in progress, if there is one. */
   void beat() {
     if (controller.decides()) {
       decisions.lasts();
     }
   }
 
-  /** Checks whether other policies are to be used from now on. */
+  /** Checks whether a different policy set should be used from now on. */
   public void policiesChanged() {
     decisions.policiesChanged().ifPresent(this::take);
   }
@@ -196,7 +198,7 @@ public final class ControlLoop {
     take(new Event.ClockStepped());
   }
 
-  /** Takes a decision. */
+  /** Handles a completed decision. */
   public void decided(MemberInput.Decided answer) {
     if (decisions.awaits(answer.question())) {
       decisions.decided();
@@ -204,7 +206,7 @@ public final class ControlLoop {
     }
   }
 
-  /** Takes a failed decision; returns whether it is tried again with earlier policies. */
+  /** Handles a failed decision; returns whether it is retried with an earlier policy set. */
   boolean undecided(MemberInput.Undecided answer) {
     if (!decisions.awaits(answer.question())) {
       return false;
@@ -223,7 +225,7 @@ public final class ControlLoop {
     carryOut(effects, () -> {});
   }
 
-  /** Goes on without a decision: the results of the last one stay. */
+  /** Continues without a new decision; the results of the previous one remain in effect. */
   private void goOnUndecided() {
     recorder.undecided();
     carryOut(controller.undecided(), () -> {});
@@ -235,31 +237,31 @@ public final class ControlLoop {
     carryOut.accept(effects);
   }
 
-  /** Passes an event to the controller as soon as the leader is sure to lead. */
+  /** Passes an event to the controller once the leader's lease is known to be valid. */
   void take(Event event) {
     take(List.of(event));
   }
 
-  /** Passes events to the controller, in one step, as soon as the leader is sure to lead. */
+  /** Passes events to the controller in one step, once the leader's lease is known to be valid. */
   void take(List<Event> events) {
     term.whenSure(() -> run(events));
   }
 
-  /** Updates what the leader itself writes into the configuration. */
+  /** Updates the configuration entries that the leader itself maintains. */
   void complete() {
     term.whenSure(replication::settle);
   }
 
-  /** Shows a text to the operator, in the status and in the log. */
+  /** Shows a message to the operator, in the status and in the log. */
   void note(String text) {
     publisher.note(text);
     core.out.add(new MemberOutput.Tell(new Effect.Note(text)));
   }
 
-  /** Sends the changes of the status to the followers. */
+  /** Sends status changes to the followers. */
   void publish() {
     if (!begun) {
-      return; // beginToPublish returns the whole status
+      return; // beginToPublish will return the full status
     }
     publisher.fencings(fencings.news());
     StatusUpdate update =

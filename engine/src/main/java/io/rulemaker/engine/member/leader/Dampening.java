@@ -13,12 +13,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Changes of node attributes that wait until no other change of the same attribute came for a
- * while, from any node (L-26). Then they take effect together: if all nodes lose a ping target,
- * nothing moves, although they notice the loss at different times.
+ * Delays changes to a node attribute until no node has changed that attribute for the dampening
+ * interval (L-26), and then applies them together. For example, if all nodes lose a ping target,
+ * nothing moves even though they detect the failure at different times.
  *
- * <p>A client is answered only when its change takes effect. If this leader is lost before, the
- * client sends the change to the next one.
+ * <p>A client gets its reply only when its change takes effect. If this leader is lost before then,
+ * the client resends the change to the next leader.
  */
 final class Dampening {
   private static final String TIMER = "dampen ";
@@ -31,9 +31,9 @@ final class Dampening {
   private record Waiting(AttributeChanged change, Consumer<Reply> client) {}
 
   /**
-   * Begins without changes.
+   * Creates an instance with no pending changes.
    *
-   * @param whenSure runs work as soon as this member is sure to lead
+   * @param whenSure runs a callback once this member's lease is known to be valid
    */
   Dampening(Core core, ControlLoop control, Consumer<Runnable> whenSure) {
     this.core = core;
@@ -41,7 +41,7 @@ final class Dampening {
     this.whenSure = whenSure;
   }
 
-  /** Holds a change back; it replaces a change of the same attribute and node that waits. */
+  /** Delays a change, replacing any pending change of the same attribute on the same node. */
   void hold(AttributeChanged change, long delayMs, Consumer<Reply> client) {
     Waiting older =
         byName
@@ -53,7 +53,7 @@ final class Dampening {
     core.out.timer(TIMER + change.name(), delayMs);
   }
 
-  /** Handles a timer; returns false if it is not one of dampening. */
+  /** Handles a timer; returns false if it is not a dampening timer. */
   boolean timer(String timer) {
     if (!timer.startsWith(TIMER)) {
       return false;
@@ -89,7 +89,7 @@ final class Dampening {
     return null;
   }
 
-  /** Drops all changes; {@link Commands} tells the clients that the leader is lost. */
+  /** Drops all pending changes; {@link Commands} notifies the clients that the leader was lost. */
   void end() {
     byName.keySet().forEach(name -> core.out.cancel(TIMER + name));
     byName.clear();

@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Keeps the input of each decision for people, in the series that says how it ended (L-12). The
- * time is kept with the document, so that the same input gives the same decision later.
+ * Saves the input of each decision for operators, in the series that matches its outcome (L-12).
+ * The time is stored in the CIB, so that replaying the input yields the same decision.
  */
 final class DecisionInputs {
   private static final String INPUT = "pe-input";
   private static final String WARNING = "pe-warn";
   private static final String ERROR = "pe-error";
 
-  /** How many inputs of each series are kept if the configuration does not say; -1 for all. */
+  /** The default number of inputs kept per series; -1 for all. */
   private static final Map<String, Integer> LIMITS = Map.of(INPUT, 4000, WARNING, 5000, ERROR, -1);
 
   private final Outbox out;
@@ -36,21 +36,21 @@ final class DecisionInputs {
   private Element input;
 
   /**
-   * Begins without inputs.
+   * Creates an instance with no pending inputs.
    *
-   * @param notes takes problems of the configuration when they are first found
+   * @param notes receives each configuration problem when it is first found
    */
   DecisionInputs(Outbox out, Consumer<String> notes) {
     this.out = out;
     this.notes = notes;
   }
 
-  /** Notes the input of a decision that is about to be made. */
+  /** Records the input of a decision that is about to be made. */
   void deciding(ClusterSnapshot snapshot) {
     input = snapshot.cib().copy().set("execution-date", Long.toString(snapshot.now()));
   }
 
-  /** Takes the decision. One step may hold several. */
+  /** Queues the input of a completed decision. One step may contain several decisions. */
   void decided(Decision decision) {
     List<Problem> problems = List.copyOf(decision.cluster().problems);
     String series = series(problems, decision);
@@ -66,7 +66,7 @@ final class DecisionInputs {
     hints = now;
   }
 
-  /** Stores the oldest input that is not stored yet, under the number that its decision has now. */
+  /** Stores the oldest queued input under the number now assigned to its decision. */
   void keep(long decision) {
     MemberOutput.KeepInput next = open.remove();
     out.add(new MemberOutput.KeepInput(decision, next.series(), next.limit(), next.cib()));

@@ -9,23 +9,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Asks the service for a leader's decisions, with the operator's policies, or with earlier ones if
- * those fail. Nothing changes the status before the answer comes.
+ * Requests a leader's decisions from the node service, using the user policies or, if those fail,
+ * an earlier set. The status is frozen until the response arrives.
  */
 final class DecisionMaker {
   private final Core core;
   private final PolicyChoice policies;
   private final Consumer<String> note;
 
-  /** The last decision that was asked for, whether or not it came. */
+  /** The most recent decision request, whether or not it has been answered. */
   private MemberOutput.Decide asked;
 
   private long askedMs;
 
   /**
-   * Begins without a decision.
+   * Creates an instance with no pending request.
    *
-   * @param note shows a text to the operator
+   * @param note shows a message to the operator
    */
   DecisionMaker(Core core, PolicyChoice policies, Consumer<String> note) {
     this.core = core;
@@ -33,7 +33,7 @@ final class DecisionMaker {
     this.note = note;
   }
 
-  /** Asks for a decision. */
+  /** Requests a decision. */
   void ask(ClusterSnapshot snapshot) {
     asked = new MemberOutput.Decide(core.nextQuestion(), snapshot, policies.next());
     askedMs = core.nowMs();
@@ -41,22 +41,24 @@ final class DecisionMaker {
     core.out.add(asked);
   }
 
-  /** Whether this answer is awaited; an answer to an earlier leadership is not. */
+  /**
+   * Returns whether a response matches the latest request; responses from an earlier leadership do
+   * not.
+   */
   boolean awaits(long question) {
     return asked != null && question == asked.question();
   }
 
-  /** Notes that the decision came. */
+  /** Records that the decision succeeded. */
   void decided() {
     policies.decided(asked.policies());
   }
 
   /**
-   * Notes that the decision failed. If it used the operator's policies, it is made again with
-   * earlier ones at once. If it used the built-in ones, everything stays as it is, and the
-   * controller tries again later.
+   * Handles a failed decision. If it used user policies, it is retried immediately with an earlier
+   * set. If it used only the built-in policies, nothing changes and the controller retries later.
    *
-   * @return whether the decision is made again at once
+   * @return whether the decision is retried immediately
    */
   boolean undecided(String why) {
     boolean own = asked.policies() != null;
@@ -73,7 +75,7 @@ final class DecisionMaker {
     return own;
   }
 
-  /** Returns the event for the controller if other policies are to be used from now on. */
+  /** Returns the event for the controller if a different policy set should be used from now on. */
   Optional<Event> policiesChanged() {
     String next = policies.next();
     return asked == null || Objects.equals(next, asked.policies())
@@ -81,7 +83,10 @@ final class DecisionMaker {
         : Optional.of(new Event.PoliciesChanged(next == null ? "" : next));
   }
 
-  /** Notes that the decision is still being made. If it takes long, it may end this service. */
+  /**
+   * Records that the decision is still running after a full lease; such a decision may crash the
+   * service.
+   */
   void lasts() {
     if (core.nowMs() - askedMs >= core.leaseMs()) {
       policies.lasts(asked.policies());

@@ -22,10 +22,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The executors that are to leave: their resources are moved first, then their connections are
- * stopped. This begins only when an executor was probed and its connection runs. Otherwise its
- * resources would be started elsewhere while they still run there, or it would be fenced because
- * nothing can be stopped there.
+ * Handles the graceful shutdown of executors: their resources are moved first, then their
+ * connections are stopped. This starts only once the executor has been probed and its connection is
+ * running. Otherwise its resources would be started elsewhere while still running there, or it
+ * would be fenced because nothing can be stopped on it.
  */
 final class Departures {
   private final Core core;
@@ -35,18 +35,18 @@ final class Departures {
   private final NodeRegistry registry;
   private final Predicate<String> unknown;
 
-  /** The executors that are to leave, with the last decision before they asked. */
+  /** The executors that are shutting down, each with the last decision made before its request. */
   private final Map<String, Decision> leaving = new HashMap<>();
 
-  /** The executors that are to leave as soon as their resources can be moved. */
+  /** The executors whose shutdown is deferred until their resources can be moved. */
   private final Set<String> unready = new HashSet<>();
 
   private final Set<String> letGo = new HashSet<>();
 
   /**
-   * Begins without departures.
+   * Creates an instance with no pending departures.
    *
-   * @param unknown whether it is unknown what an executor runs
+   * @param unknown tests whether the resources running on an executor are unknown
    */
   Departures(
       Core core, Term term, ControlLoop control, NodeRegistry registry, Predicate<String> unknown) {
@@ -58,7 +58,9 @@ final class Departures {
     this.unknown = unknown;
   }
 
-  /** Notes that an executor attends; it may have asked an earlier leader to let it leave. */
+  /**
+   * Handles an executor's registration, resuming any shutdown it requested from an earlier leader.
+   */
   void attends(String node) {
     boolean asked =
         control.cib().child("status").children("node_state").stream()
@@ -70,14 +72,16 @@ final class Departures {
     }
   }
 
-  /** Forgets an executor that does not attend any more; returns whether it was allowed to leave. */
+  /**
+   * Forgets an executor that is no longer registered; returns whether it was permitted to leave.
+   */
   boolean forget(String node) {
     leaving.remove(node);
     unready.remove(node);
     return letGo.remove(node);
   }
 
-  /** Takes the request that an executor leaves. */
+  /** Handles a request to shut down an executor. */
   void ask(String node) {
     if (isReady(node)) {
       begin(node);
@@ -86,7 +90,10 @@ final class Departures {
     }
   }
 
-  /** Whether its resources can be moved: it was probed, and its connection runs. */
+  /**
+   * Returns whether an executor's resources can be moved: it has been probed and its connection is
+   * running, or the controller is idle.
+   */
   private boolean isReady(String node) {
     return controller.idle() || !unknown.test(node) && isConnected(node);
   }
@@ -108,7 +115,9 @@ final class Departures {
         });
   }
 
-  /** Lets those executors leave whose connections are stopped. */
+  /**
+   * Starts deferred shutdowns, and permits executors to leave once their connections are stopped.
+   */
   void proceed() {
     for (String node : List.copyOf(unready)) {
       if (isReady(node)) {
@@ -121,7 +130,7 @@ final class Departures {
     }
     for (String node : List.copyOf(leaving.keySet())) {
       if (leaving.get(node) == controller.decision()) {
-        continue; // this decision was made before the executor asked
+        continue; // this decision predates the shutdown request
       }
       if (!isConnected(node)) {
         connectionStopped(node);
@@ -130,9 +139,9 @@ final class Departures {
   }
 
   /**
-   * Takes the result of an operation. If it stopped the connection of an executor that is to leave,
-   * that executor may go. Without fencing, a lost executor counts as down from then on, which needs
-   * a decision; with fencing, the end of its fencing brings that decision.
+   * Handles an operation result. If it stopped the connection of an executor that is shutting down,
+   * that executor may leave. Without fencing, a lost executor counts as down from then on, which
+   * triggers a decision; with fencing, the completed fencing triggers it.
    */
   void ended(Event event) {
     if (!(event instanceof OperationFinished done)
@@ -149,7 +158,7 @@ final class Departures {
     }
   }
 
-  /** Notes that a connection was stopped; returns whether its executor was to leave. */
+  /** Handles a stopped connection; returns whether its executor was shutting down. */
   private boolean connectionStopped(String node) {
     if (!leaving.containsKey(node)) {
       return false;

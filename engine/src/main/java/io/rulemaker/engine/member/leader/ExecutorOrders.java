@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The orders for executors. Each is sent to its executor, or waits here until that attends. If the
- * executor is not awaited any more, the controller is told that it left.
+ * Routes actions to executors. An action is sent to its executor, or queued until the executor
+ * registers. If the executor is no longer awaited, the controller is notified that it left.
  */
 final class ExecutorOrders {
   private static final String TIMER = "executor ";
@@ -29,10 +29,10 @@ final class ExecutorOrders {
   private final RegistrationBarrier barrier;
   private final LateOrders late;
 
-  /** The orders for each executor that wait until it attends. */
+  /** The actions queued for each executor until it registers. */
   private final Map<String, List<PerformOperation>> parked = new HashMap<>();
 
-  /** Attempts to connect to executors that are awaited; sent now, they would fail. */
+  /** Deferred attempts to connect to awaited executors, which would fail if dispatched now. */
   private final Map<String, List<PerformOperation>> attempts = new HashMap<>();
 
   ExecutorOrders(
@@ -48,7 +48,7 @@ final class ExecutorOrders {
     this.late = late;
   }
 
-  /** Takes an order if it is for an executor; returns whether it was. */
+  /** Sends or queues an action if it is for an executor; returns whether it was. */
   boolean takes(PerformOperation order, Node node) {
     String connection = order.request().resource();
     if (executors.isUnseen(connection) && ConnectionAgent.isAttempt(order.request())) {
@@ -70,7 +70,7 @@ final class ExecutorOrders {
     return true;
   }
 
-  /** Carries out the orders that waited for an executor, which attends now. */
+  /** Dispatches the actions queued for an executor that has just registered. */
   void attends(String node) {
     List<PerformOperation> waiting = parked.remove(node);
     if (waiting != null) {
@@ -78,12 +78,15 @@ final class ExecutorOrders {
     }
   }
 
-  /** Lets members connect to executors that are in touch now. */
+  /** Dispatches the deferred connection attempts for executors that are now connected. */
   void connect(Iterable<String> inTouch) {
     inTouch.forEach(node -> takeAttempts(node).forEach(late::giveLate));
   }
 
-  /** Drops the orders for an executor that is not awaited any more; returns their results. */
+  /**
+   * Drops the actions for an executor that is no longer awaited; returns failure events for its
+   * connection attempts.
+   */
   List<Event> givenUp(String node) {
     parked.remove(node);
     OperationResult failed =
@@ -101,7 +104,7 @@ final class ExecutorOrders {
     return orders == null ? List.of() : orders;
   }
 
-  /** Returns the orders that wait here, which no node has got, and forgets them. */
+  /** Removes and returns all queued actions, none of which has been sent to a node. */
   List<PerformOperation> takeBack() {
     List<PerformOperation> orders = new ArrayList<>();
     parked.values().forEach(orders::addAll);
@@ -111,19 +114,24 @@ final class ExecutorOrders {
     return orders;
   }
 
-  /** Looks, after a change of the view, for orders that wait for an executor that is away now. */
+  /**
+   * After a view change, schedules the timeout of actions queued for executors that are now absent.
+   */
   void viewed() {
     Set<String> waitedFor = new TreeSet<>(parked.keySet());
     waitedFor.addAll(barrier.executorsWaitedFor());
     waitedFor.stream().filter(executors::isAway).forEach(this::answerSoon);
   }
 
-  /** Answers later, not in this step: the next decision may at once lead to the same order. */
+  /**
+   * Defers the response to a later step, because the next decision may immediately repeat the
+   * action.
+   */
   private void answerSoon(String node) {
     core.out.timer(TIMER + node, core.leaseMs() / 2);
   }
 
-  /** Gives up the orders for an executor that is still away; false if it is another timer. */
+  /** Drops the actions for an executor that is still absent; returns false for unrelated timers. */
   boolean timer(String name) {
     if (!name.startsWith(TIMER)) {
       return false;

@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The executors that attend to a leader: nodes without a vote, scheduled as remote nodes (L-38).
- * The leader talks to them itself; which member holds the connection matters to the scheduler only.
+ * Manages the executors registered with a leader: non-voting nodes that are scheduled as remote
+ * nodes (L-38). The leader communicates with them directly; which member holds the connection
+ * resource matters only to the scheduler.
  */
 public final class Executors {
   private final Core core;
@@ -36,7 +37,10 @@ public final class Executors {
   private final Acknowledgements acknowledgements;
   private final Set<String> lostOnce = new HashSet<>();
 
-  /** The first message of each executor that attends, with the orders that it had then. */
+  /**
+   * The first {@code Attend} of each registered executor, which lists its pending actions at that
+   * time.
+   */
   private final Map<String, MemberMessage.Attend> firstWords = new HashMap<>();
 
   private final Departures departures;
@@ -48,9 +52,9 @@ public final class Executors {
   private final boolean startupFencing;
 
   /**
-   * Begins without executors that attend.
+   * Creates an instance with no registered executors.
    *
-   * @param start what is known of earlier leaders
+   * @param start the state inherited from earlier leaders
    */
   Executors(
       Core core,
@@ -82,7 +86,7 @@ public final class Executors {
     lostOnce.removeAll(core.executors());
   }
 
-  /** Waits for the executors that were up, for this time in ms. */
+  /** Starts waiting for the executors that were up, with the given timeout in ms. */
   void await(long forMs) {
     awaited.names().forEach(unprobed::wasUp);
     awaited.takeLost(core.executors());
@@ -91,7 +95,7 @@ public final class Executors {
     }
   }
 
-  /** Takes an executor's {@code Attend}, which it repeats until it is answered. */
+  /** Handles an executor's {@code Attend}, which the executor repeats until it gets a response. */
   void attend(String node, MemberMessage.Attend message) {
     if (message.epoch() != term.epoch() || !core.executors().contains(node)) {
       return;
@@ -114,24 +118,24 @@ public final class Executors {
     if (other) {
       control.take(new Event.RemoteLost(node, false));
     }
-    // Earlier leaders may have taken reports of which this one does not know.
+    // Earlier leaders may have acknowledged reports that this leader has not seen.
     boolean missed = message.taken() > publisher.lastTaken(node, message.instance());
     publisher.took(new Taken(node, message.instance(), message.taken()));
     boolean heldLost = before == null && isHeldLost(node);
     boolean anew =
         (lostOnce.remove(node) && !other) || missed || (heldLost && unprobed.isUnknown(node));
     if (anew) {
-      control.take(new Event.RemoteJoined(node)); // so that it is probed
+      control.take(new Event.RemoteJoined(node)); // triggers a probe
     } else if (heldLost) {
       control.take(
-          new Event.HistoryCleared(node, null, true)); // the history of its connection only
+          new Event.HistoryCleared(node, null, true)); // clears only the history of its connection
     }
     if (!message.instance().equals(before)) {
       firstWords.put(node, message);
     }
     if (before == null && !message.busy().isEmpty()) {
       List<Event> unknown =
-          new ArrayList<>(); // ordered by earlier leaders: probes wait for their end
+          new ArrayList<>(); // actions from earlier leaders: probes wait for them to finish
       message.busy().forEach(each -> unknown.add(new Event.HistoryCleared(each, node, false)));
       control.take(unknown);
     }
@@ -145,8 +149,9 @@ public final class Executors {
   }
 
   /**
-   * Tells executors that were out of sight and are back that they do not attend any more. One that
-   * did not notice its absence would wait for orders and answers for ever.
+   * Notifies executors that were lost and have reconnected that they are no longer registered. An
+   * executor that did not detect the disconnection would otherwise wait forever for actions and
+   * responses.
    */
   void remind() {
     term.whenSure(this::release);
@@ -157,18 +162,24 @@ public final class Executors {
     }
   }
 
-  /** Whether an earlier leader lost sight of an executor that this leader has always seen. */
+  /**
+   * Returns whether an earlier leader marked an executor as lost although this leader has always
+   * seen it.
+   */
   private boolean isHeldLost(String node) {
     return control.cib().child("status").children("node_state").stream()
         .anyMatch(state -> FailCountAttributes.isStartImpossible(state, node));
   }
 
-  /** Tells executors which of their reports are taken. */
+  /** Returns the component that acknowledges executors' reports. */
   Acknowledgements acknowledgements() {
     return acknowledgements;
   }
 
-  /** Takes a change of the view. All executors that are gone at once are one list of events. */
+  /**
+   * Handles a view change. Executors lost at the same time are reported in a single batch of
+   * events.
+   */
   public void viewed() {
     List<Event> losses = new ArrayList<>();
     for (String node : List.copyOf(attending.names())) {
@@ -184,7 +195,10 @@ public final class Executors {
     term.whenSure(() -> orders.connect(core.executors()));
   }
 
-  /** The events for an executor that was up and did not attend: it is unknown what it runs. */
+  /**
+   * Returns the events for an executor that was up but never registered, so its resources are
+   * unknown.
+   */
   private List<Event> neverCame(String node) {
     List<Event> news = giveUp(node);
     news.add(new Event.RemoteLost(node, startupFencing));
@@ -193,9 +207,9 @@ public final class Executors {
   }
 
   /**
-   * Looks at the executors that are in touch and do not attend, perhaps because their disks are
-   * full, where it is unknown what they run: all starts wait for them. They are fenced, or the
-   * operator is told.
+   * Handles executors that are connected but unregistered, for example because of a full disk, and
+   * whose resources are unknown. They block all starts, so they are fenced or the operator is
+   * notified.
    */
   private void giveUpUnprobed() {
     List<Event> losses = new ArrayList<>();
@@ -219,14 +233,14 @@ public final class Executors {
     }
   }
 
-  /** Ends the waiting for an executor. */
+  /** Stops waiting for an executor. */
   private List<Event> giveUp(String node) {
     unprobed.lost(node);
     lostOnce.add(node);
     return orders.givenUp(node);
   }
 
-  /** Adds to events what follows from them for awaited executors: a fenced one is not awaited. */
+  /** Adds the derived events for awaited executors: a fenced executor is no longer awaited. */
   List<Event> completed(List<Event> news) {
     List<Event> all = new ArrayList<>();
     for (Event event : news) {
@@ -242,22 +256,22 @@ public final class Executors {
     return all;
   }
 
-  /** Returns the orders for executors that wait here, which no node has got, and forgets them. */
+  /** Removes and returns all queued and deferred actions, none of which has been sent to a node. */
   List<PerformOperation> takeBack() {
     List<PerformOperation> waiting = orders.takeBack();
     waiting.addAll(startBarrier.takeBack());
     return waiting;
   }
 
-  /** Notes that an executor that attends was fenced; it runs nothing now. */
+  /** Records that a registered executor was fenced and is no longer running anything. */
   Event fenced(String node) {
     forget(node);
     return new Event.RemoteLost(node, false);
   }
 
   /**
-   * Returns whether a report is older than an order of an earlier leader for the same resource that
-   * is still under way: what the report says is not true any more, and a probe finds out the truth.
+   * Returns whether a report predates a still pending action from an earlier leader for the same
+   * resource. Such a report is stale; a probe determines the actual state.
    */
   boolean isOutdated(String node, Report report) {
     MemberMessage.Attend first = firstWords.get(node);
@@ -281,19 +295,19 @@ public final class Executors {
     return new Event.RemoteLost(node, !left && unprobed.isUnknown(node));
   }
 
-  /** Holds back starts on other nodes until it is known what executors run. */
+  /** Returns the barrier that delays starts until the executors' resources are known. */
   StartBarrier startBarrier() {
     return startBarrier;
   }
 
-  /** Gives the orders that the start barrier holds no more, unless a new decision is due. */
+  /** Dispatches the actions released by the start barrier, unless a new decision is due. */
   private void release() {
     if (!control.controller().waits()) {
       startBarrier.release().forEach(late::carryOutLate);
     }
   }
 
-  /** Handles a timer; returns false if it is none of these. */
+  /** Handles a timer; returns false if it is not related to executors. */
   boolean timer(String name) {
     if (name.equals(AwaitedExecutors.TIMER)) {
       if (awaited.timeIsOver()) {
@@ -308,8 +322,8 @@ public final class Executors {
   }
 
   /**
-   * Returns the event of an executor's report as if the leader's node had carried out the
-   * operation, since the leader holds the connection.
+   * Returns the event of an executor's report, attributed to the leader's node because the leader
+   * holds the connection.
    */
   Event took(Report report) {
     if (!(report.event() instanceof OperationFinished done)) {
@@ -318,17 +332,20 @@ public final class Executors {
     return new OperationFinished(done.key(), core.node(), done.request(), done.result());
   }
 
-  /** The executors that are to leave. */
+  /** Returns the component that handles executor shutdowns. */
   Departures departures() {
     return departures;
   }
 
-  /** The orders for executors. */
+  /** Returns the component that routes actions to executors. */
   ExecutorOrders orders() {
     return orders;
   }
 
-  /** Gives the orders that are due, and lets executors leave whose connections are stopped. */
+  /**
+   * Dispatches the actions that are due, and permits executors to leave once their connections are
+   * stopped.
+   */
   void seeConnections() {
     release();
     departures.proceed();

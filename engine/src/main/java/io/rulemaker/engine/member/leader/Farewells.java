@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The followers that have said farewell, the leader's own node included: they run nothing, and obey
- * no more. Each may go when the document does not name it any more, so that no leader fences it.
+ * The followers, including the leader's own node, that have sent a {@code Farewell}: they run no
+ * resources and accept no further actions. Each may exit once the CIB no longer lists it as up, so
+ * that no leader fences it.
  */
 final class Farewells {
   private final Core core;
@@ -29,26 +30,31 @@ final class Farewells {
   /** Adds a node. */
   void add(String node) {
     if (nodes.add(node) && node.equals(core.node())) {
-      core.out.timer(Timers.FAREWELL, 2 * core.leaseMs()); // in case the disks refuse the change
+      core.out.timer(Timers.FAREWELL, 2 * core.leaseMs()); // in case the change cannot be persisted
     }
   }
 
-  /** Whether a node has said farewell, so that it neither counts as lost nor has to be named. */
+  /**
+   * Returns whether a node has sent a {@code Farewell}, so it neither counts as lost nor has to be
+   * listed in the CIB.
+   */
   boolean has(String node) {
     return nodes.contains(node);
   }
 
-  /** Forgets a node that is gone, or that was started anew. */
+  /** Forgets a node that has exited or restarted. */
   void forget(String node) {
     nodes.remove(node);
   }
 
-  /** Whether the leader's own node may go. */
+  /** Returns whether the leader's own node may exit. */
   boolean mayGo() {
     return mayGo;
   }
 
-  /** Lets the nodes go that the document does not name any more, or all if it cannot be changed. */
+  /**
+   * Dismisses the nodes that the CIB no longer lists, or all of them if the CIB cannot be changed.
+   */
   void dismiss() {
     boolean possible = term.quorate() && documents.isSoleWriter();
     for (String node : List.copyOf(nodes)) {

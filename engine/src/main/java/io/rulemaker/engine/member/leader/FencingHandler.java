@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles the results that fencers report. A fencing counts for the instance that it was ordered
- * for, never for one that came up later.
+ * Handles the results that fencers report. A fencing applies only to the instance that it targeted,
+ * never to one that started later.
  */
 record FencingHandler(
     Core core,
@@ -28,7 +28,10 @@ record FencingHandler(
     AttendingExecutors attending,
     Partition partition,
     Fencings fencings) {
-  /** Begins a fencing that the controller wants, unless the node is down, or was fenced in vain. */
+  /**
+   * Starts a fencing that the controller requested, unless the node is already down or repeated
+   * fencing has not helped.
+   */
   void order(Effect.FenceNode order) {
     String target = order.request().target();
     String why = null;
@@ -55,7 +58,7 @@ record FencingHandler(
     }
   }
 
-  /** Whether a node is in touch: what runs there is known without a fencing. */
+  /** Returns whether a node is connected, so that its resources are known without fencing it. */
   private boolean isInTouch(String target) {
     return term.followers().has(target) || attending.has(target);
   }
@@ -67,9 +70,9 @@ record FencingHandler(
   }
 
   /**
-   * Takes the result of a fencing.
+   * Handles the result of a fencing.
    *
-   * @param about the instance that ran on the target, as the fencer knew it; null if unknown
+   * @param about the instance that ran on the target, according to the fencer; null if unknown
    */
   void take(String fencer, FencingFinished told, String about) {
     FencingFinished event = fencings.proven(fencer, told);
@@ -78,7 +81,7 @@ record FencingHandler(
     if (ended != null) {
       ended(ended, Fencings.resultOf(ended, event));
     } else if (known) {
-      control.publish(); // another fencer tries
+      control.publish(); // being retried on another fencer
     } else {
       if (takeForeign(event, about)) {
         List<Event> events = new ArrayList<>(List.of(event));
@@ -91,9 +94,10 @@ record FencingHandler(
   }
 
   /**
-   * Takes a fencing that an earlier leader ordered, and returns whether it counts. It does not if
-   * the target is in touch or came up later; once lost, it is fenced anew. Neither does a reset by
-   * a watchdog, because later leaders may have counted on the target.
+   * Records a fencing that an earlier leader initiated and returns whether its result is valid. It
+   * is not if the target is connected or has restarted since; such a node is fenced again when it
+   * is lost. A watchdog reset is never valid here, because later leaders may have kept the target
+   * active.
    */
   boolean takeForeign(FencingFinished event, String about) {
     fencings.history().foreign(event);
@@ -118,10 +122,10 @@ record FencingHandler(
       events.addAll(gone(target));
     } else if (term.followers().has(target)) {
       events.addAll(one.answers(result));
-      events.add(here(List.of(target))); // so that it is probed
+      events.add(here(List.of(target))); // triggers a probe
     } else if (attending.has(target)) {
       events.addAll(one.answersAwaited(result));
-      events.add(new Event.RemoteJoined(target)); // so that it is probed
+      events.add(new Event.RemoteJoined(target)); // triggers a probe
       executors.acknowledgements().send(target, true);
     } else {
       String why = "[" + target + "] came back before it was confirmed, and was lost again";
@@ -133,7 +137,7 @@ record FencingHandler(
     }
   }
 
-  /** Removes a fenced node that counted as in touch; returns the events for the controller. */
+  /** Removes a fenced node that was considered connected; returns the events for the controller. */
   private List<Event> gone(String target) {
     boolean follows = term.followers().has(target) && !target.equals(core.node());
     if (!follows && !attending.has(target)) {

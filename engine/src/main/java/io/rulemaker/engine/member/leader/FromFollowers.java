@@ -6,9 +6,11 @@ import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.port.Message;
 
-/** Handles what a leader's followers and executors send to it. */
+/** Handles the messages that a leader receives from its followers and executors. */
 public record FromFollowers(Core core, Commands commands, Leadership leader) {
-  /** Takes a message, unless it is for another epoch, or its sender does not follow. */
+  /**
+   * Handles a message, unless it is for another epoch or its sender is not a follower or executor.
+   */
   public void take(String sender, Message message) {
     if (message instanceof MemberMessage.Alive alive) {
       if (alive.epoch() == leader.epoch()) {
@@ -29,7 +31,7 @@ public record FromFollowers(Core core, Commands commands, Leadership leader) {
     }
   }
 
-  /** Claims again, because an executor has promised a higher epoch in which no member leads. */
+  /** Starts a new election, because an executor has promised a higher epoch that has no leader. */
   private void isBound(long promised) {
     core.heardOf(promised);
     leader.partition().claimAgain().run();
@@ -55,7 +57,9 @@ public record FromFollowers(Core core, Commands commands, Leadership leader) {
     }
   }
 
-  /** Handles a command that an executor forwards; it has no status of its own to answer queries. */
+  /**
+   * Handles a command forwarded by an executor, including queries, since executors have no status.
+   */
   private void ofExecutor(String sender, MemberMessage.Forward forward) {
     if (forward.command() instanceof Command.Query) {
       Reply state = commands.state(leader, null);

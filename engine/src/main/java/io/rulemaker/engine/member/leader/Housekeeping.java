@@ -12,21 +12,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the leader itself writes into the configuration (L-4): its members, and properties that say
- * what kind of cluster this is.
+ * Maintains the configuration entries that the leader writes itself (L-4): the nodes, and the
+ * properties that describe the cluster.
  */
 public final class Housekeeping {
   private static final String SET = "cib-bootstrap-options";
 
-  /** The version that tools show. */
+  /** The version that tools display as {@code dc-version}. */
   private static final String VERSION = "rulemaker-1.0";
 
-  /** How often a member checks whether an executor is in touch; the check costs nothing. */
+  /** How often a member checks that an executor is connected; the check is very cheap. */
   private static final String CONNECTION_MONITOR = "1s";
 
   private Housekeeping() {}
 
-  /** Adds the members, executors and properties that are missing. */
+  /** Adds missing members, executors and properties. */
   static void complete(
       Element configuration,
       Collection<String> members,
@@ -50,7 +50,7 @@ public final class Housekeeping {
   }
 
   /**
-   * Adds the members and properties that are missing.
+   * Adds missing members and properties.
    *
    * @param watchdogs whether members are reset by their watchdogs
    */
@@ -70,12 +70,12 @@ public final class Housekeeping {
     wanted.put("have-watchdog", Boolean.toString(watchdogs));
     wanted.forEach((name, value) -> property(configuration, name, value, true));
     property(configuration, "cluster-name", cluster, false);
-    // All leaders decide by the same local time, and so does a later simulation of their inputs.
+    // Record the time zone, so that all leaders and later simulations use the same local time.
     String zone = ZoneId.systemDefault().getId();
     property(configuration, LocalTime.OPTION, zone, false);
   }
 
-  /** Adds an executor as a remote node, with a connection resource of its name (BR-33). */
+  /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */
   private static void addExecutor(Element configuration, String name) {
     boolean[] taken = new boolean[1];
     Element resources = configuration.childOrNew("resources");

@@ -13,10 +13,10 @@ import io.rulemaker.engine.member.status.Undelivered;
 import java.util.List;
 
 /**
- * What a node that begins to follow remembers, and how much of that its leader takes.
+ * Evaluates the state reported by a joining node and determines how much of it the leader adopts.
  *
  * @param order the version of the leader's configuration
- * @param assumes whether the leader takes a node for down that no member has seen
+ * @param assumes whether the leader assumes that a node no member has seen is down
  */
 record Joining(
     Core core, Term term, DocumentOrder order, boolean assumes, String node, Grant grant) {
@@ -55,12 +55,15 @@ record Joining(
     return copy.stampNumber() > known.stampNumber();
   }
 
-  /** Whether the node's status is missing, because its {@code Grant} answered an earlier claim. */
+  /**
+   * Returns whether the node's status is missing because its {@code Grant} responded to an earlier
+   * vote request.
+   */
   boolean lacksStatus() {
     return grant.statusEpoch() > 0 && grant.statusEpoch() != term.epoch() && grant.status() == null;
   }
 
-  /** The event that tells the controller that the node joined, with its status. */
+  /** Returns the event that reports the joined node and its status to the controller. */
   MembershipChanged membership(boolean quorate) {
     Element history = history();
     return new MembershipChanged(
@@ -77,7 +80,8 @@ record Joining(
       return null;
     }
     if (grant.statusEpoch() == term.epoch()) {
-      // It followed this leader, which knows its status, unless it counted as down meanwhile.
+      // It followed this leader before, so its status is known unless it has since been considered
+      // down.
       StatusReplica.NodeEntry known = core.status.node(node);
       boolean lost = known != null && "member".equals(known.head().get("expected"));
       return lost ? delivered(known.copy()) : null;

@@ -2,11 +2,14 @@ package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.control.Effect.PerformOperation;
 
-/** Gives the orders that had to wait, except those that the controller does not want any more. */
+/** Dispatches deferred actions, except those that the controller no longer needs. */
 interface LateOrders {
-  /** Gives an order that has passed all gates. */
+  /** Dispatches an action that has passed all barriers. */
   void giveLate(PerformOperation order);
 
-  /** Gives an order as soon as it passes all gates, beginning with the first. */
+  /**
+   * Runs an action through all barriers again, starting with the first, and dispatches it once it
+   * passes.
+   */
   void carryOutLate(PerformOperation order);
 }

@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The leadership of a member in one epoch. It creates the parts of a leader, of which each knows
- * only those that were made before it, and passes events on to them.
+ * A member's leadership in one epoch. Creates the leader's components, each of which depends only
+ * on those created before it, and routes events to them.
  */
 public final class Leadership implements WritingLeader {
   private final Core core;
@@ -56,7 +56,7 @@ public final class Leadership implements WritingLeader {
   private final Admission admission;
   private final BlockedChanges blockedChanges;
 
-  /** Gives the orders that wait in parts that were made before {@link Orders}. */
+  /** Dispatches the actions deferred by components that are created before {@link Orders}. */
   private final LateOrders late =
       new LateOrders() {
         @Override
@@ -71,9 +71,9 @@ public final class Leadership implements WritingLeader {
       };
 
   /**
-   * Prepares to lead; {@link #begin} takes the lead.
+   * Creates the leader's components; {@link #begin} starts the leadership.
    *
-   * @param claimAgain claims a new epoch, because a node has promised a higher one
+   * @param claimAgain starts an election in a new epoch, used when a node has promised a higher one
    */
   public Leadership(Core core, Election won, Takeover start, Runnable claimAgain) {
     long epoch = won.epoch();
@@ -126,7 +126,7 @@ public final class Leadership implements WritingLeader {
     grants.forEach((node, grant) -> term.followers().add(node, grant.instance(), won.beganMs()));
   }
 
-  /** Takes the lead. */
+  /** Starts the leadership. */
   public void begin(Takeover start, Map<String, Grant> grants) {
     if (start.document() != core.disk.durable()) {
       core.disk.keep(start.document().writtenIn(), start.document().cib(), problem -> {});
@@ -173,7 +173,7 @@ public final class Leadership implements WritingLeader {
     publish();
   }
 
-  /** Sends a heartbeat, and takes steps that are due. */
+  /** Sends a heartbeat and runs periodic tasks. */
   public void beat() {
     control.beat();
     sayThatItLeads();
@@ -201,7 +201,7 @@ public final class Leadership implements WritingLeader {
     }
   }
 
-  /** Takes a follower's answer to a heartbeat. */
+  /** Handles a follower's heartbeat response. */
   void alive(String node, MemberMessage.Alive message) {
     term.followers().alive(node, message);
     new Readmission(core, term, replication, partition).reported(node, message);
@@ -210,41 +210,41 @@ public final class Leadership implements WritingLeader {
     policies.usableBy(node, message.policyProblem());
   }
 
-  /** Takes the {@code Grant} of a node that begins to follow. */
+  /** Handles the {@code Grant} of a joining node. */
   public void joined(String node, Grant grant) {
-    // A member that is about to be taken off the list would then be lost, and fenced.
+    // Do not admit a member that is about to be removed from the list: it would be lost and fenced.
     if (grant.epoch() == epoch() && leads() && !memberChanges.isOver(node)) {
       admission.joined(node, grant);
     }
   }
 
-  /** Takes a failed decision. */
+  /** Handles a failed decision. */
   public void undecided(MemberInput.Undecided answer) {
     if (control.undecided(answer)) {
       registry.consider();
     }
   }
 
-  /** Takes the decision of policies in shadow mode. */
+  /** Handles a decision made by policies in shadow mode. */
   public void shadowDecided(MemberInput.ShadowDecided news) {
     publisher.shadow(news, core.wallMs());
     publish();
   }
 
-  /** Takes what would follow from each loss, as it was tried on a copy of the cluster. */
+  /** Handles the predicted impact of each failure, simulated on a copy of the cluster. */
   public void survivalFound(MemberInput.SurvivalFound news) {
     publisher.survival(news.survival());
     publish();
   }
 
-  /** Handles a timer of the controller or of one of the parts. */
+  /** Handles a timer of the controller or of one of the components. */
   public void timer(String name) {
     if (!dampening.timer(name) && !executors.timer(name)) {
       orders.timer(name);
     }
   }
 
-  /** Passes events to the controller that waited until this member was sure to lead. */
+  /** Passes events to the controller that were deferred until the lease was known to be valid. */
   private void run(List<Event> news) {
     control.run(news);
   }
@@ -253,7 +253,7 @@ public final class Leadership implements WritingLeader {
     return replication.order();
   }
 
-  /** Adds to events what follows from them for executors. */
+  /** Adds the derived events for executors to a list of events. */
   private List<Event> completed(List<Event> news) {
     List<Event> events = executors.completed(news);
     for (Event event : events) {
@@ -264,7 +264,7 @@ public final class Leadership implements WritingLeader {
     return events;
   }
 
-  /** Carries out the controller's effects. Refuses orders that wait if a new decision is due. */
+  /** Executes the controller's effects. Rejects deferred actions if a new decision is due. */
   private void carryOut(Effects effects) {
     effects.all().forEach(orders::carryOut);
     considerWatchdogRelease();
@@ -287,12 +287,12 @@ public final class Leadership implements WritingLeader {
     return term.epoch();
   }
 
-  /** Its epoch, its followers and its quorum. */
+  /** Returns the {@code Term}, which holds the epoch, the followers and the quorum state. */
   public Term term() {
     return term;
   }
 
-  /** Runs its controller. */
+  /** Returns the loop that runs the controller. */
   public ControlLoop control() {
     return control;
   }
@@ -346,13 +346,13 @@ public final class Leadership implements WritingLeader {
     return term.quorate();
   }
 
-  /** Whether this leadership has not ended. */
+  /** Returns whether this leadership is still active. */
   @Override
   public boolean leads() {
     return term.lasts();
   }
 
-  /** Whether lost nodes are fenced, as of the last decision. */
+  /** Returns whether fencing is enabled, as of the last decision. */
   @Override
   public boolean fences() {
     return control.fences();
@@ -384,7 +384,7 @@ public final class Leadership implements WritingLeader {
         configuration, term.followers().names(), attending.names(), control, core);
   }
 
-  /** Goes on after a change of the configuration came into force. */
+  /** Continues pending work after a configuration change has been committed. */
   @Override
   public void committed() {
     term.whenSure(this::applyFailureTimeout);
@@ -417,23 +417,26 @@ public final class Leadership implements WritingLeader {
     term.whenSure(work);
   }
 
-  /** Sends changes of the status to the followers, before orders that follow from them. */
+  /** Sends status changes to the followers, ahead of any actions that result from them. */
   @Override
   public void publish() {
     control.publish();
   }
 
-  /** Whether this node leaves, and its resources have stopped. */
+  /** Returns whether this node is shutting down and its resources have stopped. */
   public boolean departs() {
     return registry.farewells().has(core.node());
   }
 
-  /** Whether this node leaves, its resources have stopped, and another member may lead. */
+  /**
+   * Returns whether this node is shutting down, its resources have stopped, and another member may
+   * take over.
+   */
   public boolean handsOver() {
     return registry.farewells().mayGo();
   }
 
-  /** Ends the leadership; clients that wait for a change of the configuration get {@code why}. */
+  /** Ends the leadership. Pending configuration changes are rejected with {@code why}. */
   public void end(String why) {
     orders.end();
     term.end();

@@ -21,10 +21,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Adds and removes members while the cluster runs. A new member follows first, and gets its vote
- * then ({@link VoterChanges}). A removed one loses its vote first, leaves in order, and is taken
- * off the list when it is known to run nothing. The configuration says which changes were begun, so
- * that the next leader goes on with them.
+ * Adds and removes members while the cluster is running. A new member first becomes a follower and
+ * then gets its vote ({@link VoterChanges}). A removed member first loses its vote, shuts down
+ * gracefully, and is taken off the list once it is known to be running nothing. Changes in progress
+ * are recorded in the configuration, so that the next leader can resume them.
  */
 final class MemberChanges {
   private final Core core;
@@ -49,7 +49,7 @@ final class MemberChanges {
     this.executors = executors;
   }
 
-  /** Adds members, or gives members other addresses. */
+  /** Adds members or changes their addresses. */
   void add(List<Command.Place> places, Consumer<Reply> client) {
     Map<String, List<String>> wanted = new TreeMap<>();
     for (Command.Place place : places) {
@@ -68,9 +68,9 @@ final class MemberChanges {
   }
 
   /**
-   * Whether a name is that of an executor that may run something. The list of nodes alone does not
-   * say that: a host that was added as a member, and followed, may run something although that
-   * change was lost; it can be added again.
+   * Returns whether a name belongs to an executor that may be running resources. Being listed as a
+   * node is not sufficient: a host that was added as a member and became a follower may be running
+   * resources even though that change was lost, and it can be added again.
    */
   private boolean isExecutor(String name) {
     Element nodes = control.cib().childOrNew("configuration").childOrNew("nodes");
@@ -80,10 +80,10 @@ final class MemberChanges {
     return executors.has(name) || (remote && registry.mayRunSomething(name));
   }
 
-  /** Begins to remove a member, and answers the client then. */
+  /** Starts removing a member, and replies to the client once the removal has started. */
   void remove(String name, Consumer<Reply> client) {
     String obstacle =
-        term.quorate() ? obstacle(name) : null; // without quorum, the change is refused anyway
+        term.quorate() ? obstacle(name) : null; // without quorum, the change is rejected anyway
     if (obstacle != null) {
       client.accept(new Reply.Refused(Kind.INVALID, obstacle));
       return;
@@ -134,7 +134,7 @@ final class MemberChanges {
     return !term.followers().has(name) && replication.named().contains(name);
   }
 
-  /** Whether a member that is being removed runs nothing and does not follow. */
+  /** Returns whether a member is being removed, is running nothing and is not a follower. */
   boolean isDown(String name) {
     return core.votes.members().names(State.REMOVED).contains(name)
         && !term.followers().has(name)
@@ -142,14 +142,14 @@ final class MemberChanges {
   }
 
   /**
-   * Whether such a member only has to be taken off the list, and may not follow again. As long as
-   * its vote is expected, the other members may need it.
+   * Returns whether a removed member only remains to be taken off the list and must not rejoin.
+   * While its vote is still expected, the other members may need it.
    */
   boolean isOver(String name) {
     return isDown(name) && !core.votes.voters().memberNames().contains(name);
   }
 
-  /** Takes the next step of each removal; to be called when no change of the votes is under way. */
+  /** Advances each pending removal; call only when no voter change is in progress. */
   void proceed() {
     Members members = core.votes.members();
     Collection<String> leaving = members.names(State.REMOVED);
@@ -168,7 +168,10 @@ final class MemberChanges {
     }
   }
 
-  /** The request is lost whenever the node restarts or is fenced, and must then be repeated. */
+  /**
+   * Returns whether the node's shutdown has been requested. The request is lost whenever the node
+   * restarts or is fenced, and must then be repeated.
+   */
   private boolean isShuttingDown(String name) {
     return control.cib().child("status").children("node_state").stream()
         .filter(state -> name.equals(state.get("uname")))

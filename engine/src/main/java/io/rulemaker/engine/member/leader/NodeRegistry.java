@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The nodes that may run something. The durable document names them ({@link UpNodes}): each before
- * it gets an order, and until it is known to be down. The next leader has that document from a
- * member of the quorum. So it knows these nodes, even if all members that remember them are lost.
+ * Tracks the nodes that may be running resources. The persisted CIB lists each of them ({@link
+ * UpNodes}) from before its first action until it is known to be down. The next leader obtains that
+ * CIB from a member of the quorum, so it learns of these nodes even if all members with a status
+ * for them have failed.
  */
 final class NodeRegistry {
   private final Core core;
@@ -28,10 +29,11 @@ final class NodeRegistry {
   private List<String> lostBefore;
 
   /**
-   * Begins with the nodes that an earlier leader knew.
+   * Starts with the nodes known to an earlier leader.
    *
-   * @param start names the lost nodes, which count here until the controller knows of them
-   * @param late gives the orders that waited for the registration of their nodes
+   * @param start provides the lost nodes, which are tracked here until the controller has been
+   *     informed
+   * @param late dispatches the actions that waited for their nodes to be registered
    */
   NodeRegistry(
       Core core,
@@ -52,22 +54,22 @@ final class NodeRegistry {
     this.lostBefore = start.lost();
   }
 
-  /** Holds back orders for nodes that are not named yet. */
+  /** Returns the barrier that defers actions for nodes that the CIB does not list yet. */
   RegistrationBarrier barrier() {
     return barrier;
   }
 
-  /** The nodes that leave, and do not have to be named any more. */
+  /** Returns the tracker of departing nodes, which no longer have to be listed. */
   Farewells farewells() {
     return farewells;
   }
 
-  /** Notes that the controller knows of all nodes that were lost. */
+  /** Records that the controller has been informed of all lost nodes. */
   void begun() {
     lostBefore = List.of();
   }
 
-  /** The nodes that the document has to name now. */
+  /** Returns the nodes that the CIB must currently list. */
   Set<String> wanted() {
     Set<String> names = new TreeSet<>(term.followers().names());
     for (Element state : control.cib().child("status").children("node_state")) {
@@ -93,7 +95,7 @@ final class NodeRegistry {
     return nodes.children("node").stream().anyMatch(node -> executor.equals(node.get("uname")));
   }
 
-  /** Whether all members that do not follow are known to be down. */
+  /** Returns whether all members that are not followers are known to be down. */
   boolean othersAreDown() {
     Set<String> others = new HashSet<>(core.votes.established());
     others.removeAll(term.followers().names());
@@ -106,31 +108,35 @@ final class NodeRegistry {
   }
 
   /**
-   * Whether a node may run something: a member, or an executor that was in touch and is not known
-   * to be down. A configured connection is not enough: that machine may belong to another cluster.
+   * Returns whether a node may be running resources: it is a member, or an executor that has been
+   * connected and is not known to be down. A configured connection is not sufficient, because that
+   * machine may belong to another cluster.
    */
   boolean mayRunSomething(String name) {
     return core.votes(name) || executors.has(name) || documents.named().contains(name);
   }
 
-  /** Forgets the orders and the farewell of an instance that runs no more. */
+  /**
+   * Discards the deferred actions and the {@code Farewell} of an instance that is no longer
+   * running.
+   */
   void forget(String node) {
     barrier.forget(node);
     farewells.forget(node);
   }
 
-  /** Notes that an executor is known to run nothing. */
+  /** Records that an executor is known to be running nothing. */
   void executorIsDown(String node) {
     executorsDown.add(node);
     barrier.forget(node);
   }
 
-  /** Notes that an executor attends. */
+  /** Records that an executor has registered. */
   void executorAttends(String node) {
     executorsDown.remove(node);
   }
 
-  /** Takes a follower's farewell, which it repeats until it is dismissed. */
+  /** Handles a follower's {@code Farewell}, which the follower repeats until it is dismissed. */
   void farewell(String node, String instance) {
     if (instance.equals(term.followers().instance(node))) {
       farewells.add(node);
@@ -138,7 +144,10 @@ final class NodeRegistry {
     }
   }
 
-  /** Has the document name the nodes that it has to; to be called after each change. */
+  /**
+   * Updates the node list in the CIB and releases whatever was waiting for it; call after each
+   * change.
+   */
   void consider() {
     if (term.surelyQuorate()) {
       documents.writeNodes();

@@ -12,7 +12,7 @@ import io.rulemaker.engine.model.Node;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Carries out the effects of a leader's controller, or has the right node do it. */
+/** Executes the effects of a leader's controller, or dispatches them to the responsible node. */
 final class Orders implements LateOrders {
   private static final String TIMER = "control ";
 
@@ -45,7 +45,7 @@ final class Orders implements LateOrders {
     this.probed = probed;
   }
 
-  /** Carries out one effect. */
+  /** Executes one effect. */
   void carryOut(Effect effect) {
     if (effect instanceof PerformOperation order) {
       if (!executors.startBarrier().holds(order)
@@ -83,7 +83,10 @@ final class Orders implements LateOrders {
     late(order, () -> carryOut(order));
   }
 
-  /** Does the work as soon as the leader is sure to lead, if the order is still awaited then. */
+  /**
+   * Runs a callback once the leader's lease is known to be valid, if the controller still awaits
+   * the action.
+   */
   private void late(PerformOperation order, Runnable work) {
     term.whenSure(
         () -> {
@@ -93,7 +96,7 @@ final class Orders implements LateOrders {
         });
   }
 
-  /** Sends an order to the node that performs it. */
+  /** Sends an action to the node that executes it. */
   void give(PerformOperation order) {
     Invariant.holds(
         term.lasts() && !term.guard().waits(), "only a leader that is sure to lead gives orders");
@@ -112,7 +115,7 @@ final class Orders implements LateOrders {
     return node != null && node.isRemoteNode() ? order.request().node() : order.node();
   }
 
-  /** Returns a node of the last decision. */
+  /** Looks up a node in the last decision. */
   private Node known(String name) {
     return control.controller().decision().cluster().nodes.named(name);
   }
@@ -129,7 +132,7 @@ final class Orders implements LateOrders {
     }
   }
 
-  /** Handles a timer; returns false if it is none of these. */
+  /** Handles a timer; returns false if the timer does not belong to this class. */
   boolean timer(String name) {
     if (probed.timer(name)) {
       return true;
@@ -141,7 +144,7 @@ final class Orders implements LateOrders {
     return timer != null;
   }
 
-  /** Ends all timers. */
+  /** Cancels all controller timers. */
   void end() {
     timers.keySet().forEach(core.out::cancel);
     timers.clear();

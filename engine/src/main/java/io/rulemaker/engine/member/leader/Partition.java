@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of the cluster that a leader leads: its followers, and whether they are a quorum.
+ * The leader's partition: its followers and whether they form a quorum.
  *
- * @param claimAgain claims a new epoch, because a node has promised a higher one
+ * @param claimAgain starts an election in a new epoch, used when a node has promised a higher one
  */
 public record Partition(
     Core core,
@@ -25,7 +25,7 @@ public record Partition(
     Fencings fencings,
     NodeRegistry registry,
     Runnable claimAgain) {
-  /** Determines the quorum again, after followers or voters have changed. */
+  /** Recomputes quorum after the followers or voters have changed. */
   void count() {
     if (term.count()) {
       fencings.quorumLost();
@@ -33,10 +33,10 @@ public record Partition(
     }
   }
 
-  /** Takes an answer of the witness. */
+  /** Handles a response from the witness. */
   public void witnessAnswered() {
     term.guard().answered();
-    // After a rollback of both members, only a document of a later epoch satisfies the witness.
+    // After both members were rolled back, the witness accepts only a CIB from a later epoch.
     boolean rolledBack =
         core.enough(term.followers().names()) && core.witness.keepsLaterHistory(term.epoch());
     if (rolledBack || core.witness.isOutbid(term.epoch())) {
@@ -48,8 +48,8 @@ public record Partition(
   }
 
   /**
-   * Notes that a node was confirmed to be down. If no other node is left that may run something,
-   * there is nothing to wait for after a start ({@code two_node}, {@code wait_for_all}).
+   * Handles the confirmation that a node is down. If no other node may be running resources, the
+   * startup wait for all members ends ({@code two_node}, {@code wait_for_all}).
    */
   void confirmedDown() {
     if (registry.othersAreDown()) {
@@ -58,7 +58,7 @@ public record Partition(
     }
   }
 
-  /** Counts the votes again, because a follower may have finished its recovery. */
+  /** Recounts the votes, because a follower may have finished its recovery. */
   void voteReturned() {
     if (!term.quorate() && core.enough(term.followers().names())) {
       countAgain();
@@ -75,7 +75,10 @@ public record Partition(
     }
   }
 
-  /** Checks whether a quorum answered within the lease; if not, another member may lead by now. */
+  /**
+   * Checks that a quorum has responded within the lease; otherwise another member may be leader by
+   * now.
+   */
   public void checkFresh() {
     if (term.quorate() && term.lasts()) {
       term.guard().check();
@@ -90,7 +93,7 @@ public record Partition(
     }
   }
 
-  /** Drops the followers that are not in touch any more, and sends a heartbeat. */
+  /** Drops the followers that are no longer connected, and sends a heartbeat. */
   public void viewed() {
     List<String> gone = new ArrayList<>(term.followers().names());
     gone.removeAll(core.view());
@@ -101,7 +104,7 @@ public record Partition(
     term.followers().beat(term.surelyQuorate(), replication.order());
   }
 
-  /** Asks a member to follow if the instance that runs there does not. */
+  /** Sends a vote request to a member whose current instance is not a follower. */
   public void sees(String node, String instance) {
     if (!instance.equals(term.followers().instance(node))) {
       term.followers().forgetClaim(node);
@@ -109,7 +112,7 @@ public record Partition(
     }
   }
 
-  /** Whether this leader has to resign because of another leader's heartbeat. */
+  /** Returns whether this leader must step down because of another leader's heartbeat. */
   public boolean givesWayTo(Heartbeat other) {
     return other.quorate() != term.surelyQuorate()
         ? other.quorate()
@@ -124,9 +127,9 @@ public record Partition(
   }
 
   /**
-   * Removes followers that are lost or have left, and tells the controller. Quorum is counted
-   * first, because the event carries it. The event goes before all other work that waits, and
-   * {@code catchUp} comes last, because it runs that work.
+   * Removes followers that were lost or have left, and notifies the controller. Quorum is recounted
+   * first, because the event includes it. The event is queued ahead of all other deferred work, and
+   * {@code catchUp} comes last because it runs that work.
    */
   private void drop(List<String> nodes) {
     List<String> lost = new ArrayList<>(nodes);

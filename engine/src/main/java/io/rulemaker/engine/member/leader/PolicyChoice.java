@@ -8,30 +8,35 @@ import java.util.Collection;
 import java.util.Set;
 
 /**
- * Chooses the operator's policies that a leader decides with: the newest set with which no decision
- * failed. A failed set is tried again after a pause, which doubles with each failure: the cause may
- * have been the value of an attribute, a slow machine or a loss of power, and not the policies.
+ * Chooses the user policy set for a leader's decisions: the newest set that has not caused a
+ * decision to fail. A failed set is retried with exponential backoff, because the cause may have
+ * been an attribute value, a slow machine or a power failure rather than the policies.
  */
 public final class PolicyChoice {
-  /** The pause after the first failure of a set, in ms. */
+  /** The backoff after the first failure of a set, in ms. */
   public static final long PAUSE_MS = 10 * 60_000;
 
-  /** The pause if the leader's service ended over a decision, in ms: a trial may cost a node. */
+  /**
+   * The backoff if the leader's service died during a decision, in ms; a retry could take down
+   * another node.
+   */
   static final long LONG_PAUSE_MS = 24 * 60 * 60_000;
 
   private static final int MOST_DOUBLINGS = 10;
 
-  /** How many failures of a set a clean-up by an operator ends early. */
+  /**
+   * The maximum number of failures of a set for which an operator's cleanup ends the backoff early.
+   */
   private static final int MOST_TRIALS = 3;
 
   private final Core core;
   private PolicyRecord known;
 
   /**
-   * Begins with what earlier leaders found out.
+   * Starts from the policy record of earlier leaders.
    *
-   * @param cib the configuration
-   * @param alive the instances that are known to run
+   * @param cib the CIB that holds the record
+   * @param alive the instances that are known to be running
    */
   PolicyChoice(Core core, Element cib, Set<String> alive) {
     this.core = core;
@@ -41,12 +46,12 @@ public final class PolicyChoice {
     }
   }
 
-  /** The record of these policies, to be replicated. */
+  /** Returns the policy record, for replication. */
   PolicyRecord known() {
     return known;
   }
 
-  /** The set to decide with; null for the built-in policies alone. */
+  /** Returns the set to use for the next decision; null for only the built-in policies. */
   String next() {
     for (String policies : core.policySets()) {
       SetAside failure = known.setAside(policies);
@@ -61,7 +66,7 @@ public final class PolicyChoice {
   }
 
   /**
-   * Notes whether a member can use the policies of the configuration.
+   * Records whether a member can use the configured policies.
    *
    * @param problem why it cannot; null if it can
    */
@@ -69,7 +74,7 @@ public final class PolicyChoice {
     known = known.usableBy(node, problem);
   }
 
-  /** Forgets which policies other members can use, because only these are in touch. */
+  /** Discards the policy problems of all nodes other than the given connected members. */
   void nobodyElse(Collection<String> members) {
     for (String node : known.unusableBy().keySet()) {
       if (!members.contains(node)) {
@@ -78,21 +83,21 @@ public final class PolicyChoice {
     }
   }
 
-  /** Notes that a decision begins. */
+  /** Records that a decision is starting. */
   void begins(String policies) {
     if (policies != null && !policies.equals(known.good())) {
       known = known.trying(policies, core.settings.instance());
     }
   }
 
-  /** Notes that a decision takes long, since it may end this service. */
+  /** Records that a decision is taking long, since it may crash this service. */
   void lasts(String policies) {
     if (policies != null) {
       known = known.trying(policies, core.settings.instance());
     }
   }
 
-  /** Notes that a decision was made. */
+  /** Records that a decision succeeded. */
   void decided(String policies) {
     known = known.decided(policies);
     String newest = core.policySets().isEmpty() ? null : core.policySets().get(0);
@@ -102,8 +107,8 @@ public final class PolicyChoice {
   }
 
   /**
-   * Tries the newest set again, because the operator cleaned up. A set that has failed often has to
-   * wait nevertheless: a script that cleans up all the time would keep the cluster from deciding.
+   * Retries the newest set after an operator's cleanup. A set that has failed often must still
+   * wait; otherwise a script that runs cleanups continuously would prevent all decisions.
    */
   void tryAgain() {
     SetAside last = core.policySets().isEmpty() ? null : known.setAside(core.policySets().get(0));
@@ -113,9 +118,9 @@ public final class PolicyChoice {
   }
 
   /**
-   * Notes that a decision failed.
+   * Records that a decision failed.
    *
-   * @return whether the operator has to be told
+   * @return whether the operator must be notified
    */
   boolean failed(String policies, String why) {
     if (policies != null) {

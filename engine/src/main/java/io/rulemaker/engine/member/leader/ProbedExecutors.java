@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tells an executor when it was probed for everything that may run on it. From then on it knows
- * from its orders what it runs, and may leave without a leader if it runs nothing.
+ * Notifies an executor once it has been probed for every resource that may run on it. From then on
+ * it can derive what is running from its own actions, and may shut down without a leader if nothing
+ * is.
  *
- * <p>That is so when a transition is complete that was decided while the node was online, since it
- * held all probes that were missing. A new instance needs another decision, because its first
- * report makes the leader forget the node's history.
+ * <p>This is the case once a transition that was computed while the node was online has completed,
+ * since it included all missing probes. A new instance needs another decision, because its first
+ * report makes the leader discard the node's history.
  */
 final class ProbedExecutors {
   private static final String TIMER = "probed executors";
@@ -27,7 +28,7 @@ final class ProbedExecutors {
   private final AttendingExecutors executors;
   private final StatusPublisher publisher;
 
-  /** The instances that were told, by node. */
+  /** The instances that have been notified, by node. */
   private final Map<String, String> told = new HashMap<>();
 
   private boolean complete;
@@ -45,12 +46,15 @@ final class ProbedExecutors {
     this.publisher = publisher;
   }
 
-  /** Notes that a transition begins. */
+  /** Records that a transition has started. */
   void begun() {
     complete = false;
   }
 
-  /** Notes that a transition ended. Tells executors later: another one may begin in this step. */
+  /**
+   * Records that a transition has ended. Executors are notified later, because another transition
+   * may start in the same step.
+   */
   void ended(Outcome outcome) {
     complete = outcome == Outcome.COMPLETE;
     told.keySet().retainAll(executors.names());
@@ -65,7 +69,7 @@ final class ProbedExecutors {
         .toList();
   }
 
-  /** Handles a timer; returns false if it is not this one. */
+  /** Handles a timer; returns false if the timer does not belong to this class. */
   boolean timer(String name) {
     if (!name.equals(TIMER)) {
       return false;

@@ -6,11 +6,11 @@ import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.lease.Term;
 
 /**
- * Returns the vote to followers whose disks were empty or restored from a backup.
+ * Restores the votes of followers whose disks were empty or restored from a backup.
  *
- * <p>Such a follower may have forgotten a change that it helped to commit. The leader's document
- * contains every committed change once a quorum of the other members has stored it in this term. A
- * follower that has stored this document can therefore no longer cause a change to be lost.
+ * <p>Such a follower may have lost a change that it helped to commit. The leader's CIB contains
+ * every committed change once a quorum of the other members has persisted it in this epoch. A
+ * follower that has persisted this CIB can therefore no longer cause a change to be lost.
  */
 record Readmission(Core core, Term term, Replication replication, Partition partition) {
   /** Processes the state that a follower reports in its heartbeat response. */

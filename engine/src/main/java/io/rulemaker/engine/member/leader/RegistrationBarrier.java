@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Holds back each order until the durable document names its node ({@link NodeRegistry}). Otherwise
- * the next leader might not know that the node may run something, and not fence it.
+ * Defers each action until the persisted CIB lists its node ({@link NodeRegistry}). Otherwise the
+ * next leader could be unaware that the node may be running resources, and fail to fence it.
  */
 final class RegistrationBarrier {
   private static final String NOT_NAMED = "no quorum has stored that this node is up";
@@ -28,9 +28,9 @@ final class RegistrationBarrier {
   private final Map<String, List<PerformOperation>> held = new LinkedHashMap<>();
 
   /**
-   * Begins without orders.
+   * Creates a barrier with no deferred actions.
    *
-   * @param late gives the orders that waited here
+   * @param late dispatches the deferred actions
    */
   RegistrationBarrier(
       Core core,
@@ -50,11 +50,11 @@ final class RegistrationBarrier {
   }
 
   /**
-   * Whether an order may be given now. If not, it is given as soon as its node is named. Without a
-   * quorum to name the node, it is refused if it starts something, unless {@code
-   * no-quorum-policy=ignore}.
+   * Returns whether an action may be dispatched now. If not, it is dispatched once the CIB lists
+   * its node. Without a quorum to record the node, an action that starts something is rejected,
+   * unless {@code no-quorum-policy=ignore}.
    *
-   * @param where the node, or the executor, that carries the order out
+   * @param where the node or executor that executes the action
    */
   boolean admits(PerformOperation order, String where) {
     if (!control.fences() || documents.isNamed(where)) {
@@ -62,7 +62,7 @@ final class RegistrationBarrier {
     }
     if (term.quorate()) {
       if (!core.votes(where) && executors.isAway(where)) {
-        return true; // it gets the order, and is named, when it attends
+        return true; // it is listed, and gets the action, when it registers
       }
       held.computeIfAbsent(where, node -> new ArrayList<>()).add(order);
       return false;
@@ -75,7 +75,7 @@ final class RegistrationBarrier {
     return true;
   }
 
-  /** Gives the orders whose nodes are named by now. */
+  /** Dispatches the actions whose nodes are now listed. */
   void release() {
     for (String node : List.copyOf(held.keySet())) {
       if (documents.isNamed(node) && !term.guard().waits()) {
@@ -84,7 +84,7 @@ final class RegistrationBarrier {
     }
   }
 
-  /** Returns the orders that wait here, and forgets them. */
+  /** Removes and returns all deferred actions. */
   List<PerformOperation> takeBack() {
     List<PerformOperation> orders = held.values().stream().flatMap(List::stream).toList();
     held.clear();
@@ -92,21 +92,21 @@ final class RegistrationBarrier {
   }
 
   /**
-   * Refuses the orders that wait here, because quorum was lost. Their nodes may be named before the
-   * controller takes the orders back.
+   * Rejects all deferred actions because quorum was lost. Otherwise their nodes could become listed
+   * before the controller withdraws the actions.
    */
   void quorumLost() {
     takeBack().forEach(order -> unsent.refuse(order, NOT_NAMED));
   }
 
-  /** The executors for which orders wait here. */
+  /** Returns the executors that have deferred actions. */
   Set<String> executorsWaitedFor() {
     Set<String> names = new TreeSet<>(held.keySet());
     names.removeIf(core::votes);
     return names;
   }
 
-  /** Drops the orders for a node that are not awaited any more. */
+  /** Drops the deferred actions for a node, which are no longer awaited. */
   void forget(String node) {
     held.remove(node);
   }

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the reports of members and executors: each report once, in the order of its node, whichever
- * leader took the earlier ones.
+ * Processes the reports of members and executors exactly once and in per-node order, across leader
+ * changes.
  */
 public record ReportHandler(
     Core core,
@@ -24,12 +24,15 @@ public record ReportHandler(
     AttendingExecutors attending,
     FencingHandler fencings,
     StatusPublisher publisher) {
-  /** Notes which reports of a follower earlier leaders took, so that they are not taken again. */
+  /**
+   * Records which of a follower's reports earlier leaders processed, so that they are not processed
+   * again.
+   */
   void takenBefore(String node, Grant grant) {
     publisher.took(new Taken(node, grant.instance(), grant.taken()));
   }
 
-  /** Returns the events that no leader took yet, except fencings that do not count. */
+  /** Returns the events that no leader has processed yet, except invalid fencing results. */
   List<Event> fresh(String node, List<Report> reports) {
     List<Event> events = new ArrayList<>();
     for (Report report : reports) {
@@ -46,21 +49,23 @@ public record ReportHandler(
     return events;
   }
 
-  /** Takes a report of a follower, of an executor, or of this node. */
+  /** Handles a report from a follower, an executor or this node. */
   public void take(String node, Report report) {
     term.whenSure(
         () -> {
           String instance =
               attending.has(node) ? attending.instance(node) : term.followers().instance(node);
-          // The controller ignores a member that it takes for lost: the report is sent again.
+          // The controller ignores a member that it considers lost; the report will be resent.
           boolean known = attending.has(node) || term.followers().isIntroduced(node);
           boolean next =
               known
                   && report.instance().equals(instance)
                   && report.number() == publisher.lastTaken(node, report.instance()) + 1;
-          if (!next) { // known already, or an earlier one was lost: then both are sent again
+          if (!next) { // a duplicate, or an earlier report was lost, in which case both will be
+                       // resent
             if (attending.has(node) && !report.instance().equals(instance)) {
-              // Another instance attended for this node since: the sender has to attend again.
+              // Another instance has registered for this node since, so the sender must register
+              // again.
               core.out.send(
                   node, new MemberMessage.Resign(term.epoch(), "another instance attended"));
             }
@@ -69,7 +74,7 @@ public record ReportHandler(
           publisher.took(new Taken(node, report.instance(), report.number()));
           if (attending.has(node)) {
             executors.startBarrier().took(node, report.number());
-            if (report.isAbout(node)) { // an executor reports about itself only
+            if (report.isAbout(node)) { // an executor may report only about itself
               core.alerts.operation(report.event());
               if (!executors.isOutdated(node, report)) {
                 control.run(List.of(Attributes.evaluated(executors.took(report), control.cib())));

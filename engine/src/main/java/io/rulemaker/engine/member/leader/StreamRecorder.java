@@ -17,12 +17,15 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Keeps the latest steps of a leader's controller for clients that record them; nothing if no
- * client asked lately. The beginning of a leadership is always kept for a while, because a client
- * that recorded the previous leader can ask only later.
+ * Buffers the latest steps of a leader's controller for recording clients; buffers nothing if no
+ * client has polled recently. The start of a leadership is always buffered for a while, because a
+ * client that was recording the previous leader needs time to reconnect.
  */
 final class StreamRecorder {
-  /** How long a line is kept, and how long recording goes on after a client asked last, in ms. */
+  /**
+   * How long a line is retained, and how long recording continues after the last client poll, in
+   * ms.
+   */
   static final long KEPT_MS = 15_000;
 
   private static final int MOST_LINES = 4_096;
@@ -52,7 +55,7 @@ final class StreamRecorder {
     this.epoch = epoch;
   }
 
-  /** Begins with the leadership, before the first decision. */
+  /** Starts recording at the beginning of the leadership, before the first decision. */
   void begin() {
     askedMs = core.nowMs();
     addBeginning(checkpoint());
@@ -67,14 +70,14 @@ final class StreamRecorder {
     return controller.checkpoint(core.wallMs()).withOwnPolicies(own);
   }
 
-  /** Notes that a decision is about to be made. */
+  /** Records that a decision is about to be made. */
   void deciding() {
     if (on() && wanted && deciding == null) {
       deciding = checkpoint();
     }
   }
 
-  /** Notes that a step begins. If a decision was being made, it is void. */
+  /** Records the start of a step. Any decision in progress is discarded. */
   void stepping(List<Event> news) {
     if (controller.decides()) {
       undecided();
@@ -84,14 +87,17 @@ final class StreamRecorder {
     decisions.clear();
   }
 
-  /** Notes that a decision failed. Its step cannot be repeated: the next one is recorded. */
+  /**
+   * Records that a decision failed. Its step cannot be replayed, so recording restarts at the next
+   * decision.
+   */
   void undecided() {
     deciding = null;
     wanted = true;
     begun = 0;
   }
 
-  /** Notes that the decision came, and that the step goes on. */
+  /** Records a completed decision and finishes its step. */
   void decided(Decision decision, Effects effects) {
     Effect.Decided said = effects.decisions().get(0);
     if (on()) {
@@ -102,7 +108,7 @@ final class StreamRecorder {
     stepped();
   }
 
-  /** Records a step, unless it waits for a decision. */
+  /** Records a step, unless it is waiting for a decision. */
   void stepped() {
     if (controller.decides()) {
       return;
@@ -112,11 +118,11 @@ final class StreamRecorder {
     if (!on()) {
       lines.clear();
       wanted = false;
-      last++; // or a client that comes back would not notice the gap
+      last++; // skip a number so that a returning client detects the gap
       return;
     }
     if (beginning != null) {
-      // The checkpoint holds already what this step changed before the decision.
+      // The checkpoint already includes the changes that this step made before the decision.
       addBeginning(beginning.decidingFor(decisions.get(0).causes()));
       add(new StepTaken(beganMs, List.of(), decisions));
     } else if (begun > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
@@ -138,10 +144,10 @@ final class StreamRecorder {
   }
 
   /**
-   * Returns what was recorded since a client asked last.
+   * Returns the lines recorded since a client's previous request.
    *
-   * @param ofEpoch the epoch in the client's last answer; 0 for none
-   * @param after the number of the last line in that answer
+   * @param ofEpoch the epoch from the previous response; 0 if there was none
+   * @param after the number of the last line in that response
    */
   Reply.Recorded page(long ofEpoch, long after, boolean settled) {
     if (!on()) {
@@ -165,7 +171,9 @@ final class StreamRecorder {
     return number > last - lines.size() && number > 0;
   }
 
-  /** Begins anew: now if nothing is under way, else with the next decision. */
+  /**
+   * Starts a new segment: immediately if the controller is idle, otherwise at the next decision.
+   */
   private void beginAnew() {
     if (controller.idle()) {
       addBeginning(checkpoint());

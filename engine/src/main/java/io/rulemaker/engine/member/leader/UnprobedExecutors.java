@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The executors that were up although no member remembers what they run, because all members were
- * started anew. Any resource may run on such an executor until it was probed there.
+ * The executors that were up but whose resources are unknown, because all members were restarted.
+ * Any resource may be running on such an executor until it has been probed there.
  */
 final class UnprobedExecutors {
   /** How long the probes on one executor may take, in leases. */
@@ -21,42 +21,45 @@ final class UnprobedExecutors {
   private final Core core;
   private final Supplier<Element> cib;
 
-  /** The time until which each executor is waited for, in ms; without end until it attends. */
+  /** The deadline for probing each executor, in ms; unlimited until the executor registers. */
   private final Map<String, Long> untilMs = new HashMap<>();
 
   /**
-   * Begins without executors.
+   * Creates an instance with no executors.
    *
-   * @param cib gives the present status
+   * @param cib supplies the current status
    */
   UnprobedExecutors(Core core, Supplier<Element> cib) {
     this.core = core;
     this.cib = cib;
   }
 
-  /** Adds an executor that was up, unless the status says what it runs. */
+  /** Adds an executor that was up, unless the status shows what it is running. */
   void wasUp(String node) {
     if (isUnknown(node)) {
       untilMs.put(node, Long.MAX_VALUE);
     }
   }
 
-  /** Notes that an executor attends, so that its probes begin. */
+  /** Records that an executor has registered, which starts its probing deadline. */
   void attends(String node) {
     untilMs.replace(node, core.nowMs() + PROBING_LEASES * core.leaseMs());
   }
 
-  /** Forgets an executor that is out of touch: its fencing ends what it runs. */
+  /** Forgets a disconnected executor; fencing will stop whatever it runs. */
   void lost(String node) {
     untilMs.remove(node);
   }
 
-  /** Whether starts wait until an executor was probed. */
+  /** Returns whether starts are waiting for an executor to be probed. */
   boolean isWaitedFor(String node) {
     return untilMs.containsKey(node);
   }
 
-  /** Whether it is unknown what an executor runs, because it was not probed since it joined. */
+  /**
+   * Returns whether an executor's resources are unknown because it has not been probed since it
+   * joined.
+   */
   boolean isUnknown(String node) {
     return states()
         .filter(state -> node.equals(state.get("uname")))
@@ -64,7 +67,10 @@ final class UnprobedExecutors {
         .noneMatch(history -> history.child("lrm_rsc_op") != null);
   }
 
-  /** Whether a resource may run on one of these executors, because it was not probed there yet. */
+  /**
+   * Returns whether a resource may be running on one of these executors because it has not been
+   * probed there yet.
+   */
   boolean mayRun(String resource) {
     untilMs.values().removeIf(until -> core.nowMs() >= until);
     if (untilMs.isEmpty()) {
@@ -89,7 +95,7 @@ final class UnprobedExecutors {
         .flatMap(histories -> histories.children().stream());
   }
 
-  /** Whether an operation has a result; operations under way are in the history, too. */
+  /** Returns whether a history contains a completed operation; it also lists pending ones. */
   private static boolean hasResult(Element history) {
     String pending = Integer.toString(ExecutionStatus.PENDING.code);
     return history.children("lrm_rsc_op").stream()

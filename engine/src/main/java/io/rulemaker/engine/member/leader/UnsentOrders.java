@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Answers the orders that no node got; the controller takes the answers after the step. */
+/**
+ * Generates results for actions that were never sent to a node. The controller receives them after
+ * the step.
+ */
 final class UnsentOrders {
   private final Core core;
   private final AttendingExecutors executors;
@@ -20,16 +23,16 @@ final class UnsentOrders {
     this.executors = executors;
   }
 
-  /** Answers an order as if its node had refused it. */
+  /** Fails an action as if its node had rejected it. */
   void refuse(PerformOperation order, String why) {
     OperationResult result = OperationResult.untold(why);
     answer(new Event.OperationFinished(order.key(), order.node(), order.request(), result));
   }
 
   /**
-   * Refuses orders because a new decision is due. An executor that is away is reported as having
-   * left: after a refusal its resources would be probed, which is impossible there, and started
-   * elsewhere although they may still run.
+   * Rejects actions because a new decision is due. An absent executor is instead reported as having
+   * left: after a rejection its resources would be probed, which is impossible there, and then
+   * started elsewhere although they may still be running.
    */
   void takeBack(List<PerformOperation> orders) {
     Set<String> away = new TreeSet<>();
@@ -44,12 +47,12 @@ final class UnsentOrders {
     away.forEach(node -> answer(new Event.RemoteLeft(node)));
   }
 
-  /** Keeps an answer for the controller. */
+  /** Queues a result for the controller. */
   void answer(Event event) {
     answers.add(event);
   }
 
-  /** Returns the answers since the last call. */
+  /** Returns the results queued since the last call. */
   List<Event> takeAnswers() {
     List<Event> events = List.copyOf(answers);
     answers.clear();

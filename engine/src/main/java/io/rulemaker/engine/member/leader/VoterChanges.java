@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Changes the voters when members come, leave, or are removed (L-33). Each change has two steps,
- * which are replicated like changes of the configuration. Until a quorum knows the first one, a
- * partition needs the votes of before and of after.
+ * Changes the voters when members join, leave or are removed (L-33). Each change has two steps,
+ * which are replicated like configuration changes. Until a quorum has the first step, a partition
+ * needs a quorum of both the old and the new voters.
  */
 final class VoterChanges {
   private final Core core;
@@ -41,7 +41,7 @@ final class VoterChanges {
     this.memberChanges = memberChanges;
   }
 
-  /** Takes the next step, if one is due; to be called regularly, and after each change. */
+  /** Performs the next step, if one is due; call periodically and after each change. */
   void consider() {
     List<String> now = term.followers().names();
     if (!now.equals(present)) {
@@ -49,7 +49,7 @@ final class VoterChanges {
       sinceMs = core.nowMs();
     }
     if (term.surelyQuorate() && !replication.idle()) {
-      return; // called again when that change is done
+      return; // called again when that change completes
     }
     Voters wanted = term.surelyQuorate() ? wanted() : null;
     if (wanted != null) {
@@ -64,13 +64,13 @@ final class VoterChanges {
     due.forEach(Runnable::run);
   }
 
-  /** Runs work once no change of the votes is due, or at once if none can be made. */
+  /** Runs a callback once no voter change is due, or immediately if none can be made. */
   void whenSettled(Runnable work) {
     waiting.add(work);
     consider();
   }
 
-  /** The next step; null if there is nothing to change. */
+  /** Returns the voters for the next step, or null if there is nothing to change. */
   private Voters wanted() {
     Voters voters = core.votes.voters();
     if (voters.before() != null) {
@@ -82,16 +82,16 @@ final class VoterChanges {
     boolean more = core.votes.oneOfTwo() && wanted.size() > 2;
     if (more) {
       Set<String> others = core.votes.established();
-      others.removeIf(memberChanges::isDown); // such a member has to see another one before it acts
+      others.removeIf(memberChanges::isDown); // such a member must see another one before it acts
       if (!present.containsAll(others)) {
-        return null; // a member that is away would believe that it is quorate alone
+        return null; // an absent member would assume that it has quorum alone
       }
     }
-    if (wanted.size() % 2 == 0) { // an odd number has a majority without a witness
+    if (wanted.size() % 2 == 0) { // an odd number of voters needs no witness for a majority
       Set<String> witnesses = witnesses(voters);
       boolean two = core.votes.members().twoNode() && wanted.size() == 2;
       if (two && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
-        return null; // both would be quorate alone, and no watchdog would reset one
+        return null; // both would have quorum alone, and no watchdog would reset either
       }
       wanted.addAll(witnesses);
     }
@@ -99,14 +99,14 @@ final class VoterChanges {
       return null;
     }
     Voters changed = voters.changedTo(wanted);
-    // A change that the members in touch cannot bring into force would hold up all others.
+    // A change that the connected members cannot commit would block all other changes.
     return core.votes.enough(core.witness.with(present, term.epoch()), changed) ? changed : null;
   }
 
   /**
-   * The witness that is to have a vote. It changes only while all members are in touch, because one
-   * that is away could rely on the previous witness. And it is not taken away while a member
-   * promises that its watchdog resets it: two members without a witness cannot promise that.
+   * Returns the witness that should be a voter. It changes only while all members are connected,
+   * because an absent member could still rely on the previous witness. It is also not removed while
+   * a member promises to self-fence, which two members cannot do without a witness.
    */
   private Set<String> witnesses(Voters voters) {
     Set<String> before = new TreeSet<>(voters.members());

@@ -15,18 +15,21 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Records each member's promise to fence itself ({@link Watchdogs}) in the status, where the
- * controller reads it, and in the document, where it survives a restart of all other members.
+ * Records each member's promise to self-fence ({@link Watchdogs}) in the status, where the
+ * controller reads it, and in the persisted CIB, where it survives a restart of all other members.
  */
 final class WatchdogPromises {
   private final Core core;
   private final Term term;
   private final ControlLoop control;
 
-  /** The members without a promise of which the operator was told. */
+  /** The members without a promise that have already been reported to the operator. */
   private final Set<String> without = new HashSet<>();
 
-  /** The last promise of each member. Unlike the status, this still has those of fenced members. */
+  /**
+   * The latest promise of each member. Unlike the status, this retains the promises of fenced
+   * members.
+   */
   private final Map<String, WatchdogPromise> latest;
 
   WatchdogPromises(Core core, Term term, ControlLoop control, Element document) {
@@ -61,7 +64,7 @@ final class WatchdogPromises {
     return events;
   }
 
-  /** Returns the promises that the next document has to store, by node name. */
+  /** Returns the promises that the next CIB must store, by node name. */
   Map<String, WatchdogPromise> toStore() {
     if (control.controller().ignoresWatchdogs()) {
       latest.clear();
@@ -70,15 +73,18 @@ final class WatchdogPromises {
     return Map.copyOf(latest);
   }
 
-  /** Takes the promise in a follower's answer to a heartbeat. */
+  /** Handles the promise in a follower's heartbeat response. */
   void answered(String node, Alive answer) {
-    // An answer to an older heartbeat does not show that the follower uses the current lease.
+    // A response to an older heartbeat does not show that the follower uses the current lease.
     if (answer.sentMs() > core.lease.changedMs()) {
       promised(node, answer.watchdogMs());
     }
   }
 
-  /** Takes the leader's own promise, and extends all promises to the lease that it announces. */
+  /**
+   * Records the leader's own promise, and extends all promises to cover the lease that it
+   * announces.
+   */
   void review() {
     promised(core.node(), core.watchdogs.promisedMs());
     latest.replaceAll((node, promise) -> promise.covering(core.leaseMs()));
@@ -92,7 +98,7 @@ final class WatchdogPromises {
   /**
    * Releases the members from self-fencing once no leader can rely on it any more.
    *
-   * @param committed whether the active configuration was committed in this leader's term
+   * @param committed whether the active configuration was committed in this leader's epoch
    * @return whether the followers need a new heartbeat
    */
   boolean considerRelease(boolean committed) {
@@ -126,12 +132,12 @@ final class WatchdogPromises {
     Optional<WatchdogPromise> recorded = control.controller().watchdogPromise(node);
     Optional<WatchdogPromise> wanted = change.apply(recorded);
     if (control.controller().ignoresWatchdogs()) {
-      wanted = Optional.empty(); // A node that is lost by now may have been released before.
+      wanted = Optional.empty(); // A node that is now lost may have been released earlier.
     }
     if (!wanted.equals(recorded)) {
       String value = wanted.map(WatchdogPromise::value).orElse(null);
       control.take(new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true));
-      control.complete(); // the configuration says whether there are watchdogs
+      control.complete(); // updates have-watchdog in the configuration
     }
   }
 }

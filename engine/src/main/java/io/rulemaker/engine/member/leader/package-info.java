@@ -1,2 +1,2 @@
-/** What a member does while it leads: it runs the controller, and carries out its effects. */
+/** The leader role: runs the controller and executes its effects. */
 package io.rulemaker.engine.member.leader;

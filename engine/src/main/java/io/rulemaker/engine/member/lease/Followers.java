@@ -12,9 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The followers of a leader, and when each answered last. The leader is its own follower. */
+/**
+ * A leader's followers and the time of each one's last response. The leader counts as its own
+ * follower.
+ */
 public final class Followers {
-  /** The time of a request that may be arbitrarily old, so that its answer gives no lease. */
+  /**
+   * The send time of a request that may be arbitrarily old, so that its response grants no lease.
+   */
   public static final long LONG_AGO_MS = Long.MIN_VALUE;
 
   private final Core core;
@@ -25,7 +30,7 @@ public final class Followers {
   private long lastBeatMs;
   private boolean watchdogsReleased;
 
-  /** Answers to heartbeats sent before this time do not confirm the lease, in ms. */
+  /** Responses to heartbeats sent before this time, in ms, do not confirm the lease. */
   private long revalidatedMs = Long.MIN_VALUE;
 
   private static final class Follower {
@@ -33,10 +38,10 @@ public final class Followers {
 
     final long addedMs;
 
-    /** When the leader sent the last request that was answered, by its own clock. */
+    /** The send time of the last request that the follower answered, on the leader's clock. */
     long answeredMs;
 
-    /** Whether the controller was told of this follower. */
+    /** Whether the controller has been informed of this follower. */
     boolean introduced;
 
     Follower(String instance, long addedMs, long answeredMs) {
@@ -47,9 +52,9 @@ public final class Followers {
   }
 
   /**
-   * Creates a leader's term without followers.
+   * Creates an empty set of followers for a leader's epoch.
    *
-   * @param fenced gives the nodes that are being fenced
+   * @param fenced supplies the nodes that are being fenced
    */
   public Followers(Core core, long epoch, Supplier<List<String>> fenced) {
     this.core = core;
@@ -59,10 +64,10 @@ public final class Followers {
   }
 
   /**
-   * Adds a follower. Its lease does not count from now: its vote may have been delayed, and it may
-   * have voted for another leader since.
+   * Adds a follower. Its lease does not start now, because its vote may have been delayed and it
+   * may have voted for another leader since.
    *
-   * @param askedMs a time before which this leader had not asked for that vote
+   * @param askedMs a time no later than when this leader requested that vote
    */
   public void add(String node, String instance, long askedMs) {
     all.put(node, new Follower(instance, core.nowMs(), askedMs));
@@ -76,43 +81,43 @@ public final class Followers {
     return all.containsKey(node);
   }
 
-  /** The instance that follows on a node; null if none does. */
+  /** Returns the follower instance on a node, or null if the node is not a follower. */
   public String instance(String node) {
     Follower follower = all.get(node);
     return follower == null ? null : follower.instance;
   }
 
-  /** The instances of all followers, the leader included, by node name. */
+  /** Returns the instances of all followers, including the leader, by node name. */
   public Map<String, String> instances() {
     Map<String, String> instances = new TreeMap<>();
     all.forEach((node, follower) -> instances.put(node, follower.instance));
     return instances;
   }
 
-  /** Notes that the controller was told of a follower. */
+  /** Records that the controller has been informed of a follower. */
   public void introduce(String node) {
     all.get(node).introduced = true;
   }
 
-  /** Whether the controller was told of the instance that follows on this node. */
+  /** Returns whether the controller has been informed of the follower instance on a node. */
   public boolean isIntroduced(String node) {
     Follower follower = all.get(node);
     return follower != null && follower.introduced;
   }
 
-  /** The names of all followers, the leader included. */
+  /** Returns the names of all followers, including the leader. */
   public List<String> names() {
     return List.copyOf(all.keySet());
   }
 
-  /** The names of all followers except the leader. */
+  /** Returns the names of all followers except the leader. */
   public List<String> others() {
     List<String> others = new ArrayList<>(all.keySet());
     others.remove(core.node());
     return others;
   }
 
-  /** Takes a follower's answer to a heartbeat. */
+  /** Handles a follower's heartbeat response. */
   public void alive(String node, Alive message) {
     Follower follower = all.get(node);
     if (follower != null && follower.instance.equals(message.instance())) {
@@ -120,25 +125,30 @@ public final class Followers {
     }
   }
 
-  /** Whether the followers that answered within the lease are a quorum. */
+  /** Returns whether the followers that responded within the lease form a quorum. */
   boolean fresh() {
     List<String> members = answeredSince(Math.max(revalidatedMs, core.nowMs() - core.leaseMs()));
     return core.enough(members)
         || (core.witness.isProven() && core.enough(core.witness.with(members, epoch)));
   }
 
-  /** Whether all followers have answered since {@link #revalidate}. */
+  /** Returns whether all followers have responded since {@link #revalidate}. */
   boolean allAnswered() {
     return answeredSince(revalidatedMs).size() == all.size();
   }
 
-  /** Discards the answers received so far, and those to earlier heartbeats. */
+  /**
+   * Invalidates the responses to all heartbeats sent so far, including responses that have yet to
+   * arrive.
+   */
   void revalidate() {
     revalidatedMs = core.nowMs();
     core.witness.prove();
   }
 
-  /** Whether a quorum has answered a heartbeat that was sent after a follower joined. */
+  /**
+   * Returns whether a quorum has responded to a heartbeat that was sent after a follower joined.
+   */
   public boolean quorumAnsweredSinceJoinOf(String node) {
     return core.enough(core.witness.with(answeredSince(all.get(node).addedMs + 1), epoch));
   }
@@ -155,9 +165,9 @@ public final class Followers {
   }
 
   /**
-   * Returns the followers that have not answered for one and a half leases. Returns none if the
-   * leader itself sent no heartbeat for a lease, because its process stood still, or if the lease
-   * has just changed: the last answers may date from a longer one.
+   * Returns the followers that have not responded for one and a half leases. Returns none if the
+   * leader itself sent no heartbeat for a lease because its process was paused, or if the lease has
+   * just changed, since the last responses may date from a longer one.
    */
   public List<String> silent() {
     long sinceMs = core.nowMs() - core.leaseMs() * 3 / 2;
@@ -170,7 +180,10 @@ public final class Followers {
     return silent;
   }
 
-  /** Sends a heartbeat to all nodes, and a claim to each member in touch that does not follow. */
+  /**
+   * Broadcasts a heartbeat, and sends a vote request to each connected member that is not a
+   * follower.
+   */
   public void beat(boolean quorate, DocumentOrder order) {
     lastBeatMs = core.nowMs();
     core.out.broadcast(sign(quorate, order));
@@ -185,7 +198,7 @@ public final class Followers {
     }
   }
 
-  /** Creates the heartbeat that tells followers who leads. */
+  /** Creates this leader's heartbeat message. */
   public Heartbeat sign(boolean quorate, DocumentOrder order) {
     long status = core.status.epoch() == epoch ? core.status.number() : 0;
     return new Heartbeat(
@@ -210,7 +223,7 @@ public final class Followers {
     return changed;
   }
 
-  /** Asks a member to follow, unless it was asked within the last quarter of a lease. */
+  /** Sends a vote request to a member, at most once per quarter of a lease. */
   public void claim(String node, DocumentOrder order) {
     long last = claimedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
     if (core.nowMs() - last >= core.leaseMs() / 4 || core.nowMs() < last) {
@@ -220,15 +233,16 @@ public final class Followers {
   }
 
   /**
-   * Whether this leader has to resign because of another leader's heartbeat. Of two quorate leaders
-   * the one with the later epoch stays: some members have left the earlier one.
+   * Returns whether this leader must step down because of another leader's heartbeat. Of two
+   * leaders with quorum, the one with the later epoch wins, since some members have left the
+   * earlier one. Without quorum, the one with more followers wins, and the epoch breaks a tie.
    */
   public boolean areFewerThan(Heartbeat other, boolean quorate) {
     int others = other.followers().size();
     return quorate || others == all.size() ? other.epoch() > epoch : others > all.size();
   }
 
-  /** Lets a node be asked again at once, because another instance runs there now. */
+  /** Resets the vote request rate limit for a node, because a new instance is running there. */
   public void forgetClaim(String node) {
     claimedAtMs.remove(node);
   }

@@ -13,12 +13,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Holds back what a leader does while it cannot be sure that it still leads. When its followers do
- * not answer, perhaps because its own process stood still, another member may lead by now. The work
- * waits until a quorum has answered.
+ * Defers a leader's work while its lease is in doubt. If its followers do not respond, for example
+ * because its own process was paused, another member may have become leader. The work is deferred
+ * until a quorum has responded.
  *
- * <p>The same work waits while a decision is made, because the decision reads the status, which
- * must not change meanwhile. Heartbeats, followers and documents do not wait for a decision.
+ * <p>The same work is deferred while a decision is being computed, because the decision reads the
+ * status, which must not change in the meantime. Heartbeats, follower tracking and CIB replication
+ * do not wait for a decision.
  */
 public final class LeaseGuard {
   private final Core core;
@@ -33,16 +34,16 @@ public final class LeaseGuard {
   private boolean frozen;
   private boolean deciding;
 
-  /** What to do with the decision that was asked for; null until it has come. */
+  /** The callback that applies the requested decision; null until the decision has arrived. */
   private Runnable decided;
 
   /**
-   * Creates a guard that holds nothing back.
+   * Creates a guard with no deferred work.
    *
-   * @param quorate returns whether the followers are a quorum
-   * @param run takes the events that waited
-   * @param caughtUp is called when all work that waited is done
-   * @param order gives the version of the leader's configuration
+   * @param quorate returns whether the followers form a quorum
+   * @param run receives the deferred events
+   * @param caughtUp called when all deferred work has been done
+   * @param order supplies the version of the leader's configuration
    */
   public LeaseGuard(
       Core core,
@@ -59,7 +60,7 @@ public final class LeaseGuard {
     this.order = order;
   }
 
-  /** Whether the leader is not sure that it still leads. */
+  /** Returns whether the leader's lease is in doubt, so that work is deferred. */
   public boolean waits() {
     return suspended || frozen;
   }
@@ -68,19 +69,19 @@ public final class LeaseGuard {
     return parked.isEmpty() && parkedNews.isEmpty();
   }
 
-  /** Notes that a decision is being made. */
+  /** Records that a decision is being computed. */
   public void deciding() {
     deciding = true;
     decided = null;
   }
 
-  /** Takes the decision: {@code whatFollows} runs now, or when the leader is sure again. */
+  /** Handles a completed decision: {@code whatFollows} runs now, or once the lease is confirmed. */
   public void decided(Runnable whatFollows) {
     decided = whatFollows;
     catchUp();
   }
 
-  /** Runs work now, or when the leader is sure again and no decision is being made. */
+  /** Runs a callback now, or once the lease is confirmed and no decision is being computed. */
   public void whenSure(Runnable work) {
     if (waits() || deciding) {
       parked.add(work);
@@ -89,21 +90,24 @@ public final class LeaseGuard {
     }
   }
 
-  /** Keeps events about lost nodes; they are handled before all other work that waits. */
+  /** Queues events about lost nodes ahead of all other deferred work. */
   public void firstOfAll(List<Event> news) {
     parkedNews.addAll(news);
   }
 
-  /** Checks whether a quorum answered within the lease; if not, asks the followers at once. */
+  /**
+   * Checks that a quorum has responded within the lease; if not, defers work and sends a heartbeat
+   * immediately.
+   */
   public void check() {
     boolean far = core.witness.address() != null;
     suspendUnlessFresh(far ? core.leaseMs() : core.leaseMs() / 2);
   }
 
   /**
-   * Holds work back until a quorum, or all members of a minority, have answered a new heartbeat. A
-   * leader whose own link has failed loses its followers one by one. It must neither fence the
-   * first with the vote of the others, nor stop the resources of the last for lack of quorum.
+   * Defers work until a quorum, or all members of a minority, have responded to a new heartbeat. A
+   * leader whose own link has failed loses its followers one at a time. It must neither fence the
+   * first using the votes of the others, nor stop the resources of the last for lack of quorum.
    */
   public void revalidate() {
     followers.revalidate();
@@ -118,7 +122,7 @@ public final class LeaseGuard {
     }
   }
 
-  /** Checks, after a follower's answer, whether the leader is sure again. */
+  /** Checks whether a follower's response has confirmed the lease. */
   public void answered() {
     if (suspended && isConfirmed()) {
       suspended = false;
@@ -127,15 +131,15 @@ public final class LeaseGuard {
     }
   }
 
-  /** Ends the waiting for answers: a leader without quorum has nothing to prove. */
+  /** Stops waiting for responses, since a leader without quorum has no lease to confirm. */
   public void nothingToProve() {
     suspended = false;
   }
 
   /**
-   * Does the work that waited, if the leader is sure again and no decision is being made. Events
-   * about lost nodes come first, and void a decision that came meanwhile: it counted on those
-   * nodes.
+   * Runs the deferred work if the lease is confirmed and no decision is being computed. Events
+   * about lost nodes come first and invalidate any decision that arrived in the meantime, because
+   * it assumed those nodes were up.
    */
   public void catchUp() {
     if (waits()) {
@@ -164,9 +168,10 @@ public final class LeaseGuard {
   }
 
   /**
-   * Ends the time for answers. A minority continues without them, because it needs no lease.
+   * Handles the response timeout. A minority continues without responses, because it needs no
+   * lease.
    *
-   * @return whether the leader must resign, because no quorum answered
+   * @return whether the leader must step down because no quorum responded
    */
   public boolean timeOut() {
     if (suspended && !quorate.getAsBoolean()) {
@@ -181,14 +186,14 @@ public final class LeaseGuard {
   }
 
   /**
-   * Holds all work back until this leadership ends, even if followers answer: the member has
-   * claimed a new epoch, which executors may obey already.
+   * Defers all work until this leadership ends, even if followers respond. Used when the member has
+   * started an election in a new epoch, which executors may already have accepted.
    */
   public void freeze() {
     frozen = true;
   }
 
-  /** Ends the leadership; the work that waited is dropped. */
+  /** Ends the leadership and discards all deferred work. */
   public void end() {
     parked.clear();
     parkedNews.clear();

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The term of one leader: its epoch, its followers, and whether a quorum answered lately. */
+/**
+ * A leader's term of office: its epoch, its followers, and whether a quorum has responded recently.
+ */
 public final class Term {
   private final Core core;
   private final long epoch;
@@ -18,12 +20,12 @@ public final class Term {
   private boolean over;
 
   /**
-   * Creates a term without followers and without quorum; {@link #count} determines the quorum.
+   * Creates a term with no followers and no quorum; {@link #count} computes the quorum.
    *
-   * @param fenced gives the nodes that are being fenced
-   * @param run takes the events that waited until the leader was sure to lead
-   * @param caughtUp is called when all work that waited is done
-   * @param order gives the version of the leader's configuration
+   * @param fenced supplies the nodes that are being fenced
+   * @param run receives the events that were deferred until the lease was confirmed
+   * @param caughtUp called when all deferred work has been done
+   * @param order supplies the version of the leader's configuration
    */
   public Term(
       Core core,
@@ -46,29 +48,29 @@ public final class Term {
     return followers;
   }
 
-  /** Holds back what the leader must not do before it is sure to lead. */
+  /** Returns the guard that defers work while the lease is in doubt. */
   public LeaseGuard guard() {
     return guard;
   }
 
-  /** The instance that runs on a node, as far as this member knows; null if it knows of none. */
+  /** Returns the last known instance on a node, or null if none is known. */
   public String instance(String node) {
     String following = followers.instance(node);
     return following != null ? following : core.instances.get(node);
   }
 
-  /** Whether the followers were a quorum when {@link #count} was called last. */
+  /** Returns whether the followers formed a quorum at the last call to {@link #count}. */
   public boolean quorate() {
     return quorate;
   }
 
-  /** Whether the followers are a quorum, and a quorum answered within the lease. */
+  /** Returns whether the followers form a quorum and a quorum has responded within the lease. */
   public boolean surelyQuorate() {
     return quorate && !guard.waits();
   }
 
   /**
-   * Determines the quorum again, after the followers or the voters have changed.
+   * Recomputes quorum after the followers or the voters have changed.
    *
    * @return whether quorum was lost
    */
@@ -84,19 +86,19 @@ public final class Term {
     return hadQuorum;
   }
 
-  /** Whether this term has not ended. */
+  /** Returns whether this term is still active. */
   public boolean lasts() {
     return !over;
   }
 
-  /** Runs work now, or as soon as the leader is sure again that it leads. */
+  /** Runs a callback now, or once the lease is confirmed. */
   public void whenSure(Runnable work) {
     if (!over) {
       guard.whenSure(work);
     }
   }
 
-  /** Ends the term; the work that waited is dropped. */
+  /** Ends the term and discards all deferred work. */
   public void end() {
     over = true;
     guard.end();

@@ -1,2 +1,2 @@
-/** Whether a leader may be sure that it still leads: its followers answer its heartbeats. */
+/** The leader's lease, which is valid while a quorum of followers responds to its heartbeats. */
 package io.rulemaker.engine.member.lease;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds what a step of the controller changed in the status, so that only this is sent. The
- * leader's own replica is what the followers have.
+ * Computes the status changes made by a controller step, so that only the delta is sent. The
+ * leader's own replica mirrors what the followers have.
  */
 public final class StatusPublisher {
   private static final List<String> ROOT =
@@ -37,7 +37,10 @@ public final class StatusPublisher {
     this.epoch = epoch;
   }
 
-  /** Notes that a report was taken. Its sender may forget it when the other members know that. */
+  /**
+   * Records that a report was processed. Its sender may discard it once this has been replicated to
+   * the other members.
+   */
   public void took(Taken report) {
     if (report.number() > lastTaken(report.node(), report.instance())) {
       taken.put(report.node(), report);
@@ -45,7 +48,7 @@ public final class StatusPublisher {
     }
   }
 
-  /** The number of the last report that was taken from an instance; 0 if none was. */
+  /** Returns the number of the last processed report of an instance, or 0 if there is none. */
   public long lastTaken(String node, String instance) {
     Taken last = taken.get(node);
     return last != null && last.instance().equals(instance) ? last.number() : 0;
@@ -59,13 +62,13 @@ public final class StatusPublisher {
     fencings = newest;
   }
 
-  /** Takes the decision of policies in shadow mode. */
+  /** Records a decision made by policies in shadow mode. */
   public void shadow(MemberInput.ShadowDecided news, long nowMs) {
     Reply.Findings known = known();
     findings = known.with(Reply.Shadow.after(known.shadow(), news, nowMs));
   }
 
-  /** Takes what would follow from each loss. */
+  /** Records the predicted impact of each failure. */
   public void survival(Survival news) {
     findings = known().with(news);
   }
@@ -75,9 +78,9 @@ public final class StatusPublisher {
   }
 
   /**
-   * Begins an epoch, in which the whole status is sent anew.
+   * Starts a new epoch and returns the full status to send to the followers.
    *
-   * @param before the previous status, which says when each node was last known for sure
+   * @param before the previous status, which records when each node's state was last confirmed
    */
   public StatusCopy begin(Element cib, StatusCopy before, boolean settled) {
     told.replace(
@@ -109,10 +112,10 @@ public final class StatusPublisher {
   }
 
   /**
-   * Returns what changed since the last call; null if nothing did.
+   * Returns the changes since the last call, or null if there are none.
    *
-   * @param touched the states of nodes that may have changed
-   * @param gone the nodes that have no state any more
+   * @param touched the node states that may have changed
+   * @param gone the nodes whose state was removed
    */
   public StatusUpdate changes(
       Element cib, Collection<Element> touched, List<String> gone, boolean settled) {
@@ -198,8 +201,9 @@ public final class StatusPublisher {
   }
 
   /**
-   * Whether it has become certain that a node is up, or that it is down. That it is out of sight is
-   * not certain news: when a new leader compares copies, an older certain one counts more.
+   * Returns whether a node has just been confirmed to be up or down. Merely being unreachable is
+   * not a confirmation: when a new leader compares copies, an older confirmed state takes
+   * precedence.
    */
   private static boolean becameCertain(Element before, Element now) {
     boolean member = "member".equals(now.get("join")) && !"member".equals(before.get("join"));

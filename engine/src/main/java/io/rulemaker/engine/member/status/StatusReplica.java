@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A member's copy of the leader's status. Clients get it, and a new leader starts from it. Messages
- * share its elements, so that these are replaced, never changed.
+ * A member's copy of the leader's status, used to answer clients and to initialize a new leader.
+ * Its elements are shared with messages, so they are replaced rather than modified.
  */
 public final class StatusReplica {
   private static final int NOTES = 50;
@@ -41,22 +41,22 @@ public final class StatusReplica {
     long stampEpoch;
     long stampNumber;
 
-    /** The node's {@code node_state} without children; null if there is none. */
+    /** Returns the node's {@code node_state} without children, or null if there is none. */
     public Element head() {
       return head;
     }
 
-    /** The node's transient attributes; null for none. */
+    /** Returns the node's transient attributes, or null if there are none. */
     public Element attributes() {
       return attributes;
     }
 
-    /** The epoch in which it was last certain whether the node is up. */
+    /** Returns the epoch in which the node was last confirmed to be up or down. */
     public long stampEpoch() {
       return stampEpoch;
     }
 
-    /** The number of the update in that epoch that said so. */
+    /** Returns the number of the update in that epoch that carried the confirmation. */
     public long stampNumber() {
       return stampNumber;
     }
@@ -87,7 +87,7 @@ public final class StatusReplica {
     return fencings;
   }
 
-  /** What the leader found out beside its decisions. */
+  /** Returns the results of the leader's background analysis. */
   public Reply.Findings findings() {
     return findings;
   }
@@ -100,7 +100,7 @@ public final class StatusReplica {
     return tickets;
   }
 
-  /** The status of a node; null if there is none. */
+  /** Returns the status of a node, or null if there is none. */
   public NodeEntry node(String name) {
     return nodes.get(name);
   }
@@ -136,7 +136,7 @@ public final class StatusReplica {
     }
   }
 
-  /** Whether an update is the next one, so that it can be applied. */
+  /** Returns whether an update is the next in sequence and can be applied. */
   public boolean isNext(StatusUpdate update) {
     return update.epoch() == epoch && update.number() == number + 1;
   }
@@ -176,7 +176,7 @@ public final class StatusReplica {
     change.histories().forEach(history -> entry.histories.put(history.id(), history));
   }
 
-  /** The whole status, for a message. */
+  /** Returns a full snapshot of the status for use in a message. */
   public StatusCopy copy() {
     return new StatusCopy(
         epoch,
@@ -191,13 +191,13 @@ public final class StatusReplica {
         findings);
   }
 
-  /** Adds the status to a document that has none. */
+  /** Adds the status to a CIB that has none. */
   public void writeInto(Element cib) {
     CibVersion stored = CibVersion.of(cib);
     root.forEachAttribute(cib::set);
     CibVersion known = CibVersion.of(cib);
     if (stored.adminEpoch() != known.adminEpoch() || stored.epoch() != known.epoch()) {
-      stored.writeTo(cib); // else an old configuration would look like the newest one
+      stored.writeTo(cib); // otherwise an old configuration would appear to be the newest
     }
     Element status = cib.childOrNew("status");
     nodes.values().forEach(entry -> status.add(stateOf(entry.copy())));
@@ -206,7 +206,7 @@ public final class StatusReplica {
     }
   }
 
-  /** Returns the {@code node_state} of a node as it stands in a document. */
+  /** Builds the complete {@code node_state} element of a node. */
   public static Element stateOf(NodeCopy node) {
     Element state = node.head().copy();
     if (node.attributes() != null) {

@@ -13,19 +13,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Orders of an earlier leader that are recorded as pending, although their executors never got
- * them. They never will, because they obey the new leader by now. The history of such a resource is
- * dropped, so that it is probed. But an instance that was to be demoted counts as promoted still:
- * no other one waits for a probe before it is promoted.
+ * Handles actions of an earlier leader that are recorded as pending but never reached their
+ * executors. They never will, because the executors have accepted the new leader. The history of
+ * such a resource is dropped, so that it is probed. However, an instance with an undelivered demote
+ * still counts as promoted, because the promotion of another instance would not wait for the probe.
  */
 public final class Undelivered {
   private Undelivered() {}
 
   /**
-   * Returns which orders an executor got.
+   * Returns a predicate that tests whether an executor received the action with a given key.
    *
-   * @param underWay the keys of its orders under way; null if unknown, then all count as delivered
-   * @param reports its results that no leader took yet
+   * @param underWay the keys of its pending actions; null if unknown, in which case all count as
+   *     delivered
+   * @param reports its results that no leader has processed yet
    */
   public static Predicate<String> known(Collection<String> underWay, List<Report> reports) {
     if (underWay == null) {
@@ -40,7 +41,10 @@ public final class Undelivered {
     return known::contains;
   }
 
-  /** Returns a node's state; the history of a resource with an undelivered operation is empty. */
+  /**
+   * Returns a node's state, with the history cleared for resources that have an undelivered
+   * operation.
+   */
   public static Element without(NodeCopy copy, Predicate<String> known) {
     Element state = StatusReplica.stateOf(copy);
     List<Element> uncertain = new ArrayList<>();
@@ -60,7 +64,7 @@ public final class Undelivered {
     return state;
   }
 
-  /** Turns the record of a demotion into that of the promotion before it, which succeeded. */
+  /** Rewrites the record of a pending demote as the successful promote that preceded it. */
   private static void makePromotion(Element record) {
     String resource = record.parent().id();
     record

@@ -1,2 +1,2 @@
-/** The replicated status: the leader sends what changed, and every member has a copy. */
+/** Status replication: the leader sends incremental updates, and every member keeps a copy. */
 package io.rulemaker.engine.member.status;

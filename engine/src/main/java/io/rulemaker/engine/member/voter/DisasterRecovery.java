@@ -10,15 +10,17 @@ import io.rulemaker.engine.member.leader.Leadership;
 import java.util.function.Consumer;
 
 /**
- * Carries out the operator's decision to continue from this member's configuration, although
- * acknowledged changes may be missing from it. The document is stored again in a far higher epoch.
- * It then supersedes the lost history, which a witness or an absent member may still hold.
+ * Executes the operator's decision to continue from this member's configuration, even though it may
+ * lack acknowledged changes. The CIB is persisted again in a much higher epoch, so that it
+ * supersedes the lost history, which a witness or an absent member may still hold.
  */
 record DisasterRecovery(Core core, Role role) {
-  /** The number of epochs that are skipped: those of a million elections since the backup. */
+  /** The number of epochs to skip: enough for a million elections since the backup. */
   private static final long SKIPPED_EPOCHS = 1L << 26;
 
-  /** Recovers the cluster unless that is unnecessary or cannot succeed, and answers the client. */
+  /**
+   * Recovers the cluster unless that is unnecessary or cannot succeed, and replies to the client.
+   */
   void run(Consumer<Reply> client) {
     Reply refusal = refusal();
     if (refusal != null) {
@@ -78,11 +80,14 @@ record DisasterRecovery(Core core, Role role) {
     return newerDocument(leading);
   }
 
-  /** Refuses unless this member is known to have the newest document of all connected members. */
+  /**
+   * Returns a rejection unless this member is known to have the newest CIB of all connected
+   * members.
+   */
   private Reply newerDocument(Leadership leading) {
     for (String member : core.others()) {
       if (leading != null && leading.term().followers().has(member)) {
-        continue; // a leader has the newest document of its followers
+        continue; // a leader's CIB is at least as new as those of its followers
       }
       MemberMessage.Recovering announcement = role.recovery().announcementOf(member);
       if (announcement == null) {

@@ -14,17 +14,21 @@ import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationResult;
 
 /**
- * What a member does for the leader whose claim it granted: it answers heartbeats, keeps copies of
- * the configuration and the status, obeys orders, and leaves when it is told to.
+ * The follower role. Toward the leader that it voted for, a follower responds to heartbeats, keeps
+ * copies of the configuration and the status, executes actions, and shuts down when instructed.
  */
 final class Follower {
   private final Core core;
   private final MissedCopies missed;
 
-  /** The member whose claim was granted last; null if none was, or if that member is lost. */
+  /**
+   * The member that last received this member's vote; null if none did or if that member is lost.
+   */
   private String granted;
 
-  /** That member as the leader, from its first heartbeat that counts this one; null before. */
+  /**
+   * That member as the leader, from the first heartbeat that lists this follower; null until then.
+   */
   private Following following;
 
   /** The quorate leader that this member followed until it voted for its re-election; or null. */
@@ -40,7 +44,7 @@ final class Follower {
     this.missed = new MissedCopies(core);
   }
 
-  /** The leader that this member follows; null if it follows none. */
+  /** Returns the leader that this member follows, or null if there is none. */
   Following following() {
     return following;
   }
@@ -57,17 +61,23 @@ final class Follower {
     return following == null && reelecting ? incumbent : following;
   }
 
-  /** Whether this member follows a leader, or waits for the first heartbeat of one. */
+  /** Returns whether this member follows a leader or is waiting for its first heartbeat. */
   boolean isBound() {
     return granted != null;
   }
 
-  /** Whether this member has promised to obey a leader in this epoch, and no higher one since. */
+  /**
+   * Returns whether this member voted for the given leader in this epoch and has promised no higher
+   * one.
+   */
   boolean isBoundTo(String leader, long epoch) {
     return leader.equals(granted) && epoch == core.disk.promised();
   }
 
-  /** Begins to wait for a claimant's heartbeat. That leader does not know of a farewell. */
+  /**
+   * Starts waiting for a candidate's heartbeat. Cancels any departure, of which the new leader is
+   * unaware.
+   */
   void grant(String claimant) {
     Following before = loyalTo();
     incumbent =
@@ -78,12 +88,12 @@ final class Follower {
     core.out.cancel(Timers.FAREWELL);
   }
 
-  /** Waits for another heartbeat, because the leader does not count this member any more. */
+  /** Waits for another heartbeat, because the leader no longer lists this member as a follower. */
   void dropped() {
     following = null;
   }
 
-  /** Forgets the leader, because it is lost or does not lead. */
+  /** Forgets the leader because it was lost or has stepped down. */
   void unbind() {
     granted = null;
     following = null;
@@ -91,14 +101,15 @@ final class Follower {
   }
 
   /**
-   * Whether this node has told the leader that it runs nothing and obeys no more. It must keep to
-   * that even if the leader is lost: the next leader neither waits for this node nor fences it.
+   * Returns whether this node has announced that it runs no resources and accepts no further
+   * actions. This remains binding even if the leader is lost: the next leader neither waits for
+   * this node nor fences it.
    */
   boolean departing() {
     return departing;
   }
 
-  /** Answers a heartbeat that counts this member among the followers. */
+  /** Responds to a heartbeat that lists this member as a follower. */
   void answer(String leader, MemberMessage.Heartbeat beat) {
     core.lease.use(new FailureTimeout(beat.leaseMs()), core.nowMs());
     boolean fenced = beat.fenced().contains(core.node());
@@ -108,8 +119,8 @@ final class Follower {
     incumbent = null;
     core.out.timer(Timers.LEASE, core.leaseMs() + 1);
     if (beat.sawAll() && DocumentOrder.of(core.disk.durable()).compareTo(beat.document()) >= 0) {
-      // Only with the newest configuration: alone and quorate, this member would go on with an old
-      // one.
+      // Requires the newest configuration: with quorum on its own, this member would otherwise
+      // continue from a stale one.
       core.votes.learnSawAll();
     }
     core.out.send(
@@ -124,15 +135,15 @@ final class Follower {
     core.witness.poll();
     missed.compare(leader, beat);
     if (departing) {
-      sayFarewell(); // until the leader dismisses this node
+      sayFarewell(); // repeated until the leader dismisses this node
     }
     core.reports.toSend(core.nowMs(), core.leaseMs() / 2).forEach(r -> core.out.send(leader, r));
   }
 
   /**
-   * Takes an order or a copy.
+   * Handles an action, replication or other message from the leader.
    *
-   * @return whether this node may end, because the leader has dismissed it
+   * @return whether the leader has dismissed this node, so that it may exit
    */
   boolean take(String sender, Message message) {
     if (following == null || !sender.equals(following.leader())) {
@@ -171,9 +182,9 @@ final class Follower {
   }
 
   /**
-   * Refuses an order of the leader whose claim this member granted, if it does not follow now. That
-   * leader waits for an answer until the order times out. It gets the refusal as soon as this
-   * member follows again.
+   * Rejects an action from the leader that this member voted for but is not currently following.
+   * That leader would otherwise wait until the action times out. It receives the rejection as soon
+   * as this member follows it again.
    */
   private void refuse(Message message) {
     if (message instanceof Effect.PerformOperation order && order.epoch() == core.disk.promised()) {

@@ -31,13 +31,14 @@ import io.rulemaker.rules.PolicySet;
 import java.util.List;
 
 /**
- * One member of the cluster as a pure state machine: an input and the time in, outputs out.
+ * A cluster member as a pure state machine that maps an input and the time to outputs.
  *
- * <p>A member leads ({@link Leadership}), follows ({@link Following}), or looks for a leader and
- * may claim to lead ({@link Candidacy}). No two leaders of a cluster ever have the same epoch, and
- * a member obeys no lower epoch than it promised; so a quorum obeys at most one of two leaders.
+ * <p>A member is the leader ({@link Leadership}), a follower ({@link Following}), or without a
+ * leader and possibly a candidate ({@link Candidacy}). No two leaders of a cluster ever have the
+ * same epoch, and a member rejects epochs lower than the one it promised, so a quorum follows at
+ * most one of any two leaders.
  *
- * <p>Not thread-safe: one step at a time.
+ * <p>Not thread-safe: steps must not run concurrently.
  */
 public final class Member implements Participant {
   private final Core core;
@@ -48,9 +49,9 @@ public final class Member implements Participant {
   private final EpochFilter epochs;
 
   /**
-   * Starts with the document on disk.
+   * Creates a member from its persisted state.
    *
-   * @param document the document that was stored last; null at the very first start
+   * @param document the last persisted state; null on the first start
    */
   public Member(MemberSettings settings, PolicySet policies, MemberDocument document) {
     this.core = new Core(settings, policies, document);
@@ -62,7 +63,7 @@ public final class Member implements Participant {
   }
 
   /**
-   * Creates a member that goes on from a recorded cluster, with the status that its members knew.
+   * Creates a member that resumes from a recorded cluster, including its last known status.
    *
    * @param cib the recorded configuration and status
    */
@@ -134,7 +135,7 @@ public final class Member implements Participant {
     core.alerts.look();
   }
 
-  /** Handles a failure within a step; the client whose command failed is told. */
+  /** Handles an internal error during a step, and notifies the client whose command failed. */
   private void failed(MemberInput input, Throwable defect) {
     Reply answer = core.out.failed(core.settings.instance(), input, defect);
     if (input instanceof MemberInput.Asked asked) {
@@ -234,7 +235,7 @@ public final class Member implements Participant {
       return;
     }
     if (command.asksToLeave(core.node()) && core.isRecovering() && !role.follower().isBound()) {
-      // It cannot elect itself to stop resources, and a leader may never come.
+      // It cannot elect itself to stop its resources, and a leader may never appear.
       core.out.add(new MemberOutput.Answer(request, new Reply.Done(core.node() + " exits")));
       boolean neverConfigured = core.disk.durable().writtenIn() == 0;
       role.leave(neverConfigured && core.runsNothing(), "it is recovering and has no leader");

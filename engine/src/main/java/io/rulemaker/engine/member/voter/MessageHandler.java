@@ -9,15 +9,19 @@ import io.rulemaker.engine.member.leader.Leadership;
 import io.rulemaker.engine.port.Message;
 import java.util.List;
 
-/** Passes each message of another node to the part of this member that it is for. */
+/** Routes each message from another node to the responsible component of this member. */
 record MessageHandler(Core core, Commands commands, Role role) {
-  /** Takes a message. From a node without a vote, only what executors may send counts. */
+  /**
+   * Handles a message. From a non-voting node, only the messages that executors may send are
+   * accepted.
+   */
   void take(String sender, Message message) {
     Leadership leading = role.leading();
     if (!core.votes(sender)
         && !(core.executors().contains(sender) && MemberMessage.mayComeFromExecutors(message))) {
       if (message instanceof MemberMessage.Heartbeat) {
-        // If it is a member by now, another one answers; if it was removed, it learns that.
+        // If the sender has become a member, another member will reply with the new list; if it was
+        // removed, it learns that now.
         core.sayHello(core.others());
         core.sayHello(List.of(sender));
       }
@@ -27,7 +31,8 @@ record MessageHandler(Core core, Commands commands, Role role) {
       hello(sender, hello);
     } else if (message instanceof MemberMessage.Claim claim) {
       core.heardOf(claim.epoch());
-      if (core.view().contains(sender)) { // else the claimant asks again when both see each other
+      if (core.view()
+          .contains(sender)) { // otherwise the candidate retries once they see each other
         role.claimed(sender, claim);
       }
     } else if (message instanceof MemberMessage.Grant grant) {
@@ -56,16 +61,16 @@ record MessageHandler(Core core, Commands commands, Role role) {
     } else if (leading != null) {
       new FromFollowers(core, commands, leading).take(sender, message);
     } else if (message instanceof MemberMessage.Attend) {
-      core.sayHello(List.of(sender)); // it does not know the newest members list
+      core.sayHello(List.of(sender)); // the sender's member list is out of date
     } else if (role.follower().take(sender, message)) {
       role.leave(true, "its resources are gone");
     }
   }
 
   /**
-   * Tells an instance that a device has fenced to exit, and returns whether to ignore its message.
-   * After storage fencing it still runs its resources: if it joined, it would be unfenced, and two
-   * nodes would write.
+   * Instructs an instance that a device has fenced to exit, and returns whether to ignore its
+   * message. After storage fencing it is still running its resources: if it joined, it would be
+   * unfenced, and two nodes would write to the storage.
    */
   private boolean rejectsFenced(String sender, Message message) {
     String named =
@@ -122,8 +127,9 @@ record MessageHandler(Core core, Commands commands, Role role) {
         && denial.epoch() == leading.epoch()
         && denial.promised() > leading.epoch()
         && denial.leader() == null) {
-      role.campaignToAdmit(); // the sender waits for a leader, and promised an epoch in which no
-      // member leads
+      role
+          .campaignToAdmit(); // the sender has no leader and has promised a higher epoch that no
+                              // member leads
     }
   }
 
@@ -131,7 +137,9 @@ record MessageHandler(Core core, Commands commands, Role role) {
     core.heardOf(beat.epoch());
     if (role.leading() != null) {
       if (role.leading().partition().givesWayTo(beat)) {
-        role.candidacy().abandon(); // else both would win in turns, each by an earlier claim
+        role.candidacy()
+            .abandon(); // otherwise both would keep winning in turn, each with an earlier vote
+                        // request
         role.resign(sender + " leads more members");
       }
     } else if (role.follower().isBoundTo(sender, beat.epoch())) {

@@ -5,9 +5,10 @@ import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.core.Core;
 
 /**
- * Asks the leader for a newer configuration or status if its heartbeats have named one for a lease.
- * A message may have been lost, or have come before this member followed. Without this, a missed
- * change of the status would show only at the next change, which may be long after.
+ * Requests the configuration or status from the leader if its heartbeats have advertised a newer
+ * version for a full lease. A message may have been lost, or may have arrived before this member
+ * became a follower. Without this, a missed status update would go unnoticed until the next one,
+ * which may be much later.
  */
 final class MissedCopies {
   private final Core core;
@@ -18,7 +19,7 @@ final class MissedCopies {
     this.core = core;
   }
 
-  /** Compares what this member has with what a heartbeat of its leader names. */
+  /** Compares this member's versions with those advertised in a leader's heartbeat. */
   void compare(String leader, MemberMessage.Heartbeat beat) {
     if (configuration.isDue(DocumentOrder.of(core.disk.wanted()).compareTo(beat.document()) < 0)) {
       core.out.send(
@@ -30,11 +31,14 @@ final class MissedCopies {
     }
   }
 
-  /** Since when one of the two is older than the leader's. */
+  /** Tracks how long the local configuration or status has lagged behind the leader's. */
   private final class Lag {
     private long sinceMs = Long.MAX_VALUE;
 
-    /** Whether to ask now: this member has been behind for a lease since it asked last. */
+    /**
+     * Returns whether to send a request now: this member has been behind for a lease since the last
+     * one.
+     */
     boolean isDue(boolean behind) {
       sinceMs = behind ? Math.min(sinceMs, core.nowMs()) : Long.MAX_VALUE;
       boolean due = behind && core.nowMs() - sinceMs >= core.leaseMs();

@@ -16,8 +16,8 @@ import java.util.Map;
  * quorum that erases acknowledged changes.
  *
  * <p>A recovering member follows a leader and runs resources, but it does not campaign and its vote
- * is not counted. It gets its vote when a leader readmits it, when the cluster turns out to be new,
- * or through {@link DisasterRecovery}.
+ * is not counted. It regains its vote when a leader readmits it, when the cluster turns out to be
+ * new, or through {@link DisasterRecovery}.
  */
 final class Recovery {
   /** Number of leases after which an announcement that was not repeated is ignored. */
@@ -56,7 +56,7 @@ final class Recovery {
     endIfAllDisksAreNew();
   }
 
-  /** The recent announcement of another member; null if it is not known to be recovering. */
+  /** Returns another member's recent announcement, or null if it is not known to be recovering. */
   MemberMessage.Recovering announcementOf(String member) {
     Announcement last = announcements.get(member);
     boolean recent =
@@ -64,7 +64,7 @@ final class Recovery {
     return recent ? last.message() : null;
   }
 
-  /** The connected members that are recovering, this one included. */
+  /** Returns the connected members that are recovering, including this one. */
   List<String> members() {
     return core.view().stream()
         .filter(
@@ -72,7 +72,10 @@ final class Recovery {
         .toList();
   }
 
-  /** Processes a vote request. A voter whose document no leader ever wrote founds a new cluster. */
+  /**
+   * Processes a vote request. Ends recovery if no leader has ever written the CIB of either member,
+   * which means that the cluster is new.
+   */
   void voteRequested(MemberMessage.Claim request) {
     if (isNew(request.document()) && isNew(DocumentOrder.of(core.disk.wanted()))) {
       end();
@@ -88,7 +91,10 @@ final class Recovery {
     }
   }
 
-  /** Founds a cluster. A majority of empty disks is not enough: the others may hold its history. */
+  /**
+   * Bootstraps a new cluster if all members have empty disks. A majority is not enough, because the
+   * others may hold the cluster's history.
+   */
   private void endIfAllDisksAreNew() {
     if (core.isMember()
         && isNew(stored())

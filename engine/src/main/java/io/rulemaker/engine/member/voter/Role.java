@@ -28,11 +28,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Whether a member leads ({@link Leadership}), follows ({@link Follower}), or looks for a leader
- * and may claim to lead ({@link Candidacy}); and each change from one to another.
+ * A member's current role and the transitions between roles: leader ({@link Leadership}), follower
+ * ({@link Follower}), or without a leader and possibly a candidate ({@link Candidacy}).
  */
 final class Role {
-  /** How long a member that is cut off waits before it follows no-quorum-policy, in leases. */
+  /** How long an isolated member waits before it applies no-quorum-policy, in leases. */
   private static final int CUT_OFF_LEASES = 2;
 
   private final Core core;
@@ -52,7 +52,9 @@ final class Role {
   /** The nodes whose watchdog waits were restarted by the last {@link #campaignToAdmit}. */
   private List<String> interruptedWaits = List.of();
 
-  /** Creates a member without a leader; it looks for one when the first view comes. */
+  /**
+   * Creates the role of a member without a leader; the search for one starts with the first view.
+   */
   Role(Core core, Commands commands, Seniority seniority) {
     this.core = core;
     this.commands = commands;
@@ -65,39 +67,44 @@ final class Role {
         new Candidacy(core, this::lead, () -> resign("not all members are ready to follow"));
   }
 
-  /** This member's leadership; null if it does not lead. */
+  /** Returns this member's leadership, or null if it is not the leader. */
   Leadership leading() {
     return leading;
   }
 
-  /** Applies {@code work} to this member's leadership, if it leads. */
+  /** Applies {@code work} to this member's leadership, if it is the leader. */
   void ifLeading(Consumer<Leadership> work) {
     if (leading != null) {
       work.accept(leading);
     }
   }
 
-  /** This member's attempts to lead. */
+  /** Returns the candidate state. */
   Candidacy candidacy() {
     return candidacy;
   }
 
-  /** What this member does for its leader, if it has one. */
+  /** Returns the follower state. */
   Follower follower() {
     return follower;
   }
 
-  /** Withholds this member's vote after its disk was emptied or restored. */
+  /**
+   * Returns the recovery state, which withholds the vote after the disk was emptied or restored.
+   */
   Recovery recovery() {
     return recovery;
   }
 
-  /** Whether this member has left for good. */
+  /** Returns whether this member has shut down. */
   boolean gone() {
     return gone;
   }
 
-  /** Begins a step: checks the lease of the leader, or of this member's followers. */
+  /**
+   * Runs at the start of a step: checks that the leader's lease is still valid, as follower or as
+   * leader.
+   */
   void check() {
     Following following = follower.following();
     if (following != null && core.nowMs() > following.untilMs()) {
@@ -107,7 +114,10 @@ final class Role {
     ifLeading(lead -> lead.partition().checkFresh());
   }
 
-  /** Ends a step: checks the invariants, and lets a leader leave whose resources have stopped. */
+  /**
+   * Runs at the end of a step: checks the invariants, and lets a departing leader exit once its
+   * resources have stopped.
+   */
   void checkOut() {
     Following following = follower.following();
     long promised = core.disk.promised();
@@ -134,8 +144,8 @@ final class Role {
   }
 
   /**
-   * Gives up the lead after a failed step. The leader's state may be half changed, so it is
-   * dropped: the next leader begins with the status that the followers have.
+   * Steps down after a failed step. The leader's state may be inconsistent, so it is discarded; the
+   * next leader starts from the followers' copy of the status.
    */
   void failed(MemberInput input) {
     candidacy.abandon();
@@ -158,9 +168,9 @@ final class Role {
     if (!turned && core.view().equals(voters) && !core.executors().equals(executors)) {
       List<String> came = new ArrayList<>(core.executors());
       came.removeAll(executors);
-      core.sayHello(came); // they may not know the newest members list
+      core.sayHello(came); // they may not have the newest member list
       ifLeading(lead -> lead.executors().viewed());
-      return; // only executors came or went
+      return; // only the set of executors changed
     }
     regrouped = false;
     if (turned) {
@@ -185,12 +195,12 @@ final class Role {
   void timer(String name) {
     switch (name) {
       case Timers.HEARTBEAT -> ifLeading(Leadership::beat);
-      case Timers.LEASE -> {} // check() looks at the lease in each step
+      case Timers.LEASE -> {} // check() verifies the lease in every step
       case Timers.ELECTION -> {
         if (follower.isBound() && core.disk.promised() > core.disk.durable().promised()) {
-          core.out.timer(Timers.ELECTION, core.leaseMs()); // its vote is still being written
+          core.out.timer(Timers.ELECTION, core.leaseMs()); // its vote is still being persisted
         } else if (follower.following() == null) {
-          follower.unbind(); // the member whose claim was granted does not lead
+          follower.unbind(); // the candidate that it voted for did not become leader
           claim();
         }
       }
@@ -211,7 +221,7 @@ final class Role {
     }
   }
 
-  /** Follows a leader, or goes on to, because its heartbeat counts this member. */
+  /** Starts or continues following a leader whose heartbeat lists this member. */
   void follow(String leader, MemberMessage.Heartbeat beat) {
     if (follower.following() == null) {
       seniority.foundLeader();
@@ -231,18 +241,18 @@ final class Role {
     }
   }
 
-  /** Stops following a leader that has dropped this member, and waits for its claim. */
+  /** Stops following a leader that has dropped this member, and waits for its vote request. */
   void dropped() {
     if (follower.following() != null) {
       follower.dropped();
-      core.sayHello(); // a candidate that this member denied asks again
+      core.sayHello(); // prompts a candidate that this member rejected to retry
 
       core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
       commands.leaderLost();
     }
   }
 
-  /** Answers a claim. A member that grants it waits for the claimant's heartbeat. */
+  /** Handles a vote request. After granting it, the member waits for the candidate's heartbeat. */
   void claimed(String sender, MemberMessage.Claim claim) {
     boolean leadsQuorum =
         leading != null && (leading.term().surelyQuorate() || candidacy.isReelection());
@@ -262,7 +272,9 @@ final class Role {
     vote.grant(sender, claim);
   }
 
-  /** Claims when it is this member's turn, if it knows of no leader and waits for none. */
+  /**
+   * Starts an election when it is this member's turn, unless it has a leader or is waiting for one.
+   */
   void seek() {
     if (leading == null && !candidacy.lasts() && !follower.isBound()) {
       long delayMs = core.cutOff() ? CUT_OFF_LEASES * core.leaseMs() : seniority.delayMs();
@@ -274,16 +286,20 @@ final class Role {
     }
   }
 
-  /** Claims to lead in a new epoch. A member that leads already does nothing else meanwhile. */
+  /**
+   * Starts an election in a new epoch. If this member is already the leader, its other work is
+   * suspended.
+   */
   void claim() {
     if (candidacy.lasts() || follower.following() != null || !core.view().contains(core.node())) {
       return;
     }
     if (!core.isMember() || core.isRecovering()) {
-      return; // it waits to be added or readmitted
+      return; // wait to be added or readmitted
     }
     if (core.cutOff() && seniority.ignoresQuorum()) {
-      return; // it would start what other members run; its own resources go on without a leader
+      return; // as leader it would start resources that other members run; its own keep running
+              // without a leader
     }
     boolean leadsQuorum = leading != null && leading.term().surelyQuorate();
     ifLeading(lead -> lead.term().guard().freeze());
@@ -332,7 +348,7 @@ final class Role {
       return;
     }
     if (!asked.containsAll(core.view())) {
-      claim(); // the newest members list names members that were not asked
+      claim(); // the newest member list includes members that got no vote request
       return;
     }
     if (leading != null) {
@@ -345,7 +361,7 @@ final class Role {
     regrouped &= !leading.quorate();
   }
 
-  /** Leaves if this node was removed from the cluster; returns whether it was. */
+  /** Shuts down if this node was removed from the cluster; returns whether it was. */
   boolean leavesAsRemoved() {
     if (core.wasRemoved()) {
       leave(core.runsNothing(), "it was removed from the cluster");
@@ -353,7 +369,7 @@ final class Role {
     return core.wasRemoved();
   }
 
-  /** Gives up the lead, if this member has it, and tells its followers. */
+  /** Steps down if this member is the leader, and notifies its followers. */
   void resign(String why) {
     if (leading == null) {
       return;
@@ -371,11 +387,11 @@ final class Role {
     commands.leaderLost();
   }
 
-  /** Stops following a leader that is lost, and looks for another one. */
+  /** Stops following a lost leader and looks for a new one. */
   void loseLeader() {
     seniority.lost(follower.following().leader());
     follower.unbind();
-    core.sayHello(); // a candidate that this member denied asks again
+    core.sayHello(); // prompts a candidate that this member rejected to retry
     core.out.cancel(Timers.LEASE);
     commands.leaderLost();
     if (follower.departing()) {
@@ -386,9 +402,9 @@ final class Role {
   }
 
   /**
-   * Leaves for good.
+   * Shuts down this member.
    *
-   * @param clean whether nothing runs here any more
+   * @param clean whether no resources are running on this node
    */
   void leave(boolean clean, String why) {
     if (leading != null) {

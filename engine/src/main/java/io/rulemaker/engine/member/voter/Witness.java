@@ -9,23 +9,24 @@ import io.rulemaker.engine.port.Require;
 import java.util.function.Consumer;
 
 /**
- * The vote of a witness in one cluster, which one member has at a time. Like a voting member, the
- * witness obeys no lower epoch than the highest one in which it gave its vote. It refuses members
- * whose configuration is older than the last one that came into force by its vote; it stores only
- * its version. Pure: the caller passes the time, and stores the ballot.
+ * The witness's vote in one cluster, which only one member can hold at a time. Like a voting
+ * member, the witness rejects epochs lower than the highest one in which it has voted. It also
+ * rejects members whose configuration is older than the last one committed with its vote; it stores
+ * only the version of that configuration. Performs no I/O: the caller supplies the time and
+ * persists the ballot.
  */
 public final class Witness {
   private Ballot ballot;
   private long heldUntilMs;
 
   /**
-   * What a witness must not forget.
+   * The persistent state of a witness.
    *
-   * @param witness the identity of this ballot; a witness that lost its disk makes up another one
-   * @param epoch the highest epoch in which the vote was given
-   * @param holder the member that had the vote last; null if none had it
-   * @param leaseMs the longest time for which the holder may still rely on the vote, in ms
-   * @param kept the version of the configuration that came into force by this vote last
+   * @param witness the identity of the witness; a witness that lost its disk generates a new one
+   * @param epoch the highest epoch in which the vote was granted
+   * @param holder the member that last held the vote; null if none has
+   * @param leaseMs the maximum time for which the holder may still rely on the vote, in ms
+   * @param kept the version of the last configuration committed with this vote
    */
   public record Ballot(
       String witness, long epoch, String holder, long leaseMs, DocumentOrder kept) {
@@ -36,17 +37,17 @@ public final class Witness {
       Require.present(kept, "kept");
     }
 
-    /** The ballot of a witness that never gave its vote. */
+    /** Returns the ballot of a witness that has never voted. */
     public static Ballot blank(String witness) {
       return new Ballot(witness, 0, null, 0, new DocumentOrder(0, 0, 0, 0));
     }
   }
 
   /**
-   * Starts with the ballot on disk. Its holder may still count on the vote, so that no other member
-   * gets it before a whole lease is over.
+   * Creates a witness from its persisted ballot. The holder may still rely on the vote, so no other
+   * member gets it until a full lease has passed.
    *
-   * @param nowMs the time by a monotonic clock, in ms, as in {@link #answer}
+   * @param nowMs monotonic time in ms, from the same clock as in {@link #answer}
    */
   public Witness(Ballot ballot, long nowMs) {
     this.ballot = ballot;
@@ -54,15 +55,15 @@ public final class Witness {
   }
 
   /**
-   * Answers a member that asks for the vote.
+   * Responds to a member's vote request.
    *
-   * @param disk stores a ballot durably; if it throws, so does this method, and the vote is not
-   *     given
+   * @param disk persists a ballot; if it throws, the exception propagates and the vote is not
+   *     granted
    */
   public VoteAnswer answer(AskVote ask, long nowMs, Consumer<Ballot> disk) {
     Refusal refusal = refusal(ask, nowMs);
     if (refusal == null) {
-      // The holder may miss this answer and rely on an earlier, longer grant.
+      // The holder may miss this response and rely on an earlier, longer lease.
       boolean shortens = ask.leaseMs() > 0 && nowMs + ask.leaseMs() < heldUntilMs;
       boolean keepsLease = shortens || ask.leaseMs() == 0;
       Ballot next = given(ask, keepsLease ? ballot.leaseMs() : ask.leaseMs());
@@ -89,7 +90,7 @@ public final class Witness {
         ballot.witness(), ask.epoch(), ask.node(), leaseMs, newer ? ask.keep() : ballot.kept());
   }
 
-  /** The ballot as it is on disk. */
+  /** Returns the persisted ballot. */
   public Ballot ballot() {
     return ballot;
   }

@@ -1,2 +1,2 @@
-/** The nodes with a vote: members, as leaders and as followers, and the witness of two. */
+/** The voters: members, as leaders or followers, and the witness of a two-node cluster. */
 package io.rulemaker.engine.member.voter;

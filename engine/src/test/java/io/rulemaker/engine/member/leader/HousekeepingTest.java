@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 
-/** What a leader adds to a configuration. */
+/** Tests the entries that a leader adds to a configuration. */
 class HousekeepingTest {
 
   private static ZoneId decidedIn(Element cib) {
@@ -18,7 +18,7 @@ class HousekeepingTest {
   }
 
   @Test
-  void aDecisionIsMadeAgainByTheLocalTimeOfTheFirstLeader() {
+  void keepsTimeZoneOfFirstLeaderForDecisions() {
     TimeZone here = TimeZone.getDefault();
     Element cib = new Element("cib");
     try {
