@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Builds the environment of agents (L-24). It inherits nothing from this process, so that an agent
- * behaves the same however the service was started.
+ * Builds the environment variables for agent processes (L-24). Nothing is inherited from this
+ * process, so an agent behaves the same regardless of how the service was started.
  */
 final class AgentEnvironment {
   /** Prefix of the line on standard error that becomes the exit reason. */
@@ -16,7 +16,7 @@ final class AgentEnvironment {
 
   private AgentEnvironment() {}
 
-  /** Returns the environment of every child process. */
+  /** Returns the base environment shared by all child processes. */
   static Map<String, String> base(AgentSettings settings) {
     Map<String, String> environment = new TreeMap<>();
     environment.put("PATH", PATH);
@@ -53,7 +53,7 @@ final class AgentEnvironment {
   }
 
   private static void putMeta(Map<String, String> environment, String name, String value) {
-    // Shells cannot name a variable with a hyphen.
+    // Shell variable names cannot contain hyphens.
     put(environment, "OCF_RESKEY_CRM_meta_" + name.replace('-', '_'), value);
   }
 

@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Runs the agents of this machine: OCF, LSB, systemd, and {@code service}, which uses LSB if there
- * is a script, otherwise systemd. Operations run in parallel; {@link LocalExecutor} keeps their
- * order.
+ * Runs resource agents on the local machine: OCF, LSB, systemd, and {@code service}, which uses LSB
+ * if an init script exists and systemd otherwise. Operations run in parallel; {@link LocalExecutor}
+ * is responsible for sequencing them.
  */
 public final class AgentExecutor implements Executor {
   private final LsbExecutor lsb;
@@ -26,10 +26,10 @@ public final class AgentExecutor implements Executor {
   private final TraitsSource traits;
 
   /**
-   * Prepares the agents.
+   * Creates an executor for all supported agent classes.
    *
-   * @param processes runs the agents' processes
-   * @param timers for repeated questions to systemd
+   * @param processes runs the agent processes
+   * @param timers schedules the polling of systemd
    */
   public AgentExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
     this.lsb = new LsbExecutor(settings, processes);
@@ -63,7 +63,10 @@ public final class AgentExecutor implements Executor {
     executor.perform(request, whenDone);
   }
 
-  /** Runs an OCF agent, and fetches its meta-data meanwhile, which the result includes. */
+  /**
+   * Runs an OCF agent while fetching its metadata concurrently, and adds the agent's traits to the
+   * result.
+   */
   private void performOcf(
       OcfExecutor ocf, OperationRequest request, Consumer<OperationResult> whenDone) {
     if (request.is(Task.META_DATA)) {

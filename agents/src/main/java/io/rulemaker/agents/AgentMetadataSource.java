@@ -29,9 +29,9 @@ public final class AgentMetadataSource {
   }
 
   /**
-   * Makes a source that runs OCF agents; other classes have fixed meta-data.
+   * Creates a source that runs OCF agents to get their metadata; other classes have fixed metadata.
    *
-   * @param timeoutMs how long an agent may take, in ms
+   * @param timeoutMs the agent timeout in milliseconds
    */
   public static AgentMetadataSource ofScripts(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {
@@ -39,10 +39,11 @@ public final class AgentMetadataSource {
   }
 
   /**
-   * Returns the meta-data of an agent. Init scripts and systemd units have none; for them it lists
-   * what every such service can do.
+   * Returns the metadata of an agent. Init scripts and systemd units have none, so they get generic
+   * metadata with start, stop and monitor operations.
    *
-   * @return completes exceptionally with a {@link MetadataException} if the agent prints none
+   * @return a future that completes exceptionally with a {@link MetadataException} if the agent
+   *     provides no metadata
    */
   public CompletableFuture<AgentMetadata> of(AgentId agent) {
     CompletableFuture<AgentMetadata> answer = new CompletableFuture<>();

@@ -6,14 +6,15 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Where agents are on this machine, and what their environment contains.
+ * The locations of agents on this machine and the settings for their environment.
  *
- * @param ocfRoot of OCF agents, which are in {@code resource.d/PROVIDER/TYPE} below it
- * @param initDirectory of LSB scripts
- * @param systemctl the command for systemd units
- * @param environment added to the environment of every agent, such as {@code HA_SBIN_DIR}, by which
- *     agents find the tools that set promotion scores
- * @param featureSet given to OCF agents as {@code crm_feature_set} unless the operation says so
+ * @param ocfRoot the OCF root directory; agents are at {@code resource.d/PROVIDER/TYPE} below it
+ * @param initDirectory the directory of LSB init scripts
+ * @param systemctl the command that controls systemd units
+ * @param environment variables added to every agent's environment, such as {@code HA_SBIN_DIR},
+ *     which agents use to find the tools that set promotion scores
+ * @param featureSet passed to OCF agents as {@code crm_feature_set} unless the operation overrides
+ *     it
  */
 public record AgentSettings(
     Path ocfRoot,
@@ -26,15 +27,15 @@ public record AgentSettings(
     environment = Map.copyOf(environment);
   }
 
-  /** Returns the directories that every distribution uses. */
+  /** Returns the default settings, with the directories common to all distributions. */
   public static AgentSettings standard() {
     return new AgentSettings(
         Path.of("/usr/lib/ocf"), Path.of("/etc/init.d"), "systemctl", Map.of(), "3.19.0");
   }
 
   /**
-   * Returns the path of an agent's script, which may not exist; null for classes without scripts,
-   * and for names that lead out of the directory of agents.
+   * Returns the path of an agent's script, which may not exist. Returns null for classes without
+   * scripts and for names that could escape the agent directory.
    */
   public Path script(AgentId agent) {
     if (unsafe(agent.type())) {
@@ -61,12 +62,12 @@ public record AgentSettings(
     return Files.isExecutable(file) && !Files.isDirectory(file); // directories are executable, too
   }
 
-  /** Returns whether a name would lead out of a directory. */
+  /** Returns whether a name is unsafe as a path component because it could escape its directory. */
   static boolean unsafe(String name) {
     return name.isEmpty() || name.contains("/") || name.startsWith(".");
   }
 
-  /** Returns these settings with other additions to the environment. */
+  /** Returns a copy of these settings with the additional environment variables replaced. */
   public AgentSettings withEnvironment(Map<String, String> additions) {
     return new AgentSettings(ocfRoot, initDirectory, systemctl, additions, featureSet);
   }

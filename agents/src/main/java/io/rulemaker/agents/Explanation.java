@@ -6,20 +6,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the line on an agent's standard error that explains a failure. Agents print an exit reason,
- * but it is often general, and an error message before it says what is wrong.
+ * Extracts the explanation of a failure from an agent's standard error. The exit reason that agents
+ * print is often generic, while an earlier error message gives the actual cause.
  */
 final class Explanation {
-  /** The mark of errors in the output of {@code ocf_log}; the time stands before it. */
+  /** Matches the error level in {@code ocf_log} output, where it follows a timestamp. */
   private static final Pattern ERROR = Pattern.compile("\\b(?:ERROR|CRIT|crit|FATAL):\\s*(.+)");
 
   private Explanation() {}
 
   /**
-   * Returns all exit reasons, or else the last error: agents validate first and fail later.
+   * Returns all exit reasons or, failing that, the last error, because agents validate first and
+   * fail later. For a failed operation that printed both, they are combined.
    *
-   * @param failed whether the operation failed; otherwise only an exit reason counts
-   * @return one line; empty if the agent printed none
+   * @param failed whether the operation failed; if not, only exit reasons are considered
+   * @return a single line; empty if the agent printed no explanation
    */
   static String of(String errors, boolean failed) {
     String reason = "";

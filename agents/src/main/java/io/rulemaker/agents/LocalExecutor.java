@@ -24,19 +24,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the operations of a node (L-19): one at a time for each resource, recurring ones by timers,
- * and only those of the newest leader. Time and agents come in through ports, so the same class
- * runs real and simulated agents.
+ * Runs the operations of a node (L-19). Operations run one at a time per resource, recurring
+ * operations are driven by timers, and only actions from the newest leader are accepted. Timers and
+ * agents are injected, so the same class runs real and simulated agents.
  *
  * <p>Thread-safe. Agents are called and results are reported outside the lock.
  */
 public final class LocalExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(LocalExecutor.class);
 
-  /** How many orders of a leader are remembered to detect repeats: more than are ever under way. */
+  /**
+   * The number of a leader's actions retained for duplicate detection; larger than the number that
+   * can be in flight.
+   */
   private static final int REMEMBERED = 10_000;
 
-  /** The epoch of this executor's own operations: higher than any leader's. */
+  /**
+   * The epoch of operations that this executor initiates itself; higher than any leader's epoch.
+   */
   private static final long OWN = Long.MAX_VALUE;
 
   private final Executor agents;
@@ -60,21 +65,21 @@ public final class LocalExecutor {
   private String refusal;
 
   /**
-   * Makes an executor without a store.
+   * Creates an executor that does not persist which resources it started.
    *
-   * @param reports takes results; a recurring operation is reported when its result changes
+   * @param reports receives results; a recurring operation is reported when its result changes
    */
   public LocalExecutor(Executor agents, TaskTimer timers, Consumer<OperationFinished> reports) {
     this(agents, StartedStore.NONE, PerformOperation::request, timers, reports);
   }
 
   /**
-   * Makes an executor.
+   * Creates an executor.
    *
-   * @param store remembers over restarts of the service how resources were started
-   * @param call changes the request that an agent gets, such as {@link OrderMarks}; reports hold
-   *     the original
-   * @param reports takes results; a recurring operation is reported when its result changes
+   * @param store persists how resources were started across service restarts
+   * @param call transforms the request passed to the agent, for example {@link OrderMarks}; reports
+   *     contain the original request
+   * @param reports receives results; a recurring operation is reported when its result changes
    */
   public LocalExecutor(
       Executor agents,
@@ -90,19 +95,20 @@ public final class LocalExecutor {
   }
 
   /**
-   * Takes an order and reports its result, also if it is refused. An order that arrives a second
-   * time, because the bus or its sender repeated it, is ignored.
+   * Accepts an action and reports its result, even if the action is rejected. Duplicates, resent by
+   * the bus or by the sender, are ignored.
    */
   public void perform(PerformOperation order) {
     locked(() -> accept(order));
   }
 
   /**
-   * Probes the resources that an earlier run of the service started, and reports those that still
-   * run. The configuration may have changed or dropped them since, and then no leader would probe
-   * them.
+   * Probes the resources started by a previous run of the service and reports those that are still
+   * active. They may since have been changed in or removed from the configuration, in which case no
+   * leader would probe them.
    *
-   * @param instance of this node's service, for the keys of the reports
+   * @param instance the instance ID of this node's service, used in the transition keys of the
+   *     reports
    */
   public void lookForStarted(String instance) {
     locked(
@@ -116,21 +122,23 @@ public final class LocalExecutor {
   }
 
   /**
-   * Accepts a higher epoch. Orders of earlier leaders that have not begun are dropped: the new
-   * leader is told what is under way, and must be able to rely on it.
+   * Advances to a higher epoch. Actions from earlier leaders that have not started yet are dropped,
+   * because the new leader is sent the in-flight operations and must be able to rely on that list.
    */
   public void obey(long epoch) {
     locked(() -> newestEpoch = Math.max(newestEpoch, epoch));
   }
 
-  /** Returns whether this node runs nothing that another node could start. */
+  /** Returns whether this node has no active resource that another node could start. */
   public boolean isIdle() {
     boolean[] idle = new boolean[1];
     locked(() -> idle[0] = started.isIdle());
     return idle[0];
   }
 
-  /** Refuses all orders from now on, because the node leaves or may not act. */
+  /**
+   * Rejects all further actions, because the node is leaving the cluster or is not allowed to act.
+   */
   public void refuse(String why) {
     locked(() -> refusal = why);
   }
@@ -174,7 +182,7 @@ public final class LocalExecutor {
     return queues.computeIfAbsent(resource, id -> new ResourceQueue(this));
   }
 
-  /** Refuses an order if its leader was replaced; returns whether it did. */
+  /** Rejects an action if its leader has been superseded, and returns whether it was rejected. */
   boolean refusedAsStale(PerformOperation order) {
     boolean stale = order.epoch() < newestEpoch;
     if (stale) {
@@ -195,10 +203,10 @@ public final class LocalExecutor {
             ExitCode.ERROR, ExecutionStatus.INVALID, "the executor refused: " + why));
   }
 
-  /** Sends a report after the lock is released. */
+  /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation order, OperationResult result) {
     if (order.epoch() == OWN && StartedResources.isAbsent(result)) {
-      return; // the leader knows this result already
+      return; // the leader already assumes this result
     }
     TransitionKey key =
         order.epoch() == OWN && StartedResources.isActive(result)
@@ -209,11 +217,11 @@ public final class LocalExecutor {
   }
 
   /**
-   * Calls an agent after the lock is released. If the resource was started with another agent or
-   * other parameters, and not stopped since, the operation handles that first: a probe finds it,
-   * and a start stops it. An agent that cannot be called counts as failed.
+   * Calls an agent after the lock is released. If the resource was started with a different agent
+   * or different parameters and has not been stopped since, that instance is handled first: a probe
+   * checks for it, and a start stops it. If the agent cannot be called, the operation fails.
    *
-   * @param whenDone takes the order with the request as it was carried out, and the result
+   * @param whenDone receives the action, with the request as actually executed, and the result
    */
   void call(PerformOperation order, BiConsumer<PerformOperation, OperationResult> whenDone) {
     OperationRequest asked = order.request();
@@ -270,7 +278,7 @@ public final class LocalExecutor {
         });
   }
 
-  /** Runs a task later, with the lock held. */
+  /** Schedules a task to run after a delay while holding the lock. */
   TaskTimer.Timer after(long delayMs, Runnable task) {
     return timers.after(delayMs, () -> locked(task));
   }

@@ -6,14 +6,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells agents which order they carry out: {@code OCF_RESKEY_CRM_meta_epoch} is the leader's epoch,
- * and {@code OCF_RESKEY_CRM_meta_transition_key} names the action and its transition (L-14). No two
- * actions have both in common, so an agent can tell a repeated order from a new one.
+ * Identifies to an agent the action that it is executing: {@code OCF_RESKEY_CRM_meta_epoch} is the
+ * leader's epoch, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its
+ * transition (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a
+ * new action.
  */
 public final class OrderMarks {
   private OrderMarks() {}
 
-  /** Returns the request of an order with these two parameters. */
+  /** Returns the action's request with the epoch and transition key added as meta attributes. */
   public static OperationRequest marked(PerformOperation order) {
     OperationRequest request = order.request();
     Map<String, String> meta = new HashMap<>(request.meta());

@@ -7,11 +7,13 @@ import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import java.util.List;
 
-/** Turns the end of an agent's process into the result of an operation. */
+/** Converts the outcome of an agent process into an operation result. */
 final class Outcomes {
   private static final int MAX_REASON = 512;
 
-  /** Messages of the system for programs that can never be started; other causes may pass. */
+  /**
+   * System error messages that mean a program can never be started; other errors may be transient.
+   */
   private static final List<String> LASTING =
       List.of(
           "Argument list too long",
@@ -27,10 +29,10 @@ final class Outcomes {
   }
 
   /**
-   * Returns the result of an operation whose process ended.
+   * Returns the operation result for a process outcome.
    *
-   * @param exitCode its exit code in OCF terms; ignored if the process did not end in time
-   * @param reason the agent's explanation; empty if there is none
+   * @param exitCode the exit code mapped to an OCF code; ignored if the process timed out
+   * @param reason the agent's exit reason; empty if there is none
    */
   static OperationResult result(
       OperationRequest request, ProcessOutcome outcome, int exitCode, String reason) {
@@ -60,7 +62,7 @@ final class Outcomes {
     return OperationResult.failed(ExitCode.NOT_INSTALLED, ExecutionStatus.NOT_INSTALLED, reason);
   }
 
-  /** Returns the output of the agent, errors last. */
+  /** Returns the agent's standard output followed by its standard error. */
   private static String text(ProcessOutcome outcome) {
     if (outcome.errors().isEmpty() || outcome.output().isEmpty()) {
       return outcome.output() + outcome.errors();

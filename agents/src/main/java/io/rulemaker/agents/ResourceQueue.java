@@ -14,8 +14,8 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * The operations of one resource on this node, which run one at a time in the order of their
- * requests. Called with the lock of its {@link LocalExecutor} held.
+ * The operation queue of one resource on this node. Operations run one at a time in request order.
+ * Must be called with the lock of its {@link LocalExecutor} held.
  */
 final class ResourceQueue {
   /** Operations that do not change the resource. */
@@ -31,7 +31,7 @@ final class ResourceQueue {
     this.owner = owner;
   }
 
-  /** Adds an order. */
+  /** Queues an action, after its start delay if it has one. */
   void add(PerformOperation order) {
     OperationRequest request = order.request();
     Recurring series = null;
@@ -48,7 +48,7 @@ final class ResourceQueue {
     }
   }
 
-  /** Stops repeating an operation; the result of a run under way is ignored. */
+  /** Cancels a recurring operation; the result of a run in progress is ignored. */
   void cancel(String key) {
     Recurring series = recurring.remove(key);
     if (series != null) {
@@ -58,13 +58,13 @@ final class ResourceQueue {
       }
       if (series.last == null) {
         owner.report(
-            series.order, // the leader that ordered it still waits for a result
+            series.order, // the leader that dispatched it is still waiting for a result
             OperationResult.failed(ExitCode.UNKNOWN, ExecutionStatus.CANCELLED, ""));
       }
     }
   }
 
-  /** Stops repeating all recurring operations. */
+  /** Cancels all recurring operations. */
   void cancelRecurring() {
     List.copyOf(recurring.keySet()).forEach(this::cancel);
   }
@@ -84,7 +84,7 @@ final class ResourceQueue {
         if (entry.series != null) {
           recurring.remove(entry.order.request().key(), entry.series);
         }
-        continue; // the leader changed while the order waited
+        continue; // the leader changed while the action was queued
       }
       if (!HARMLESS.contains(entry.order.request().task())) {
         cancelRecurring(); // monitors would report the change of state as a failure
@@ -104,18 +104,21 @@ final class ResourceQueue {
     next();
   }
 
-  /** An order that waits for its turn; series is null for one-time operations. */
+  /** A queued action; {@code series} is null for one-time operations. */
   private record Entry(PerformOperation order, Recurring series) {
 
-    /** Returns whether this is a repetition, which goes on after a change of the leader. */
+    /**
+     * Returns whether this is a repeat run of a recurring operation, which continues across leader
+     * changes.
+     */
     boolean repeats() {
       return series != null && series.last != null;
     }
   }
 
   /**
-   * A recurring operation. It is reported once, and then when its result changes (L-20) or when it
-   * fails and the leader counts failures.
+   * A recurring operation. Its first result is reported. Later results are reported if they differ
+   * from the previous one (L-20), or if they are failures and the leader requested every failure.
    */
   private final class Recurring {
     private final PerformOperation order;

@@ -13,22 +13,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers the agent and parameters with which each resource was started on this node, until it is
- * stopped. The configuration may have changed or dropped the resource since. An agent that is asked
- * to stop with other parameters finds nothing to stop and reports success, and the address or file
- * system stays.
+ * Tracks the agent and parameters that each resource was started with on this node, until it is
+ * stopped. The resource may since have been changed in or removed from the configuration. A stop
+ * with different parameters would find nothing to stop and report success, leaving the IP address
+ * or file system active.
  *
- * <p>Called with the lock of its {@link LocalExecutor} held.
+ * <p>Must be called with the lock of its {@link LocalExecutor} held.
  */
 final class StartedResources {
-  /** Operations that use the parameters of the start, whatever the configuration says now. */
+  /** Operations that use the parameters of the start, regardless of the current configuration. */
   private static final Set<Task> OF_WHAT_RUNS =
       Set.of(Task.STOP, Task.DEMOTE, Task.NOTIFY, Task.MIGRATE_TO);
 
   /** Parameters of an operation, not of the resource. */
   private static final Set<String> OF_OPERATION = Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
 
-  /** Meta-attributes by which agents tell whether they run an instance of a clone. */
+  /** Meta attributes that agents use to detect that they are running a clone instance. */
   private static final Set<String> OF_CLONE =
       Set.of(
           "clone",
@@ -51,26 +51,32 @@ final class StartedResources {
   private final StartedStore store;
   private final Map<String, OperationRequest> started = new LinkedHashMap<>();
 
-  /** Resources that are being started and were not known to run before. */
+  /** Resources that are being started and were not previously known to be active. */
   private final Set<String> fresh = new HashSet<>();
 
-  /** Begins with the resources that an earlier run of the service left running. */
+  /** Loads the resources that a previous run of the service left running. */
   StartedResources(StartedStore store) {
     this.store = store;
     store.load().forEach(each -> started.put(each.resource(), each));
   }
 
-  /** Returns how each resource was started that was not stopped since. */
+  /** Returns the start request of every resource that has not been stopped since. */
   List<OperationRequest> all() {
     return List.copyOf(started.values());
   }
 
-  /** Returns whether nothing runs here except fence devices, which run on no node. */
+  /**
+   * Returns whether no resource is active on this node except fence devices, which do not really
+   * run on any node.
+   */
   boolean isIdle() {
     return started.values().stream().allMatch(each -> each.agent().standard().equals("stonith"));
   }
 
-  /** Returns whether a resource was started with other parameters than the operation has. */
+  /**
+   * Returns whether the resource was started with an agent or parameters that differ from the
+   * request's.
+   */
   boolean otherwise(OperationRequest asked) {
     OperationRequest known = started.get(asked.resource());
     return known != null && !(known.agent().equals(asked.agent()) && own(known).equals(own(asked)));
@@ -82,12 +88,17 @@ final class StartedResources {
     return parameters;
   }
 
-  /** Returns the operation to run; one that ends a resource gets the parameters of its start. */
+  /**
+   * Returns the request to execute; operations that act on the running instance get the parameters
+   * of its start.
+   */
   OperationRequest toPerform(OperationRequest asked) {
     return OF_WHAT_RUNS.contains(asked.type()) ? asStarted(asked) : asked;
   }
 
-  /** Returns an operation with the agent and parameters with which the resource was started. */
+  /**
+   * Returns a copy of the request with the agent and parameters that the resource was started with.
+   */
   OperationRequest asStarted(OperationRequest asked) {
     OperationRequest known = started.get(asked.resource());
     if (known == null) {
@@ -108,7 +119,9 @@ final class StartedResources {
     return asked.with(known.agent(), parameters, meta);
   }
 
-  /** Notes that an agent is about to be called: even a start that fails may have an effect. */
+  /**
+   * Records a start before the agent is called, because even a failed start may have side effects.
+   */
   void begins(OperationRequest request) {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       if (!started.containsKey(request.resource())) {
@@ -119,8 +132,9 @@ final class StartedResources {
   }
 
   /**
-   * Returns the result to report. If the agent is missing and never started the resource, a stop
-   * succeeds: a failed stop would have this node fenced, and then the next one, for nothing.
+   * Returns the result to report. If the agent is not installed and never started the resource, a
+   * stop or demote is reported as successful: a failed stop would needlessly get this node fenced,
+   * and then the next one.
    */
   OperationResult judged(OperationRequest request, OperationResult result) {
     boolean ends = request.is(Task.STOP) || request.is(Task.DEMOTE);
@@ -133,7 +147,7 @@ final class StartedResources {
     return result.status() == ExecutionStatus.NOT_INSTALLED;
   }
 
-  /** Notes the result of an agent. */
+  /** Updates the record of started resources with an operation's result. */
   void ended(OperationRequest request, OperationResult result) {
     boolean done = result.status() == ExecutionStatus.DONE;
     boolean ok = done && result.exitCode() == ExitCode.OK;
@@ -157,19 +171,21 @@ final class StartedResources {
         if (request.probes() && result.exitCode() == ExitCode.NOT_RUNNING) {
           forget(request.resource());
         } else if (isActive(result) && !started.containsKey(request.resource())) {
-          keep(request); // the resource was not started here, but runs with these parameters
+          keep(request); // not started by this executor, but active with these parameters
         }
       }
       default -> {}
     }
   }
 
-  /** Returns whether a probe found the resource, healthy or not. */
+  /** Returns whether a probe found the resource active, whether healthy or not. */
   static boolean isActive(OperationResult result) {
     return result.status() == ExecutionStatus.DONE && ACTIVE.contains(result.exitCode());
   }
 
-  /** Returns whether a probe found that the resource does not run, or has no agent here. */
+  /**
+   * Returns whether a probe found that the resource is not running or its agent is not installed.
+   */
   static boolean isAbsent(OperationResult result) {
     return result.exitCode() == ExitCode.NOT_RUNNING || result.exitCode() == ExitCode.NOT_INSTALLED;
   }

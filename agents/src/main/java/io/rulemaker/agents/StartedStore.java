@@ -4,12 +4,12 @@ import io.rulemaker.engine.port.OperationRequest;
 import java.util.List;
 
 /**
- * Stores how resources were started on this node, over restarts of the service. After a reboot it
- * is empty, because nothing runs then. It is called while operations wait, so it must not wait for
- * a disk, and logs its own errors.
+ * Persists how resources were started on this node across service restarts. The store is empty
+ * after a reboot, because no resource is running then. Operations wait for its methods, so an
+ * implementation must not block on disk I/O, and it must log its own errors.
  */
 public interface StartedStore {
-  /** Stores nothing. */
+  /** A store that persists nothing. */
   StartedStore NONE =
       new StartedStore() {
         @Override
@@ -27,7 +27,7 @@ public interface StartedStore {
   /** Returns all stored requests. */
   List<OperationRequest> load();
 
-  /** Stores how a resource was started, and replaces what was stored for it. */
+  /** Stores the start request of a resource, replacing any previous entry. */
   void keep(OperationRequest started);
 
   /** Removes a resource that was stopped. */

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs systemd units (L-23) through {@code systemctl}, which waits for the job of a start or stop
- * to end. The state of a unit that is activating or reloading is queried until it is final.
+ * Controls systemd units (L-23) through {@code systemctl}, which waits for a start or stop job to
+ * complete. A unit that is activating or reloading is polled until it reaches a final state.
  */
 final class SystemdExecutor implements Executor {
   private static final long POLL_MS = 500;
@@ -55,7 +55,10 @@ final class SystemdExecutor implements Executor {
         outcome -> whenDone.accept(ofChange(request, outcome)));
   }
 
-  /** Without systemd, as in most containers, no unit runs and none can be started. */
+  /**
+   * Returns whether systemd is not running, as in most containers. In that case no unit is active
+   * and none can be started.
+   */
   private static boolean isWithoutSystemd(ProcessOutcome outcome) {
     return outcome.errors().contains("has not been booted with systemd");
   }
@@ -63,7 +66,8 @@ final class SystemdExecutor implements Executor {
   private static OperationResult ofChange(OperationRequest request, ProcessOutcome outcome) {
     boolean missing = outcome.exitCode() == NO_SUCH_UNIT || isWithoutSystemd(outcome);
     if (missing && request.is(Task.STOP)) {
-      return Outcomes.result(request, outcome, ExitCode.OK, ""); // an unknown unit is stopped
+      return Outcomes.result(
+          request, outcome, ExitCode.OK, ""); // an unknown unit counts as stopped
     }
     int exitCode =
         missing ? ExitCode.NOT_INSTALLED : outcome.exitCode() == 0 ? ExitCode.OK : ExitCode.ERROR;

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads which parameters an agent declares, once for each agent (L-25). An agent without usable
- * meta-data is asked again next time, since it may be installed by then.
+ * Reads and caches the parameters that each agent declares (L-25). An agent without usable metadata
+ * is queried again on the next call, because it may have been installed in the meantime.
  */
 final class TraitsSource {
   private final AgentMetadataSource metadata;
@@ -21,7 +21,10 @@ final class TraitsSource {
     this.metadata = metadata;
   }
 
-  /** Returns the traits of an agent; completes with null if it prints no usable meta-data. */
+  /**
+   * Returns the traits of an agent; the future completes with null if the agent provides no usable
+   * metadata.
+   */
   CompletableFuture<AgentTraits> of(AgentId agent) {
     CompletableFuture<AgentTraits> cached = known.get(agent);
     if (cached != null) {

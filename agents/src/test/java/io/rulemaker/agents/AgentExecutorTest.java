@@ -14,14 +14,17 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What agents get, how their results are read, and how they are killed. */
+/**
+ * Tests the environment passed to agents, the interpretation of their results, and how they are
+ * killed.
+ */
 class AgentExecutorTest {
   private static final String ENV = "ocf:test:Env";
 
   @TempDir Path directory;
 
   @Test
-  void killsAHangingAgentWithAllItsHelpers() {
+  void killsHungAgentAndItsChildProcesses() {
     Path pids = directory.resolve("pids");
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result =
@@ -42,7 +45,7 @@ class AgentExecutorTest {
   private static boolean alive(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-      // a container may have no process that reaps it
+      // A zombie counts as dead, because a container may have no process that reaps it.
       return stat.charAt(stat.lastIndexOf(')') + 2) != 'Z';
     } catch (IOException e) {
       return false;
@@ -50,7 +53,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void doesNotWaitForADaemonThatKeepsTheOutputOpen() {
+  void doesNotWaitForDaemonThatKeepsOutputOpen() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "start", Map.of(), Map.of(), 5_000);
       assertEquals(ExecutionStatus.DONE, result.status());
@@ -59,7 +62,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void tellsTheAgentEverythingOfTheStandard() {
+  void passesStandardOcfEnvironmentToAgent() {
     Map<String, String> parameters =
         Map.of("ip", "192.168.1.26", "odd=name", "x", "OCF_CHECK_LEVEL", "10");
     Map<String, String> meta =
@@ -89,7 +92,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void allExitReasonsAreTold() {
+  void reportsAllExitReasons() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "stop", Map.of());
       assertEquals(1, result.exitCode());
@@ -98,7 +101,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void aCodeThatOcfDoesNotKnowIsAnError() {
+  void treatsNonOcfExitCodeAsError() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "promote", Map.of());
       assertEquals(1, result.exitCode());
@@ -108,7 +111,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void outputIsBounded() {
+  void truncatesLongOutput() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "demote", Map.of());
       assertEquals(0, result.exitCode());
@@ -118,7 +121,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void initScriptsSpeakLsb() throws IOException {
+  void mapsLsbExitCodesToOcfCodes() throws IOException {
     Path rc = directory.resolve("rc");
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("DEMO_RC", rc.toString()))) {
       assertEquals(7, agents.run("lsb:demo", "monitor", Map.of()).exitCode());
@@ -138,7 +141,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void unitsAreAskedThroughSystemctl() throws IOException {
+  void controlsUnitsThroughSystemctl() throws IOException {
     Path unit = Files.writeString(directory.resolve("nginx.service"), "inactive");
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", directory.toString()))) {
       assertEquals(7, agents.run("systemd:nginx", "monitor", Map.of()).exitCode());
@@ -157,9 +160,9 @@ class AgentExecutorTest {
     }
   }
 
-  /** Most containers have no systemd: a stop that failed there would block the resource. */
+  /** Most containers have no systemd, and a failed stop there would block the resource. */
   @Test
-  void withoutSystemdNoUnitRuns() {
+  void reportsNotInstalledButAllowsStopWithoutSystemd() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", "none"))) {
       OperationResult probe = agents.run("systemd:nginx", "monitor", Map.of());
       assertEquals(5, probe.exitCode());
@@ -170,7 +173,7 @@ class AgentExecutorTest {
   }
 
   @Test
-  void whatCannotBeRunIsNotInstalled() {
+  void reportsUnlaunchableAgentAsNotInstalled() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       Map<String, String> tooLong = Map.of("options", "x".repeat(200_000));
       OperationResult result = agents.run(ENV, "start", tooLong, Map.of(), 5_000);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Runs operations of installed agents, or of the test's own, and waits for their results. */
+/** Runs operations of installed agents or test agents and waits for their results. */
 final class AgentFixture implements AutoCloseable {
   private final ProcessRunner processes = new ProcessRunner(300, 3);
   private final AgentExecutor executor;
@@ -33,7 +33,10 @@ final class AgentFixture implements AutoCloseable {
     executor = new AgentExecutor(settings, processes, timers);
   }
 
-  /** The agents of this machine. */
+  /**
+   * Returns a fixture for the agents installed on this machine; skips the test if the given agent
+   * is missing.
+   */
   static AgentFixture installed(String agent) {
     AgentId id = AgentId.parse(agent);
     Path script = Path.of("/usr/lib/ocf/resource.d", id.provider(), id.type());
@@ -46,14 +49,14 @@ final class AgentFixture implements AutoCloseable {
     return new AgentFixture(AgentSettings.standard());
   }
 
-  /** The agents in the test's resources. */
+  /** Returns a fixture for the agents in the test resources. */
   static AgentFixture ofTest(Map<String, String> environment) {
     Path here = resources();
     for (String script :
         new String[] {
           "ocf/resource.d/test/Hang", "ocf/resource.d/test/Env", "init.d/demo", "bin/systemctl"
         }) {
-      here.resolve(script).toFile().setExecutable(true); // copying may drop the mode
+      here.resolve(script).toFile().setExecutable(true); // copying may drop the executable bit
     }
     return new AgentFixture(
         new AgentSettings(
@@ -94,7 +97,7 @@ final class AgentFixture implements AutoCloseable {
     return answer.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
-  /** The environment that an agent printed. */
+  /** Parses the environment variables that an agent printed. */
   static Map<String, String> environment(OperationResult result) {
     Map<String, String> environment = new HashMap<>();
     result

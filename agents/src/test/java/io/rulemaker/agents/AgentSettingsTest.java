@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which agents are installed. */
+/** Tests the detection of installed agents. */
 class AgentSettingsTest {
   @TempDir Path folder;
   private Path scripts;
@@ -34,13 +34,13 @@ class AgentSettingsTest {
   }
 
   @Test
-  void anAgentIsAScriptThatCanBeRun() throws Exception {
+  void findsExecutableScript() throws Exception {
     file("web", "rwxr-xr-x");
     assertTrue(has("web"));
   }
 
   @Test
-  void whatCannotBeRunIsNone() throws Exception {
+  void ignoresNonExecutableFileDirectoryAndMissingFile() throws Exception {
     file("notes", "rw-r--r--");
     Files.createDirectory(scripts.resolve("lib"));
     assertFalse(has("notes"));
@@ -49,13 +49,13 @@ class AgentSettingsTest {
   }
 
   @Test
-  void nothingOutsideOfItsDirectoryIsAnAgent() throws Exception {
+  void rejectsPathOutsideAgentDirectory() throws Exception {
     file("web", "rwxr-xr-x");
     assertFalse(has("../test/web"));
   }
 
   @Test
-  void aUnitOfSystemdIsNoScript() {
+  void findsNoScriptForSystemdUnit() {
     assertFalse(settings.has(new AgentId("systemd", null, "ssh")));
   }
 }

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/** Output of real agents, and the line that an operator needs. */
+/** Tests extracting the explanation of a failure from the output of real agents. */
 class ExplanationTest {
 
   @Test
-  void theErrorBeforeAGeneralReasonIsToldToo() {
+  void appendsErrorToGenericExitReason() {
     assertEquals(
         "[findif] failed: Invalid interface name [em1]: Device \"em1\" does not exist.",
         Explanation.of(
@@ -20,7 +20,7 @@ class ExplanationTest {
   }
 
   @Test
-  void aReasonThatRepeatsTheErrorIsToldOnce() {
+  void deduplicatesExitReasonThatRepeatsError() {
     assertEquals(
         "Setup problem: couldn't find command: modprobe",
         Explanation.of(
@@ -32,7 +32,7 @@ class ExplanationTest {
   }
 
   @Test
-  void theCauseIsToldBeforeWhatCameOfIt() {
+  void listsCauseBeforeConsequence() {
     assertEquals(
         "apache2.conf not found!; environment is invalid",
         Explanation.of(
@@ -45,7 +45,7 @@ class ExplanationTest {
   }
 
   @Test
-  void withoutAReasonTheErrorCountsAndNeverTheUsage() {
+  void fallsBackToErrorLineAndIgnoresUsage() {
     String usage = "usage: IPaddr2 {start|stop|status}\n\nExpects to have a valid IP\n";
     assertEquals(
         "Cannot use default route w/o netmask [10.0.0.1]",
@@ -56,7 +56,7 @@ class ExplanationTest {
   }
 
   @Test
-  void whatWentWellNeedsNoExplanation() {
+  void usesOnlyExitReasonOnSuccess() {
     assertEquals("", Explanation.of("Dec 18 06:17:48 INFO: Adding inet address\n", false));
     assertEquals("slow", Explanation.of("ocf-exit-reason:slow\n", false));
   }

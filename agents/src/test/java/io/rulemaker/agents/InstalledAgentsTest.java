@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The agents that distributions ship. */
+/** Tests the agents that Linux distributions ship. */
 class InstalledAgentsTest {
   @TempDir Path directory;
 
@@ -35,7 +35,7 @@ class InstalledAgentsTest {
   }
 
   @Test
-  void resultsSayWhatTheAgentCanReload() {
+  void reportsParametersThatRequireRestart() {
     String agent = "ocf:pacemaker:Dummy";
     Map<String, String> parameters = Map.of("state", directory.resolve("state").toString());
     try (AgentFixture agents = AgentFixture.installed(agent)) {
@@ -80,7 +80,7 @@ class InstalledAgentsTest {
   }
 
   @Test
-  void saysWhyAConfigurationIsRefused() {
+  void reportsExitReasonForInvalidConfiguration() {
     try (AgentFixture agents = AgentFixture.installed("ocf:heartbeat:IPaddr2")) {
       var result = agents.run("ocf:heartbeat:IPaddr2", "validate-all", Map.of());
       assertEquals(ExecutionStatus.DONE, result.status());
@@ -90,7 +90,7 @@ class InstalledAgentsTest {
   }
 
   @Test
-  void missingAgentIsNotInstalled() {
+  void reportsMissingAgentAsNotInstalled() {
     try (AgentFixture agents = AgentFixture.installed("ocf:heartbeat:Dummy")) {
       var result = agents.run("ocf:heartbeat:NoSuchThing", "start", Map.of());
       assertEquals(5, result.exitCode());

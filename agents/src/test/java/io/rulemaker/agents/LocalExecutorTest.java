@@ -18,7 +18,7 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** The executor of a node with simulated agents and a simulated clock. */
+/** Tests the local executor with simulated agents and a simulated clock. */
 class LocalExecutorTest {
   private static final AgentId DUMMY = AgentId.parse("ocf:heartbeat:Dummy");
 
@@ -70,7 +70,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void anOrderIsCarriedOutOnceHoweverOftenItComes() {
+  void executesDuplicateActionOnlyOnce() {
     OperationRequest request =
         new OperationRequest("web", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 0);
     TransitionKey key = new TransitionKey(1, 1, 0, "test");
@@ -88,7 +88,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void agentsAreToldForWhomTheyActAndLeadersAreNotToldBack() {
+  void passesEpochAndTransitionKeyToAgentButOmitsThemFromReport() {
     List<OperationRequest> seen = new ArrayList<>();
     LocalExecutor marking =
         new LocalExecutor(
@@ -110,7 +110,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void anAgentThatCannotBeCalledIsAFailedOperation() {
+  void failsOperationWhenAgentCallThrows() {
     LocalExecutor failing =
         new LocalExecutor(
             (request, whenDone) -> {
@@ -133,7 +133,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void oneOperationAtATimeForAResource() {
+  void runsOneOperationAtATimePerResource() {
     order("web", "stop", 0, Map.of());
     order("web", "start", 0, Map.of());
     order("db", "start", 0, Map.of());
@@ -144,7 +144,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aRecurringOperationIsReportedOnceAndThenWhenItChanges() {
+  void reportsRecurringOperationInitiallyAndOnChange() {
     order("web", "monitor", 10_000, Map.of());
     answer(0);
     advance(10_000);
@@ -160,7 +160,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void everyFailureIsReportedToWhoCountsThem() {
+  void reportsEveryFailureWhenRequested() {
     order("web", "monitor", 10_000, Map.of(OperationRequest.REPORT_FAILURES, "true"));
     answer(0);
     for (int exitCode : new int[] {0, 7, 7, 0, 0}) {
@@ -172,7 +172,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aStopCancelsTheMonitorsOfItsResourceOnly() {
+  void stopCancelsOnlyMonitorsOfSameResource() {
     order("web", "monitor", 10_000, Map.of());
     answer(0);
     order("db", "monitor", 10_000, Map.of());
@@ -185,7 +185,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aProbeCancelsNothing() {
+  void probeDoesNotCancelRecurringMonitor() {
     order("web", "monitor", 10_000, Map.of());
     answer(0);
     order("web", "monitor", 0, Map.of());
@@ -196,7 +196,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void cancelStopsASeriesAndTellsWhoWaits() {
+  void cancelStopsRecurringOperationAndReportsCancellation() {
     order("web", "monitor", 10_000, Map.of());
     order("web", "cancel", 10_000, Map.of("operation", "monitor"));
     assertEquals(ExecutionStatus.CANCELLED, reports.get(0).result().status());
@@ -207,16 +207,18 @@ class LocalExecutorTest {
     assertEquals(2, reports.size());
   }
 
-  /** The leader waits for a result of each order, so each recurring operation reports one. */
+  /**
+   * The leader waits for the result of every action, so every recurring operation must report one.
+   */
   @Test
-  void everySeriesThatEndsBeforeItsFirstResultIsAnswered() {
+  void reportsRecurringOperationCancelledBeforeFirstResult() {
     order("web", "start", 0, Map.of());
     order("web", "monitor", 10_000, Map.of());
-    order("web", "monitor", 10_000, Map.of()); // replaces the one that waits
+    order("web", "monitor", 10_000, Map.of()); // replaces the queued monitor
     order("web", "monitor", 20_000, Map.of());
     order("web", "stop", 0, Map.of());
     answer(0);
-    answer(0); // of the monitor that waited before the stop
+    answer(0); // completes the monitor queued before the stop
     answer(0);
     answer(0);
     assertEquals(
@@ -252,7 +254,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aSecondRequestReplacesTheFirst() {
+  void secondRecurringRequestReplacesFirst() {
     order("web", "monitor", 10_000, Map.of());
     answer(0);
     order("web", "monitor", 10_000, Map.of());
@@ -264,7 +266,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aDeposedLeaderIsRefused() {
+  void rejectsActionFromDeposedLeader() {
     order(2, "web", "start", 0, Map.of());
     order(1, "db", "start", 0, Map.of());
     assertEquals(List.of("web_start_0"), called);
@@ -273,7 +275,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aLeavingNodeRefuses() {
+  void rejectsActionsWhileNodeIsLeaving() {
     executor.refuse("the node is leaving");
     order("web", "start", 0, Map.of());
     assertEquals(List.of(), called);
@@ -281,7 +283,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void whatWaitedWhileTheLeaderChangedIsRefused() {
+  void rejectsQueuedActionsAfterLeaderChange() {
     order("web", "stop", 0, Map.of());
     order("web", "start", 0, Map.of());
     order("web", "monitor", 10_000, Map.of());
@@ -296,7 +298,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void aSeriesOutlivesTheLeaderWhoAskedForIt() {
+  void continuesRecurringOperationAfterLeaderChange() {
     order("web", "monitor", 10_000, Map.of());
     answer(0);
     executor.obey(2);

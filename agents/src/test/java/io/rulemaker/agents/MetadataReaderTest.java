@@ -37,7 +37,7 @@ class MetadataReaderTest {
       """;
 
   @Test
-  void readsWhatAnAgentSays() throws MetadataException {
+  void parsesAgentMetadata() throws MetadataException {
     AgentMetadata db = MetadataReader.read("db", TEXT);
     assertEquals("db", db.name());
     assertEquals("2.1", db.version());
@@ -61,7 +61,7 @@ class MetadataReaderTest {
   }
 
   @Test
-  void refusesWhatIsNone() {
+  void rejectsMissingOrMalformedMetadata() {
     assertTrue(message("Usage: db {start|stop}").contains("printed no meta-data"));
     assertTrue(
         message("<resource-agent name=\"x\">\n<broken></resource-agent>")

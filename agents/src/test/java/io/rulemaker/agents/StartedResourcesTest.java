@@ -19,9 +19,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * A resource is stopped with the parameters of its start, whatever the configuration says by then.
- * The agent of this test sets up addresses. Like real ones, it reports success when it is asked to
- * stop an address that is not there.
+ * Verifies that a resource is stopped with the parameters it was started with, regardless of later
+ * configuration changes. The test agent manages IP addresses. Like real agents, it reports success
+ * when stopping an address that is not up.
  */
 class StartedResourcesTest {
   private static final AgentId ADDRESS = AgentId.parse("ocf:heartbeat:IPaddr2");
@@ -53,7 +53,7 @@ class StartedResourcesTest {
   private LocalExecutor executor = service();
   private int actions;
 
-  /** Starts the service anew, with the same store. */
+  /** Simulates a service restart by creating an executor with the same store. */
   private LocalExecutor service() {
     Executor agent = (request, whenDone) -> whenDone.accept(OperationResult.done(act(request)));
     return new LocalExecutor(
@@ -92,7 +92,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aChangedParameterLeavesNothingBehind() {
+  void stopsWithOriginalParametersAfterChange() {
     order("start", ADDRESS, ip(1));
     order("stop", ADDRESS, ip(2));
     assertEquals(Set.of(), up);
@@ -101,7 +101,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aDeletedResourceIsStoppedAlthoughNobodyKnowsItsParameters() {
+  void stopsDeletedResourceWithStoredParameters() {
     order("start", ADDRESS, ip(1));
     order("stop", ADDRESS, Map.of());
     assertEquals(Set.of(), up);
@@ -109,14 +109,14 @@ class StartedResourcesTest {
   }
 
   @Test
-  void anotherAgentDoesNotStopWhatItDidNotStart() {
+  void stopsWithOriginalAgentAfterAgentChange() {
     order("start", ADDRESS, ip(1));
     order("stop", OTHER, ip(1));
     assertEquals(Set.of(), up);
   }
 
   @Test
-  void aRestartOfTheServiceForgetsNothing() {
+  void retainsStartParametersAcrossServiceRestart() {
     order("start", ADDRESS, ip(1));
     executor = service();
     order("stop", ADDRESS, ip(2));
@@ -124,7 +124,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aFailedStopIsTriedAgainForTheSame() {
+  void retriesFailedStopWithOriginalParameters() {
     order("start", ADDRESS, ip(1));
     failing.put("stop", ExitCode.ERROR);
     order("stop", ADDRESS, ip(2));
@@ -134,7 +134,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aFailedStartMayHaveDoneItsWork() {
+  void recordsParametersOfFailedStart() {
     failing.put("start", ExitCode.ERROR);
     order("start", ADDRESS, ip(1));
     failing.clear();
@@ -144,7 +144,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aProbeFindsWhatWasStartedOtherwiseAndSaysHow() {
+  void probeFindsAndReportsInstanceStartedWithOtherParameters() {
     order("start", ADDRESS, ip(1));
     OperationFinished found = order("monitor", OTHER, ip(2));
     assertEquals(ExitCode.OK, found.result().exitCode());
@@ -153,7 +153,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aProbeLooksForWhatIsConfiguredWhenNothingElseRuns() {
+  void probeUsesConfiguredParametersIfOldInstanceIsGone() {
     order("start", ADDRESS, ip(1));
     up.clear();
     up.add("IPaddr2 10.0.0.2"); // set up by the administrator
@@ -163,7 +163,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void whatAProbeFoundIsStoppedAsItWasFound() {
+  void stopsProbedResourceWithProbeParameters() {
     up.add("IPaddr2 10.0.0.1");
     order("monitor", ADDRESS, ip(1));
     order("stop", ADDRESS, ip(2));
@@ -171,7 +171,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void nothingStartsBesideWhatWasStartedOtherwise() {
+  void stopsOldInstanceBeforeStartingWithNewParameters() {
     order("start", ADDRESS, ip(1));
     order("start", ADDRESS, ip(2)); // the leader did not know of the other address
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
@@ -182,14 +182,14 @@ class StartedResourcesTest {
   }
 
   @Test
-  void aReloadCountsAsAStart() {
+  void reloadUpdatesStoredParameters() {
     order("start", ADDRESS, ip(1));
     order("reload-agent", ADDRESS, ip(2));
     assertEquals(ip(2), kept.get("vip").parameters());
   }
 
   @Test
-  void aNewRunOfTheServiceReportsWhatStillRuns() {
+  void reportsStillActiveResourcesAfterServiceRestart() {
     order("start", ADDRESS, ip(1));
     reports.clear();
     executor = service();
@@ -206,7 +206,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void whatCouldNeverBeStartedNeedsNoStop() {
+  void stopWithMissingAgentSucceedsOnlyIfNeverStarted() {
     Executor absent =
         (request, whenDone) -> whenDone.accept(Outcomes.notInstalled("it cannot be run"));
     executor =
@@ -214,7 +214,9 @@ class StartedResourcesTest {
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
     assertEquals(ExitCode.NOT_INSTALLED, order("start", ADDRESS, ip(1)).result().exitCode());
     assertEquals(ExitCode.OK, order("stop", ADDRESS, ip(1)).result().exitCode());
-    kept.put("vip", order("start", ADDRESS, ip(1)).request()); // by an earlier run of the service
+    kept.put(
+        "vip",
+        order("start", ADDRESS, ip(1)).request()); // started by a previous run of the service
     executor =
         new LocalExecutor(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);

@@ -7,7 +7,7 @@ import io.rulemaker.agents.process.ProcessSpec;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** The operating system on which fence agents run: the real one, or that of the simulator. */
+/** The operating system on which fence agents run: either the real one or a simulated one. */
 public interface AgentHost {
   /** Returns whether a path names an executable file. */
   boolean isProgram(Path path);

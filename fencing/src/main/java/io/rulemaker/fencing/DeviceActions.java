@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Runs actions of fence devices: calls the agent with the parameters for device and target, and
- * retries within the time limit (L-30).
+ * Runs fence device actions: calls the agent with the parameters for the device and target, and
+ * retries within the timeout (L-30).
  */
 public final class DeviceActions {
-  /** Exit code of an agent for {@code status} if the target is off. */
+  /** The exit code of {@code status} when the target is off. */
   private static final int STATUS_OFF = 2;
 
   private static final List<String> PLUG = List.of("plug", "port");
@@ -31,6 +31,8 @@ public final class DeviceActions {
   }
 
   /**
+   * Creates an instance that enforces a precondition.
+   *
    * @param precondition checked before each action on a target, except {@code on}
    */
   public DeviceActions(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
@@ -39,7 +41,7 @@ public final class DeviceActions {
     this.clock = clock;
   }
 
-  /** The state of a target. */
+  /** The power state of a target. */
   public enum Power {
     ON,
     OFF,
@@ -50,17 +52,17 @@ public final class DeviceActions {
    * The outcome of an action.
    *
    * @param succeeded whether the agent reported success
-   * @param reason why the action failed, one line; empty if it succeeded
-   * @param output what the agent printed on standard output
-   * @param exitCode of the agent's last run
+   * @param reason a one-line failure reason; empty on success
+   * @param output the agent's standard output
+   * @param exitCode the exit code of the agent's last run
    */
   public record Result(boolean succeeded, String reason, String output, int exitCode) {}
 
   /**
    * Runs {@code off}, {@code on}, {@code reboot}, {@code monitor}, {@code status} or {@code list}.
    *
-   * @param target name of the node; null for actions on the device itself
-   * @param timeoutMs time limit in ms, unless the device has one of its own
+   * @param target the node name; null for actions on the device itself
+   * @param timeoutMs the timeout in ms, unless the device configures its own
    */
   public CompletableFuture<Result> perform(
       FenceDevice device, String action, String target, long timeoutMs) {
@@ -94,7 +96,7 @@ public final class DeviceActions {
         .thenCompose(parameters -> inTurn(device, action, parameters, timeoutMs));
   }
 
-  /** Waits for a free slot of the device; the time limit begins after that. */
+  /** Runs the action once the device has a free slot. The timeout starts only then. */
   private CompletableFuture<Result> inTurn(
       FenceDevice device, String action, Map<String, String> parameters, long timeoutMs) {
     return slots.run(
@@ -105,31 +107,34 @@ public final class DeviceActions {
         });
   }
 
-  /** Returns whether a target is on. */
+  /** Queries the power state of a target. */
   public CompletableFuture<Power> status(FenceDevice device, String target, long timeoutMs) {
     return perform(device, "status", target, timeoutMs).thenApply(DeviceActions::power);
   }
 
-  /** Returns the power state in the result of {@code status}. */
+  /** Converts the result of {@code status} to a power state. */
   static Power power(Result status) {
     return status.succeeded()
         ? Power.ON
         : status.exitCode() == STATUS_OFF ? Power.OFF : Power.UNKNOWN;
   }
 
-  /** Returns whether a device's agent offers an action; true if its meta-data does not tell. */
+  /** Returns whether a device's agent supports an action; true if its metadata is unavailable. */
   public CompletableFuture<Boolean> offers(FenceDevice device, String action) {
     return agents
         .metadata(device.agent())
         .handle((metadata, problem) -> problem != null || metadata.offers(action));
   }
 
-  /** Returns whether the agent requires an action to run on the node that it acts on. */
+  /** Returns whether the agent requires an action to run on the target node itself. */
   CompletableFuture<Boolean> runsOnTarget(FenceDevice device, String action) {
     return declares(device, device.actionName(action), AgentMetadata.Operation::onTarget);
   }
 
-  /** Returns whether a device unfences nodes that join, by its configuration or by its agent. */
+  /**
+   * Returns whether a device unfences joining nodes, according to its configuration or its agent's
+   * metadata.
+   */
   CompletableFuture<Boolean> unfences(FenceDevice device) {
     return device.providesUnfencing()
         ? CompletableFuture.completedFuture(true)
@@ -156,13 +161,16 @@ public final class DeviceActions {
         .handle((metadata, problem) -> withTarget(device, target, metadata));
   }
 
-  /** Adds the target's parameter unless it is configured. {@code metadata} may be null. */
+  /**
+   * Adds the parameter that identifies the target, unless it is already configured. {@code
+   * metadata} may be null.
+   */
   private static Map<String, String> withTarget(
       FenceDevice device, String target, AgentMetadata metadata) {
     Map<String, String> parameters = new TreeMap<>(device.parameters());
     parameters.put("nodename", target);
     if (GlueAgents.isPlugin(device.agent())) {
-      return parameters; // a plugin takes the node's name, and has no parameter for the plug
+      return parameters; // a plugin takes the node name and has no plug parameter
     }
     String argument = device.hostArgument();
     if (argument == null) {
@@ -174,7 +182,7 @@ public final class DeviceActions {
     return parameters;
   }
 
-  /** Returns the value by which a device identifies the machine of a node. */
+  /** Returns the value by which a device identifies a node's machine. */
   CompletableFuture<String> address(FenceDevice device, String target) {
     return agents
         .metadata(device.agent())
@@ -187,7 +195,7 @@ public final class DeviceActions {
       names.add(device.hostArgument());
     } else if (metadata != null && !GlueAgents.isPlugin(device.agent())) {
       if (metadata.parameter("port_as_ip").isPresent()) {
-        names.addAll(List.of("ip", "ipaddr")); // a management board ignores the plug
+        names.addAll(List.of("ip", "ipaddr")); // a management controller ignores the plug
       }
       names.addAll(PLUG);
     }
@@ -198,7 +206,10 @@ public final class DeviceActions {
         .orElse(device.portOf(target));
   }
 
-  /** Agents take {@code plug} and {@code port} as two names of one parameter. */
+  /**
+   * Returns whether a parameter is configured. Agents treat {@code plug} and {@code port} as
+   * aliases.
+   */
   private static boolean isConfigured(Map<String, String> parameters, String argument) {
     return PLUG.contains(argument)
         ? PLUG.stream().anyMatch(parameters::containsKey)
@@ -228,7 +239,10 @@ public final class DeviceActions {
             });
   }
 
-  /** Returns whether the agent answered the question for the state: "off" is no failure. */
+  /**
+   * Returns whether {@code status} reported the target as off, which is a valid answer and not a
+   * failure.
+   */
   private static boolean isAnswer(String action, ProcessOutcome outcome) {
     return action.equals("status") && outcome.exitCode() == STATUS_OFF;
   }
@@ -247,7 +261,10 @@ public final class DeviceActions {
         outcome.exitCode());
   }
 
-  /** What the agent said last, without the hint with which those of fence-agents end. */
+  /**
+   * Returns the last line of the agent's error output, skipping the usage hint that fence-agents
+   * append.
+   */
   private static String lastLine(String errors) {
     String last = "";
     for (String line : errors.lines().toList()) {

@@ -6,7 +6,7 @@ import io.rulemaker.fencing.DeviceActions.Power;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Asks fence devices for the power state of their targets; switches nothing. */
+/** Queries fence devices for the power state of their targets, without changing it. */
 public final class DeviceCheck {
   private static final long TIMEOUT_MS = 20_000;
 
@@ -23,20 +23,21 @@ public final class DeviceCheck {
   }
 
   /**
-   * The result of asking a device about a node.
+   * The result of querying a device about a node.
    *
-   * @param power UNKNOWN if the device did not report it
+   * @param power the power state; UNKNOWN if the device did not report it
    * @param problem why the device cannot be relied on for this node; empty if it can
    */
   public record Answer(String device, Power power, String problem) {
-    /** Returns whether the answer proves that the device reaches the node. */
+    /** Returns whether the result confirms that the device can fence the node. */
     public boolean proves() {
       return problem.isEmpty();
     }
   }
 
   /**
-   * Asks the devices that a fencing of a node would use; empty if there are none.
+   * Queries the devices that would be used to fence a node. Returns an empty list if there are
+   * none.
    *
    * @param online whether the node is known to be running
    * @param nodes all nodes that are fenced by devices
@@ -68,7 +69,10 @@ public final class DeviceCheck {
     return answers;
   }
 
-  /** Returns whether answers prove a complete fencing level, or without levels any one device. */
+  /**
+   * Returns whether the results confirm all devices of a fencing level or, without levels, any one
+   * device.
+   */
   public static boolean proves(FencingConfiguration configured, String node, List<Answer> answers) {
     List<String> proven = answers.stream().filter(Answer::proves).map(Answer::device).toList();
     List<FencingLevel> levels = configured.levels(node);
@@ -86,7 +90,7 @@ public final class DeviceCheck {
 
   private Answer ask(FenceDevice device, String node, boolean online) {
     if (GlueAgents.contactsDevice(device.agent())) {
-      // "status" of a plugin only tests the connection to the device.
+      // For a plugin, "status" only tests the connection to the device.
       String problem = actions.perform(device, "status", node, TIMEOUT_MS).join().reason();
       return new Answer(device.id(), Power.UNKNOWN, problem);
     }
@@ -108,7 +112,10 @@ public final class DeviceCheck {
     return new Answer(device.id(), power, problem);
   }
 
-  /** Returns another node for which a device would switch the same machine; null if none. */
+  /**
+   * Returns another node for which the device would switch the same machine, or null if there is
+   * none.
+   */
   private String confusedWith(
       FencingConfiguration configured, FenceDevice device, String node, List<String> nodes) {
     String address = actions.address(device, node).join();

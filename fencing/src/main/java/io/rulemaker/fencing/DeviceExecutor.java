@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Runs operations of resources of the class {@code stonith} (L-23): start registers the device on
- * this node and monitors it once, stop removes it, and monitor asks its agent. A device can be used
- * without being started.
+ * Executes the operations of {@code stonith}-class resources (L-23). Start registers the device on
+ * this node and monitors it once, stop unregisters it, and monitor calls its agent. A device can be
+ * used for fencing without being started.
  */
 public final class DeviceExecutor implements Executor {
   private final FenceAgents agents;
@@ -50,7 +50,10 @@ public final class DeviceExecutor implements Executor {
     }
   }
 
-  /** A device that does not answer must not be shown as started. */
+  /**
+   * Registers the device and monitors it, so that an unresponsive device is not reported as
+   * started.
+   */
   private void start(OperationRequest request, Consumer<OperationResult> whenDone) {
     OperationResult registration = register(request);
     if (registration.exitCode() == ExitCode.OK) {

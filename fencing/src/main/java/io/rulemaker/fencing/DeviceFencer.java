@@ -15,12 +15,12 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
- * Fences nodes with the devices that this node can use (L-31): level by level if there is a
- * topology, otherwise one device after the other until one succeeds, and at last by the target's
- * own watchdog.
+ * Fences nodes with the devices that this node can use (L-31). Tries each fencing level if there is
+ * a topology, and otherwise each device, until one succeeds. The target's own watchdog is the last
+ * resort.
  *
- * <p>Requests never share a fencing. One that is already in progress says nothing about what the
- * target has started since it began.
+ * <p>Requests are never merged. A fencing operation already in progress guarantees nothing about
+ * resources that the target started after it began.
  */
 public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;
@@ -30,10 +30,10 @@ public final class DeviceFencer {
   private final TaskTimer timers;
 
   /**
-   * Makes a fencer.
+   * Creates a fencer.
    *
-   * @param configuration returns the current configuration; called for each request
-   * @param chance returns numbers from 0 inclusive to 1 exclusive, for random delays
+   * @param configuration supplies the current configuration; called for each request
+   * @param chance supplies random numbers in [0, 1) for random delays
    */
   public DeviceFencer(
       Supplier<FencingConfiguration> configuration,
@@ -66,7 +66,7 @@ public final class DeviceFencer {
     fence(request, new CompletableFuture<>(), whenDone);
   }
 
-  /** Fences a node with the devices of a CIB that is not stored yet. */
+  /** Fences a node with the devices of a proposed CIB that has not been stored yet. */
   void fenceWith(Element proposed, FencingRequest request, Consumer<FencingResult> whenDone) {
     List<String> problems = new ArrayList<>();
     fence(configuration.get().reread(proposed, problems::add), request, new CompletableFuture<>())
@@ -95,9 +95,9 @@ public final class DeviceFencer {
   }
 
   /**
-   * Unfences. The first fencer also switches on the other devices of the target's levels; if there
-   * are unfencing devices, only they decide the result, so that a broken power device does not lock
-   * a node out.
+   * Unfences a node. The first fencer also switches on the other devices in the target's levels. If
+   * there are unfencing devices, they alone determine the result, so that a broken power device
+   * does not lock a node out.
    */
   private CompletableFuture<FencingResult> switchOn(
       FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
@@ -114,7 +114,8 @@ public final class DeviceFencer {
   }
 
   /**
-   * Tries the target's levels, or else each device that reaches it, without the skipped devices.
+   * Tries the target's levels or, if it has none, each device that can fence it. The skipped
+   * devices are excluded.
    */
   private CompletableFuture<FencingResult> firstThatWorks(
       FencingConfiguration configured, List<FenceDevice> skipped, FencingRequest request) {
@@ -143,9 +144,10 @@ public final class DeviceFencer {
   }
 
   /**
-   * Devices that must all succeed; none if there is nothing to try.
+   * One fencing attempt: a list of devices that must all succeed. The list is empty if there is
+   * nothing to try.
    *
-   * @param problem why there are none; empty if that is no error
+   * @param problem why the list is empty; an empty string if that is not an error
    */
   private record Turn(List<FenceDevice> devices, String problem) {}
 
@@ -186,13 +188,16 @@ public final class DeviceFencer {
       return turn.fence(next.devices(), request, onTarget)
           .thenApply(result -> after(before, result));
     }
-    // The error of an agent that ran explains more than a device that could not be tried.
+    // Prefer the error of an agent that ran over that of a device that could not be tried.
     boolean keep = next.problem().isEmpty() || before.device() != null;
     return CompletableFuture.completedFuture(
         keep ? before : after(before, new FencingResult(Outcome.FAILED, next.problem(), null)));
   }
 
-  /** Returns a result, with the devices that an earlier attempt left to the target. */
+  /**
+   * Returns the new result. If it failed, carries over the devices that an earlier attempt left for
+   * the target to run.
+   */
   private static FencingResult after(FencingResult before, FencingResult result) {
     return result.succeeded() || before.remaining().isEmpty()
         ? result
@@ -209,7 +214,8 @@ public final class DeviceFencer {
   }
 
   /**
-   * Succeeds if the target promised that its watchdog resets it, whatever devices report (L-32).
+   * Falls back to watchdog fencing after the devices failed: if the target's watchdog is guaranteed
+   * to reset it, reports success after the watchdog timeout (L-32).
    */
   private CompletableFuture<FencingResult> orWatchdog(
       FencingRequest request, FencingResult result, CompletionStage<?> rejoined) {

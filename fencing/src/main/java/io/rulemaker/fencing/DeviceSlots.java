@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Limits how many actions of a device run at once; the others wait (L-30). */
+/** Limits the number of concurrent actions per device and queues the rest (L-30). */
 final class DeviceSlots {
   private final Map<String, Device> devices = new HashMap<>();
 
@@ -19,7 +19,8 @@ final class DeviceSlots {
   /**
    * Runs an action as soon as the device has a free slot.
    *
-   * @param action called once, on this thread or on that of an action that ends
+   * @param action called once, either on this thread or on the thread of the action that frees the
+   *     slot
    */
   <T> CompletableFuture<T> run(FenceDevice device, Supplier<CompletableFuture<T>> action) {
     CompletableFuture<T> answer = new CompletableFuture<>();

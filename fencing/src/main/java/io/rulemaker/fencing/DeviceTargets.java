@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds out whether a device can fence a node (L-29). Remembers the lists of agents for 60 s. */
+/**
+ * Determines whether a device can fence a node (L-29). Target lists reported by agents are cached
+ * for 60 s.
+ */
 public final class DeviceTargets {
   private static final long CACHE_MS = 60_000;
   private static final long ASK_TIMEOUT_MS = 20_000;
@@ -20,13 +23,13 @@ public final class DeviceTargets {
     this.clock = clock;
   }
 
-  /** The answer of an agent, valid for the device as it was configured then. */
+  /** A cached target list, valid only while the device's configuration is unchanged. */
   private record Listed(FenceDevice device, List<String> names, long untilMs) {}
 
   /**
    * Whether a device can fence a node.
    *
-   * @param problem why the device could not be asked; empty if the answer is known
+   * @param problem why the device could not be queried; empty if the result is known
    */
   record Reach(boolean reaches, String problem) {
     static Reach known(boolean reaches) {
@@ -96,7 +99,7 @@ public final class DeviceTargets {
     return Reach.known(FenceDevice.containsIgnoringCase(names, device.portOf(node)));
   }
 
-  /** Reads lines of {@code PORT,ALIAS}; only the port is used. */
+  /** Parses lines of the form {@code PORT,ALIAS} and returns only the ports. */
   private static List<String> names(String output) {
     return output
         .lines()

@@ -9,12 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 
 /**
- * Fences a node with devices that must all succeed, one after the other (L-31).
+ * Fences a node with a sequence of devices that must all succeed (L-31).
  *
- * <p>A reboot by one device without the action {@code reboot} is {@code off} alone. A reboot by
- * several devices is {@code off} on all of them and then {@code on}, except for devices that
- * unfence: they would give a node that still runs its storage back. A failure of {@code on} does
- * not matter, because the target runs nothing by then.
+ * <p>A reboot by a single device that lacks the {@code reboot} action is performed as {@code off}
+ * only. A reboot by several devices is performed as {@code off} on all of them followed by {@code
+ * on}. Unfencing devices are not switched on, because that would restore storage access to a node
+ * that may still be running. A failure of {@code on} is ignored, because the target runs no
+ * resources by then.
  */
 final class DeviceTurn {
   private final DeviceActions actions;
@@ -45,7 +46,10 @@ final class DeviceTurn {
                                 : done(leftToTarget(bound, action, request.target()))));
   }
 
-  /** Returns the failure of a node that is not the target, for devices that run only there. */
+  /**
+   * Returns the failure to report when devices must run on the target but this node is not the
+   * target.
+   */
   static FencingResult leftToTarget(List<FenceDevice> devices, String action, String target) {
     return new FencingResult(
         Outcome.NO_DEVICE,
@@ -90,7 +94,7 @@ final class DeviceTurn {
             });
   }
 
-  /** Waits for the device's delay; before the first device for that of the request, too. */
+  /** Waits for the device's delay and, before the first device, also for the request's delay. */
   private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request, boolean first) {
     long requestedMs = first ? request.delayMs() : Math.min(0, request.delayMs());
     long delayMs =
@@ -118,7 +122,8 @@ final class DeviceTurn {
 
   private CompletableFuture<Boolean> restoresPower(FenceDevice device) {
     if (device.actionName("reboot").equals("off")) {
-      return CompletableFuture.completedFuture(false); // the operator wants the node to stay off
+      return CompletableFuture.completedFuture(
+          false); // the device is configured to leave the node off
     }
     return actions
         .unfences(device)

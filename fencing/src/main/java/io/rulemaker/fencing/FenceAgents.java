@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Runs the fence agents of this machine. They read {@code name=value} lines from standard input, so
- * that the list of processes shows no passwords. For the plugins of cluster-glue see {@link
- * GlueAgents}.
+ * Runs the fence agents installed on this machine. Parameters are passed as {@code name=value}
+ * lines on standard input, so that passwords do not appear in the process list. For cluster-glue
+ * plugins, see {@link GlueAgents}.
  */
 public final class FenceAgents {
   private static final long METADATA_TIMEOUT_MS = 10_000;
@@ -31,7 +31,7 @@ public final class FenceAgents {
   private final Map<String, AgentMetadata> known = new ConcurrentHashMap<>();
 
   /**
-   * Uses the agents in a directory.
+   * Creates an instance for the agents in a local directory.
    *
    * @param directory usually {@code /usr/sbin}
    */
@@ -39,7 +39,7 @@ public final class FenceAgents {
     this(directory, AgentHost.local(processes));
   }
 
-  /** Uses the agents in a directory of any host. */
+  /** Creates an instance for the agents in a directory on the given host. */
   public FenceAgents(Path directory, AgentHost host) {
     this.directory = directory;
     this.host = host;
@@ -55,10 +55,10 @@ public final class FenceAgents {
   }
 
   /**
-   * Returns the meta-data of an agent, which is read once.
+   * Returns an agent's metadata, which is cached after the first successful read.
    *
-   * @return completes exceptionally with a {@link MetadataException} if the agent prints no usable
-   *     meta-data
+   * @return a future that fails with a {@link MetadataException} if the agent prints no valid
+   *     metadata
    */
   public CompletableFuture<AgentMetadata> metadata(String agent) {
     AgentMetadata cached = known.get(agent);
@@ -85,10 +85,10 @@ public final class FenceAgents {
   /**
    * Runs an action.
    *
-   * @param agent such as {@code fence_ipmilan}
-   * @param action in the agent's own words
-   * @param parameters of the agent
-   * @param timeoutMs after which the agent is killed, in ms
+   * @param agent the agent name, such as {@code fence_ipmilan}
+   * @param action the action name that the agent expects
+   * @param parameters the agent's parameters
+   * @param timeoutMs the time after which the agent is killed, in ms
    */
   CompletableFuture<ProcessOutcome> run(
       String agent, String action, Map<String, String> parameters, long timeoutMs) {
@@ -131,7 +131,8 @@ public final class FenceAgents {
     new TreeMap<>(parameters)
         .forEach(
             (name, value) -> {
-              // A line break in a value would add a parameter that the operator did not configure.
+              // A line break in a value would inject a parameter that the operator did not
+              // configure.
               if (!name.equals("action") && !name.contains("=") && !breaksLine(name + value)) {
                 input.append(name).append('=').append(value).append('\n');
               }

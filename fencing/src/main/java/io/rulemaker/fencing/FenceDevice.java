@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A configured fence device: its agent, parameters, and settings for its use (L-29, L-30).
- * Immutable.
+ * A configured fence device: its agent, its parameters, and the settings that control how it is
+ * used (L-29, L-30). Immutable.
  */
 public final class FenceDevice {
   private static final int DEFAULT_TRIES = 2;
@@ -22,13 +22,13 @@ public final class FenceDevice {
   private final List<String> hosts;
   private final boolean providesUnfencing;
 
-  /** How the cluster finds out whether a device can fence a node ({@code pcmk_host_check}). */
+  /** How the cluster determines whether a device can fence a node ({@code pcmk_host_check}). */
   public enum HostCheck {
-    /** The configuration lists its targets. */
+    /** The targets are listed in the configuration. */
     STATIC_LIST,
-    /** The agent lists its targets. */
+    /** The agent's {@code list} action reports the targets. */
     DYNAMIC_LIST,
-    /** The agent returns the state of the node. */
+    /** The agent's {@code status} action is run for the node. */
     STATUS,
     /** The device can fence every node. */
     NONE
@@ -55,12 +55,12 @@ public final class FenceDevice {
   }
 
   /**
-   * Makes a device from its parameters.
+   * Creates a device from its parameters.
    *
-   * @param id of the resource
-   * @param agent such as {@code fence_ipmilan}
-   * @param configured all parameters, those of the agent and those that begin with {@code pcmk_}
-   * @throws IllegalArgumentException with a message for the user if the host map is malformed
+   * @param id the resource id
+   * @param agent the agent name, such as {@code fence_ipmilan}
+   * @param configured all parameters, both the agent's own and those that begin with {@code pcmk_}
+   * @throws IllegalArgumentException with a user-facing message if the host map is malformed
    */
   public static FenceDevice of(String id, String agent, Map<String, String> configured) {
     return new FenceDevice(id, agent, configured);
@@ -92,9 +92,9 @@ public final class FenceDevice {
   }
 
   /**
-   * Returns how the cluster finds the targets of this device.
+   * Returns how the cluster determines the targets of this device.
    *
-   * @param agentLists whether the agent offers the action {@code list}
+   * @param agentLists whether the agent supports the {@code list} action
    */
   public HostCheck hostCheck(boolean agentLists) {
     return switch (settings.getOrDefault("pcmk_host_check", "").toLowerCase(Locale.ROOT)) {
@@ -125,7 +125,10 @@ public final class FenceDevice {
     return false;
   }
 
-  /** Returns the device's name for a node: its ports, joined by commas, or else the node's name. */
+  /**
+   * Returns the device's name for a node: its mapped ports joined by commas, or the node name if it
+   * is not mapped.
+   */
   public String portOf(String node) {
     for (Map.Entry<String, List<String>> entry : map.ports().entrySet()) {
       if (entry.getKey().equalsIgnoreCase(node)) {
@@ -135,7 +138,10 @@ public final class FenceDevice {
     return node;
   }
 
-  /** Returns the parameter that names the target; null if not configured, {@code none} for none. */
+  /**
+   * Returns the name of the parameter that identifies the target; null if not configured, or {@code
+   * none} if no such parameter is passed.
+   */
   String hostArgument() {
     return settings.get("pcmk_host_argument");
   }
@@ -145,18 +151,18 @@ public final class FenceDevice {
     return settings.getOrDefault("pcmk_" + action + "_action", action);
   }
 
-  /** Returns the time limit of an action with all its attempts, in ms. */
+  /** Returns the timeout of an action in ms, covering all its attempts. */
   public long timeoutMs(String action, long absentMs) {
     String text = settings.get("pcmk_" + action + "_timeout");
     return Durations.interval(text).orElse(absentMs);
   }
 
-  /** Returns how often an action is tried at most, within its one time limit. */
+  /** Returns the maximum number of attempts for an action, all within a single timeout. */
   public int tries(String action) {
     return Math.max(1, number("pcmk_" + action + "_retries", DEFAULT_TRIES));
   }
 
-  /** Returns how many actions may run at once; -1 for any number. */
+  /** Returns the maximum number of concurrent actions; -1 for no limit. */
   public int actionLimit() {
     return number("pcmk_action_limit", 1);
   }
@@ -164,9 +170,9 @@ public final class FenceDevice {
   /**
    * Returns the delay before the device acts, in ms.
    *
-   * @param requestedMs the delay of the request, in ms; a negative one disables the device's own
+   * @param requestedMs the delay of the request in ms; a negative value disables the device's own
    *     delays
-   * @param chance a number from 0 inclusive to 1 exclusive
+   * @param chance a random number in [0, 1)
    */
   public long delayMs(String target, long requestedMs, double chance) {
     if (requestedMs < 0) {
@@ -178,7 +184,10 @@ public final class FenceDevice {
     return requestedMs + base + random;
   }
 
-  /** Reads {@code pcmk_delay_base}, for all or by node: {@code 5s} or {@code n1:5s;n2:10s}. */
+  /**
+   * Parses {@code pcmk_delay_base}, either as one value ({@code 5s}) or per node ({@code
+   * n1:5s;n2:10s}).
+   */
   private long baseDelayMs(String target) {
     String text = settings.getOrDefault("pcmk_delay_base", "0");
     if (!text.contains(":")) {

@@ -42,18 +42,19 @@ public final class FencingConfiguration {
     this.nowSeconds = nowSeconds;
   }
 
-  /** Makes a configuration of devices in order of preference, without topology. */
+  /** Creates a configuration without a topology from devices in order of preference. */
   public static FencingConfiguration ofDevices(List<FenceDevice> devices) {
     return new FencingConfiguration("", devices, List.of(), FencingTopology.NONE, 0);
   }
 
   /**
-   * Reads the configuration of fencing from an observed cluster. A device is not used if its
-   * target-role is Stopped, or by a node for which a constraint gives it a negative score (L-28).
-   * The instances of a cloned device are one device, with the id of the primitive.
+   * Reads the fencing configuration from an observed cluster. A device is not used if its
+   * target-role is Stopped, and a node does not use a device for which a constraint gives it a
+   * negative score (L-28). The instances of a cloned device count as one device with the id of the
+   * primitive.
    *
    * @param node the node that will use the devices
-   * @param problems takes one line for each device that cannot be used as it is written
+   * @param problems receives one line for each device whose configuration is invalid
    */
   public static FencingConfiguration of(Cluster cluster, String node, Consumer<String> problems) {
     List<FenceDevice> usable = new ArrayList<>();
@@ -81,10 +82,10 @@ public final class FencingConfiguration {
   }
 
   /**
-   * Reads the configuration of fencing from a CIB as it is stored on disk.
+   * Reads the fencing configuration from a CIB as stored on disk.
    *
-   * @param cib not modified; null if the node has no configuration yet
-   * @param nowSeconds the time at which rules are evaluated, in seconds since 1970
+   * @param cib the CIB, which is not modified; null if the node has no configuration yet
+   * @param nowSeconds the time at which rules are evaluated, in epoch seconds
    * @see #of(Cluster, String, Consumer)
    */
   public static FencingConfiguration of(
@@ -118,12 +119,12 @@ public final class FencingConfiguration {
     return foreignDevices;
   }
 
-  /** Returns whether a name is that of the node that uses this configuration. */
+  /** Returns whether the target is the node that uses this configuration. */
   boolean isLocal(String target) {
     return node.equalsIgnoreCase(target);
   }
 
-  /** Returns the device with an id; null if this node may not use it. */
+  /** Returns the device with the given id, or null if this node may not use it. */
   FenceDevice device(String id) {
     for (FenceDevice device : devices) {
       if (device.id().equals(id)) {

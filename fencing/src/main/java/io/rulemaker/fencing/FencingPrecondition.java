@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 /** Detects that a fence agent would report success without affecting its target. */
 @FunctionalInterface
 public interface FencingPrecondition {
-  /** Trusts every agent. */
+  /** A precondition that always holds, trusting every agent. */
   FencingPrecondition NONE =
       (device, target) -> CompletableFuture.completedFuture(Optional.empty());
 

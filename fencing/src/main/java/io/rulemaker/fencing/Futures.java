@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** List operations whose steps complete later. */
+/** Asynchronous list operations. */
 final class Futures {
   private Futures() {}
 
-  /** Returns the items that pass a test, in their order. All tests start at once. */
+  /** Returns the items that pass a test, in their original order. All tests run concurrently. */
   static <T> CompletableFuture<List<T>> filter(
       List<T> items, Function<T, CompletableFuture<Boolean>> test) {
     CompletableFuture<List<T>> passed = CompletableFuture.completedFuture(new ArrayList<>());
@@ -27,7 +27,7 @@ final class Futures {
     return passed;
   }
 
-  /** Runs a step for one item after the other, and returns the results in that order. */
+  /** Runs a step for each item sequentially and returns the results in the same order. */
   static <T, R> CompletableFuture<List<R>> inSequence(
       List<T> items, Function<T, CompletableFuture<R>> step) {
     CompletableFuture<List<R>> results = CompletableFuture.completedFuture(new ArrayList<>());

@@ -9,17 +9,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The plugins of cluster-glue, such as {@code external/ipmi}. They run through its program {@code
- * stonith}, which reads the parameters from the environment.
+ * Support for cluster-glue plugins such as {@code external/ipmi}. They are run through the {@code
+ * stonith} program, which reads their parameters from the environment.
  */
 public final class GlueAgents {
-  /** The program that runs the plugins; it is installed beside the other fence agents. */
+  /**
+   * The program that runs the plugins. It is installed in the same directory as the other fence
+   * agents.
+   */
   static final String PROGRAM = "stonith";
 
-  /** The prefix of plugins that are scripts. */
+  /** The name prefix of script plugins. */
   public static final String EXTERNAL = "external/";
 
-  /** The directories in which distributions install those scripts. */
+  /** The directories in which distributions install script plugins. */
   public static final List<Path> SCRIPT_DIRECTORIES =
       List.of(
           Path.of("/usr/lib/stonith/plugins/external"),
@@ -31,13 +34,13 @@ public final class GlueAgents {
                   + " null nw_rpc100s rcd_serial rps10 ssh suicide wti_mpc wti_nps")
               .split(" "));
 
-  /** Plugins whose status succeeds without any device. */
+  /** Plugins whose status check succeeds without contacting a device. */
   private static final Set<String> WITHOUT_DEVICE =
       Set.of("external/kdumpcheck", "meatware", "null", "suicide");
 
   private GlueAgents() {}
 
-  /** Returns whether an agent is a plugin whose status shows that its device responds. */
+  /** Returns whether the agent is a plugin whose status check shows that its device responds. */
   static boolean contactsDevice(String agent) {
     return isPlugin(agent) && !WITHOUT_DEVICE.contains(agent);
   }
@@ -47,7 +50,7 @@ public final class GlueAgents {
     return agent.matches(EXTERNAL + "[A-Za-z0-9_][A-Za-z0-9_.-]*") || COMPILED.contains(agent);
   }
 
-  /** Returns whether a plugin is installed, given that {@link #PROGRAM} is. */
+  /** Returns whether a plugin is installed, assuming that {@link #PROGRAM} is. */
   static boolean isInstalled(String plugin, AgentHost host) {
     return COMPILED.contains(plugin)
         || SCRIPT_DIRECTORIES.stream()
@@ -57,9 +60,10 @@ public final class GlueAgents {
   }
 
   /**
-   * Returns the arguments of {@link #PROGRAM} for an action; empty if plugins have no such action.
+   * Returns the arguments of {@link #PROGRAM} for an action, or an empty list if plugins do not
+   * support it.
    *
-   * @param target the name of the node; null for actions on the device itself
+   * @param target the node name; null for actions on the device itself
    */
   static List<String> arguments(String plugin, String action, String target) {
     List<String> operation =
@@ -81,8 +85,8 @@ public final class GlueAgents {
   }
 
   /**
-   * Replaces the actions in a plugin's metadata, which are those of a resource, by those that every
-   * plugin has. No plugin reports the power state of a node.
+   * Replaces the resource actions in a plugin's metadata with the fence actions that every plugin
+   * supports. These exclude {@code status}, because no plugin reports a node's power state.
    */
   static AgentMetadata withFenceActions(AgentMetadata printed) {
     return new AgentMetadata(

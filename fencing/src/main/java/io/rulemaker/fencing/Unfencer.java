@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs {@code on} with the devices that unfence a node; all of them must succeed (L-31). No single
- * node may be able to run them all: an agent can require {@code on} to run on the target, and a
- * constraint can ban a node from a device. The result names the devices that remain, and the leader
- * passes them to the next node.
+ * Runs {@code on} on all devices that unfence a node; all of them must succeed (L-31). A single
+ * node may not be able to run them all: an agent can require {@code on} to run on the target, and a
+ * constraint can ban a node from using a device. The result lists the remaining devices, and the
+ * leader passes them to the next node.
  */
 final class Unfencer {
   private final DeviceActions actions;
@@ -22,7 +22,10 @@ final class Unfencer {
     this.targets = targets;
   }
 
-  /** Returns the devices that must unfence the target, including those of other nodes. */
+  /**
+   * Returns the devices that must unfence the target, including those that only other nodes may
+   * use.
+   */
   CompletableFuture<List<FenceDevice>> required(
       FencingConfiguration configured, FencingRequest request) {
     List<FenceDevice> all = new ArrayList<>(configured.devices());
@@ -37,7 +40,10 @@ final class Unfencer {
                     unfencing, device -> mayReach(configured, device, request.target())));
   }
 
-  /** A device that cannot be asked is required: skipping it would leave the node locked out. */
+  /**
+   * Returns whether a device may be able to fence the target. A device that cannot be queried
+   * counts as required, because skipping it would leave the node locked out.
+   */
   private CompletableFuture<Boolean> mayReach(
       FencingConfiguration configured, FenceDevice device, String target) {
     if (configured.devices().contains(device)) {
@@ -47,7 +53,7 @@ final class Unfencer {
         device.hostCheck(false) != FenceDevice.HostCheck.STATIC_LIST || device.lists(target));
   }
 
-  /** Runs those of the required devices that this node can run. */
+  /** Runs the required devices that this node is able to run. */
   CompletableFuture<FencingResult> unfence(
       FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
     return Futures.inSequence(required, device -> unfence(configured, device, request))

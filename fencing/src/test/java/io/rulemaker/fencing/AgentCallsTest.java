@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which agent calls a fencing of node n2 consists of. */
+/** Tests the sequence of agent calls made when node n2 is fenced. */
 class AgentCallsTest {
   private static final String POWER = "primitive power stonith:fence_power params label=power\n";
   private static final String FABRIC =
@@ -48,12 +48,12 @@ class AgentCallsTest {
   }
 
   @Test
-  void rebootByAFabricDeviceLeavesThePortClosed() {
+  void rebootWithFabricDeviceLeavesPortOff() {
     assertCalls("reboot", FABRIC, "fabric off n2");
   }
 
   @Test
-  void rebootByALevelRestoresPowerButNotStorageAccess() {
+  void rebootWithLevelRestoresPowerButNotStorageAccess() {
     String provides = "primitive p stonith:fence_onoff params label=p meta provides=unfencing\n";
     assertCalls(
         "reboot",
@@ -66,7 +66,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void rebootByALevelLeavesADeviceOffWhoseRebootActionIsOff() {
+  void rebootWithLevelLeavesDeviceOffIfItsRebootActionIsOff() {
     String stays = "primitive b stonith:fence_power params label=b pcmk_reboot_action=off\n";
     assertCalls(
         "reboot",
@@ -77,7 +77,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void everyUnfencingDeviceUnfencesWithoutDelay() {
+  void unfencesWithAllMatchingDevicesWithoutDelay() {
     assertCalls(
         "on",
         """
@@ -90,12 +90,12 @@ class AgentCallsTest {
   }
 
   @Test
-  void unfencingWithoutLevelsLeavesPowerDevicesAlone() {
+  void unfencingWithoutLevelsSkipsPowerDevices() {
     assertCalls("on", POWER + FABRIC, "fabric on n2");
   }
 
   @Test
-  void unfencingFailsIfOneDeviceFailsOrCannotBeAsked() {
+  void unfencingFailsIfOneDeviceFailsOrCannotBeQueried() {
     String broken = "primitive b stonith:fence_fabric params label=b fail=on\n";
     FencingResult result = fence("n1", FABRIC + broken, request("on"));
     assertFalse(result.succeeded());
@@ -105,7 +105,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void devicesThatThisNodeCannotRunRemainForTheNextNode() {
+  void leavesDevicesThisNodeCannotRunForNextNode() {
     String configuration =
         FABRIC
             + LOCAL
@@ -118,7 +118,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void offThatMustRunOnTheTargetIsNotRunElsewhere() {
+  void runsOnTargetOffActionOnlyOnTarget() {
     String self = "primitive self stonith:fence_self params label=self\n";
     assertEquals(List.of("self"), fence("n1", self, request("off")).remaining());
     assertEquals(List.of(), host.calls);
@@ -126,39 +126,39 @@ class AgentCallsTest {
   }
 
   @Test
-  void aLevelNamesAClonedDeviceByItsPrimitive() {
+  void levelRefersToClonedDeviceByPrimitiveId() {
     assertCalls("reboot", POWER + "clone all power\nfencing_topology n2: power", "power reboot n2");
   }
 
   @Test
-  void aBanOfTheCloneAppliesToItsDevice() {
+  void banOnCloneAppliesToItsDevice() {
     String banned = POWER + "clone all power\nlocation not-n1 all -inf: n1\n";
     assertEquals(FencingResult.Outcome.NO_DEVICE, fence("n1", banned, request("off")).outcome());
     assertEquals(1, FakeAgents.configuration("n3", banned).devices().size());
   }
 
   @Test
-  void aConfiguredPlugIsNotOverriddenByTheNodeName() {
+  void doesNotOverrideConfiguredPlugWithNodeName() {
     assertCalls("off", POWER.strip() + " plug=vm-2 pcmk_host_list=n2", "power off vm-2");
   }
 
   @Test
-  void aPortOfAHostMapMayContainSeparators() {
+  void hostMapPortMayContainSeparators() {
     assertCalls("off", POWER.strip() + " pcmk_host_map='n1:1;n2:rack\\ 2=b'", "power off rack 2=b");
   }
 
   @Test
-  void theDeprecatedParameterActionKeepsTheNodeOff() {
+  void deprecatedActionParameterKeepsNodeOff() {
     assertCalls("reboot", POWER.strip() + " action=off", "power off n2");
   }
 
   @Test
-  void theListOfAnAgentIsComparedWithoutCase() {
+  void matchesAgentTargetListIgnoringCase() {
     assertCalls("off", POWER, "power off n2");
   }
 
   @Test
-  void thePriorityDelayAppliesOnceForALevel() {
+  void appliesPriorityDelayOncePerLevel() {
     fence(
         "n1",
         FABRIC + LOCAL + "fencing_topology n2: fabric,local",

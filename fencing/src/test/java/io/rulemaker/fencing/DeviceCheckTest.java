@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A device that answers is verified only if it would fence the right machine. */
+/** Tests that a responsive device passes verification only if it would fence the right machine. */
 class DeviceCheckTest {
   private static final String POWER = "primitive power stonith:fence_power params label=power ";
 
@@ -26,7 +26,7 @@ class DeviceCheckTest {
   }
 
   @Test
-  void rejectsADeviceThatReportsARunningNodeAsOff() {
+  void rejectsDeviceThatReportsRunningNodeAsOff() {
     assertFalse(verifies(POWER + "off=1"));
     assertTrue(verifies(new FakeAgents().agents, POWER + "off=1", false));
   }
@@ -49,12 +49,12 @@ class DeviceCheckTest {
   }
 
   @Test
-  void rejectsAStatusActionThatAsksNothing() {
+  void rejectsRemappedStatusAction() {
     assertFalse(verifies(POWER + "pcmk_status_action=metadata"));
   }
 
   @Test
-  void aManagementBoardIsIdentifiedByItsAddressNotByThePlug() {
+  void identifiesManagementControllerByAddressInsteadOfPlug() {
     try (ProcessRunner processes = new ProcessRunner(200, 1)) {
       FenceAgents agents = new FenceAgents(Path.of("/usr/sbin"), processes);
       assumeTrue(agents.has("fence_ipmilan"), "the package fence-agents is not installed");

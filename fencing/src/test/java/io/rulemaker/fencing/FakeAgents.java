@@ -12,11 +12,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Fence agents that answer at once and record what they switch. The name selects the metadata:
- * {@code fence_power} can reboot, {@code fence_onoff} cannot, {@code fence_fabric} unfences, {@code
- * fence_local} unfences on the target, and {@code fence_self} switches off only on the target. The
- * parameter {@code fail} names an action that fails, and with the parameter {@code off} every
- * target is off.
+ * Fake fence agents that respond immediately and record their switching actions. The agent name
+ * selects the metadata: {@code fence_power} can reboot, {@code fence_onoff} cannot, {@code
+ * fence_fabric} unfences, {@code fence_local} unfences on the target, and {@code fence_self} can
+ * switch off only on the target. The {@code fail} parameter names an action that fails, and the
+ * {@code off} parameter makes every target report as off.
  */
 final class FakeAgents implements AgentHost {
   private static final Map<String, String> ACTIONS =
@@ -27,12 +27,14 @@ final class FakeAgents implements AgentHost {
           "fence_local", "<action name='on' automatic='1' on_target='1'/>",
           "fence_self", "<action name='off' on_target='1'/>");
 
-  /** One line for each call that switches: the parameter {@code label}, action and plug. */
+  /**
+   * One line per switching call, containing the {@code label} parameter, the action and the plug.
+   */
   final List<String> calls = new ArrayList<>();
 
   final FenceAgents agents = new FenceAgents(Path.of("/agents"), this);
 
-  /** Returns the fencing configuration of a node of n1, n2 and n3, from crm syntax. */
+  /** Parses crm syntax into the fencing configuration of one node in a cluster of n1, n2 and n3. */
   static FencingConfiguration configuration(String node, String text) {
     try {
       String nodes = "node n1\nnode n2\nnode n3\n";

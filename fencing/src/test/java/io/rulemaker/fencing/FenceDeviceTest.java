@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the parameters of a device mean. */
+/** Tests the interpretation of fence device parameters. */
 class FenceDeviceTest {
   private static FenceDevice device(Map<String, String> parameters) {
     return FenceDevice.of("f1", "fence_test", parameters);
   }
 
   @Test
-  void aHostMapNamesTargetsAndTheirPorts() {
+  void parsesTargetsAndPortsFromHostMap() {
     FenceDevice device = device(Map.of("pcmk_host_map", "n1:7;n2:8,9 n3:10"));
     assertTrue(device.lists("n1"));
     assertTrue(device.lists("N3"));
@@ -26,14 +26,14 @@ class FenceDeviceTest {
   }
 
   @Test
-  void aHostListNamesTargets() {
+  void parsesTargetsFromHostList() {
     FenceDevice device = device(Map.of("pcmk_host_list", "n1, n2;n3"));
     assertTrue(device.lists("n1") && device.lists("n2") && device.lists("n3"));
     assertEquals("n2", device.portOf("n2"));
   }
 
   @Test
-  void aMalformedMapIsRefusedWithTheRemedy() {
+  void rejectsMalformedHostMapWithHint() {
     var refused =
         assertThrows(
             IllegalArgumentException.class, () -> device(Map.of("pcmk_host_map", "n1:1;n2")));
@@ -41,7 +41,7 @@ class FenceDeviceTest {
   }
 
   @Test
-  void targetsAreFoundInTheUsualWay() {
+  void selectsHostCheckFromSettingsAndAgentCapabilities() {
     assertEquals(
         FenceDevice.HostCheck.STATIC_LIST, device(Map.of("pcmk_host_list", "n1")).hostCheck(true));
     assertEquals(FenceDevice.HostCheck.DYNAMIC_LIST, device(Map.of()).hostCheck(true));
@@ -52,7 +52,7 @@ class FenceDeviceTest {
   }
 
   @Test
-  void settingsByAction() {
+  void appliesPerActionSettings() {
     FenceDevice device =
         device(
             Map.of(
@@ -67,7 +67,7 @@ class FenceDeviceTest {
   }
 
   @Test
-  void delaysAddUp() {
+  void sumsRequestBaseAndRandomDelays() {
     FenceDevice device = device(Map.of("pcmk_delay_base", "n1:5s;n2:1s", "pcmk_delay_max", "9s"));
     assertEquals(5_000, device.delayMs("n1", 0, 0));
     assertEquals(7_000, device.delayMs("n1", 0, 0.5));
@@ -77,7 +77,7 @@ class FenceDeviceTest {
   }
 
   @Test
-  void onlyTheParametersOfTheAgentReachIt() {
+  void passesOnlyAgentParametersToAgent() {
     FenceDevice device = device(Map.of("ip", "10.0.0.9", "pcmk_host_list", "n1"));
     assertEquals(Map.of("ip", "10.0.0.9"), device.parameters());
   }

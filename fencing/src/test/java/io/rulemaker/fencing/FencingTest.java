@@ -33,7 +33,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fencing with the distribution's agents, and with one that keeps power states in files. */
+/**
+ * Tests fencing with the distribution's agents and with a test agent that stores power states in
+ * files.
+ */
 class FencingTest {
   @TempDir Path power;
 
@@ -98,7 +101,7 @@ class FencingTest {
   }
 
   @Test
-  void switchesTheMappedPortOff() throws IOException {
+  void switchesOffMappedPort() throws IOException {
     FencingResult result = fence("n1", "off", device());
     assertTrue(result.succeeded(), result.reason());
     assertEquals("off", power("p1"));
@@ -107,7 +110,7 @@ class FencingTest {
   }
 
   @Test
-  void rebootWithoutRebootActionIsOffAlone() throws IOException {
+  void rebootFallsBackToOffIfAgentCannotReboot() throws IOException {
     assertTrue(fence("n2", "reboot", device()).succeeded());
     assertEquals("off", power("p2"));
     assertEquals(
@@ -118,7 +121,7 @@ class FencingTest {
   }
 
   @Test
-  void triesAgainWithinTheTimeLimit() {
+  void retriesFailedActionWithinTimeout() {
     assertTrue(fence("n1", "off", device("fail", "1")).succeeded());
     FencingResult failed = fence("n2", "off", device("fail", "99"));
     assertEquals(FencingResult.Outcome.FAILED, failed.outcome());
@@ -126,7 +129,7 @@ class FencingTest {
   }
 
   @Test
-  void aHangingDeviceGivesWayToTheNext() throws IOException {
+  void fallsBackToNextDeviceWhenDeviceHangs() throws IOException {
     FenceDevice second =
         FenceDevice.of(
             "backup", "fence_test", Map.of("dir", power.toString(), "pcmk_host_map", "n1:p1"));
@@ -138,14 +141,14 @@ class FencingTest {
   }
 
   @Test
-  void withoutADeviceNothingIsCertain() {
+  void reportsNoDeviceForUnknownTarget() {
     FencingResult result = fence("n9", "off", device());
     assertEquals(FencingResult.Outcome.NO_DEVICE, result.outcome());
     assertTrue(result.reason().contains("[n9]"));
   }
 
   @Test
-  void asksForListAndStatus() {
+  void queriesPowerStatusAndTargetList() {
     FenceDevice listing = FenceDevice.of("power", "fence_test", Map.of("dir", power.toString()));
     assertEquals(DeviceActions.Power.ON, actions.status(device(), "n1", 5_000).join());
     fence("n1", "off", device());
@@ -156,7 +159,7 @@ class FencingTest {
   }
 
   @Test
-  void aCheckAsksAndSwitchesNothing() throws IOException {
+  void deviceCheckQueriesWithoutSwitchingPower() throws IOException {
     DeviceCheck check = new DeviceCheck(agents, System::currentTimeMillis);
     FencingConfiguration configured = FencingConfiguration.ofDevices(List.of(device()));
     assertTrue(check.ask(configured, "n1", true, List.of()).get(0).proves());
@@ -170,7 +173,7 @@ class FencingTest {
   }
 
   @Test
-  void aDeviceIsAResourceToo() {
+  void startsMonitorsAndStopsDeviceAsResource() {
     DeviceExecutor executor = new DeviceExecutor(agents, actions);
     assertEquals(7, operation(executor, "fence_test", "monitor").exitCode());
     assertEquals(0, operation(executor, "fence_test", "start").exitCode());
@@ -181,7 +184,7 @@ class FencingTest {
   }
 
   @Test
-  void aDeviceThatDoesNotAnswerFailsToStart() {
+  void startFailsForUnresponsiveDevice() {
     power = power.resolve("missing");
     assertEquals(
         1, operation(new DeviceExecutor(agents, actions), "fence_test", "start").exitCode());
@@ -205,7 +208,7 @@ class FencingTest {
   }
 
   @Test
-  void readsTheMetadataOfTheDistributionsAgents() {
+  void readsMetadataOfInstalledAgent() {
     FenceAgents installed = new FenceAgents(Path.of("/usr/sbin"), processes);
     assumeTrue(
         installed.has("fence_ipmilan"),
@@ -217,7 +220,7 @@ class FencingTest {
   }
 
   @Test
-  void aMissingAgentIsNamed() {
+  void namesMissingAgentInFailureReason() {
     var missing = FenceDevice.of("x", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
     FencingResult result = fence("n1", "off", missing);
     assertEquals(
@@ -285,7 +288,7 @@ class FencingTest {
   }
 
   @Test
-  void aLevelThatFailsGivesWayToTheNext() throws IOException {
+  void fallsBackToNextLevelWhenLevelFails() throws IOException {
     FencingConfiguration configuration =
         configured(
             "",
@@ -299,7 +302,7 @@ class FencingTest {
   }
 
   @Test
-  void allDevicesOfALevelMustSucceedAndARebootIsOffOnAllThenOn() throws IOException {
+  void levelRequiresAllDevicesAndRebootsWithAllOffThenAllOn() throws IOException {
     String devices = powerResource("left", "") + powerResource("right", "");
     FencingResult result =
         fence(
@@ -319,7 +322,7 @@ class FencingTest {
   }
 
   @Test
-  void levelsAreForNamesThenPatternsThenAttributes() {
+  void selectsLevelsByNameThenPatternThenAttribute() {
     FencingConfiguration configuration =
         configured(
             "",
@@ -340,7 +343,7 @@ class FencingTest {
   }
 
   @Test
-  void aDeviceThatIsStoppedOrRepelledIsNotUsed() {
+  void ignoresStoppedOrBannedDevice() {
     String stopped =
         powerResource("a", "")
             .replace(
@@ -355,7 +358,7 @@ class FencingTest {
   }
 
   @Test
-  void eachRequestGetsAFencingOfItsOwn() throws IOException {
+  void doesNotMergeConcurrentRequests() throws IOException {
     DeviceFencer fencer = fencer(FencingConfiguration.ofDevices(List.of(device())));
     CompletableFuture<FencingResult> one = ask(fencer, "n1", "off");
     CompletableFuture<FencingResult> other = ask(fencer, "n1", "off");
@@ -365,7 +368,7 @@ class FencingTest {
   }
 
   @Test
-  void aDeviceDoesOneActionAtATimeUnlessItMayDoMore() {
+  void runsOneActionPerDeviceUnlessLimitIsRaised() {
     DeviceSlots slots = new DeviceSlots();
     List<CompletableFuture<String>> begun = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
@@ -391,7 +394,7 @@ class FencingTest {
   }
 
   @Test
-  void theWatchdogThatATargetPromisedIsTheLastResort() {
+  void fallsBackToWatchdogWhenDevicesFail() {
     DeviceFencer fencer =
         fencer(configured("", powerResource("broken", setting("fail", "99")), ""));
     FencingResult result = ask(fencer, new FencingRequest("n1", "off", 5_000, 0, 300));

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The distribution's {@code external/ipmi}, with a script in place of {@code ipmitool}. */
+/**
+ * Tests the distribution's {@code external/ipmi} plugin, with a script in place of {@code
+ * ipmitool}.
+ */
 class GlueAgentsTest {
   @TempDir Path directory;
 
@@ -63,7 +66,7 @@ class GlueAgentsTest {
   }
 
   @Test
-  void switchesOnlyTheHostThatThePluginLists() throws IOException {
+  void fencesOnlyHostListedByPlugin() throws IOException {
     assertEquals(FencingResult.Outcome.NO_DEVICE, fence("admin", "n3", "reboot").outcome());
     assertTrue(fence("admin", "n2", "reboot").succeeded());
     assertTrue(fence("admin", "n2", "off").succeeded());
@@ -73,7 +76,7 @@ class GlueAgentsTest {
   }
 
   @Test
-  void aBoardThatRejectsTheLoginNeitherFencesNorPassesTheCheck() {
+  void rejectedLoginFailsFencingAndDeviceCheck() {
     assertEquals(FencingResult.Outcome.FAILED, fence("stranger", "n2", "off").outcome());
     DeviceCheck check = new DeviceCheck(agents, System::currentTimeMillis);
     assertFalse(check.ask(board("stranger"), "n2", true, List.of()).get(0).proves());

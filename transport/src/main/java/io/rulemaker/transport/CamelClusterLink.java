@@ -10,8 +10,8 @@ import org.apache.camel.StartupSummaryLevel;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * Connects this member with the others through Camel. {@link LinkRoutes} has the routes, {@link
- * MemberChannel} is the bus. A link can be opened once.
+ * Connects this member to the others through Camel. {@link LinkRoutes} defines the routes, and
+ * {@link MemberChannel} is the underlying message bus. A link can be opened only once.
  */
 public final class CamelClusterLink implements ClusterLink {
   private static final long STOP_TIMEOUT_S = 5;
@@ -22,10 +22,10 @@ public final class CamelClusterLink implements ClusterLink {
   private ProducerTemplate producer;
 
   /**
-   * Prepares a link.
+   * Creates a link that is not open yet.
    *
    * @param node name of this member
-   * @param channel the bus; it is opened and closed with the link
+   * @param channel the message bus, which is opened and closed with the link
    */
   public CamelClusterLink(String node, MemberChannel channel) {
     this.node = node;
@@ -45,15 +45,19 @@ public final class CamelClusterLink implements ClusterLink {
     try {
       context.addRoutes(new LinkRoutes(node, listener));
       context.start();
-      // Started last: if the context itself failed to start the route, it would log a stack trace.
+      // Start this route separately: if the context failed to start it, Camel would log a stack
+      // trace.
       context.getRouteController().startRoute(LinkRoutes.IN);
-    } catch (Exception e) { // declared by Camel
+    } catch (Exception e) { // Camel declares the generic Exception.
       context.stop();
       throw reason(e);
     }
   }
 
-  /** Returns the cause at the root: Camel wraps an exception more than once. */
+  /**
+   * Returns the {@code LinkException} in the cause chain, which Camel wraps several times, or a new
+   * one if there is none.
+   */
   private static LinkException reason(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof LinkException reason) {

@@ -24,27 +24,31 @@ import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 
 /**
- * The PKCS12 file that makes a host a node of a cluster. Members share the cluster's private key
- * with its self-signed certificate. An executor has a key of its own, whose certificate names it
- * and is signed with the cluster's key, so it cannot speak for a member or for another executor.
- * Connections without either key are refused. The file's mode protects it, not its password.
+ * The PKCS12 key file that authenticates a host as a node of a cluster. Members share the cluster's
+ * private key and its self-signed certificate. An executor has its own key, with a certificate that
+ * names it and is signed by the cluster's key, so it cannot impersonate a member or another
+ * executor. Connections without either kind of key are rejected. The file is protected by its
+ * permissions, not by its password.
  */
 public final class ClusterKey {
-  /** PKCS12 requires a password. It protects nothing: the file's mode does. */
+  /** PKCS12 requires a password. It provides no security; the file permissions do. */
   private static final char[] PASSWORD = "rulemaker".toCharArray();
 
-  /** The entry of the cluster's private key, which members have. */
+  /** The keystore alias of the cluster's private key, which only members have. */
   private static final String ALIAS = "cluster";
 
-  /** The entries of an executor: its key, and the secret that it shares with the members. */
+  /**
+   * The keystore aliases in an executor's file: its private key, and the secret that it shares with
+   * the members.
+   */
   private static final String NODE = "node";
 
   private static final String SECRET = "secret";
 
-  /** The entry, in an executor's file, of the secret that all nodes share. */
+  /** The keystore alias, in an executor's file, of the secret that all nodes share. */
   private static final String COMMON = "common";
 
-  /** The certificate does not expire in practice: operators replace a key by hand. */
+  /** The certificate validity, which is effectively unlimited: operators rotate keys manually. */
   private static final int VALID_DAYS = 36_500;
 
   private static final Set<PosixFilePermission> OTHERS =
@@ -67,9 +71,9 @@ public final class ClusterKey {
   }
 
   /**
-   * Makes a new key file with mode 0600, which the operator copies to all members.
+   * Generates a key file with mode 0600, which the operator copies to all members.
    *
-   * @throws LinkException if the file exists already or cannot be written
+   * @throws LinkException if the file already exists or cannot be written
    */
   public static void generate(Path file) throws LinkException {
     Path target = file.toAbsolutePath();
@@ -77,7 +81,7 @@ public final class ClusterKey {
       throw new LinkException(
           "cluster key [" + file + "] exists already; remove it to make another", null);
     }
-    // keytool writes the file readable for all, so it works in a directory closed to others.
+    // keytool creates world-readable files, so run it in a private directory.
     try (TemporaryFolder workshop = beside(target)) {
       Path made = workshop.file("key.p12");
       Keytool.makeKey(
@@ -89,7 +93,7 @@ public final class ClusterKey {
   }
 
   /**
-   * Makes the key file of an executor, with mode 0600.
+   * Issues the key file of an executor, with mode 0600.
    *
    * @param node name of the executor
    * @param target the file to write
@@ -120,9 +124,10 @@ public final class ClusterKey {
   }
 
   /**
-   * Reads a key.
+   * Reads a key file.
    *
-   * @throws LinkException if the file is missing, malformed, or open to others than its owner
+   * @throws LinkException if the file is missing, malformed, or readable or writable by anyone but
+   *     its owner
    */
   public static ClusterKey read(Path file) throws LinkException {
     try {
@@ -164,7 +169,7 @@ public final class ClusterKey {
   }
 
   /**
-   * Returns the TLS context for connections between nodes of this cluster: each end proves its key.
+   * Returns the TLS context for mutually authenticated connections between nodes of this cluster.
    *
    * @throws LinkException if the key cannot be used
    */
@@ -193,7 +198,8 @@ public final class ClusterKey {
   }
 
   /**
-   * Returns a TLS context that proves this key and accepts the peers that {@code peers} accepts.
+   * Returns a TLS context that authenticates with this key and accepts the peers that pass {@code
+   * peers}.
    *
    * @throws LinkException if the key cannot be used
    */

@@ -1,21 +1,21 @@
 package io.rulemaker.transport;
 
-/** A thread that does not keep the program alive. */
+/** A daemon thread, which does not prevent the JVM from exiting. */
 public final class DaemonThread extends Thread {
-  /** Makes a thread, which is not started yet. */
+  /** Creates a thread without starting it. */
   public DaemonThread(Runnable task, String name) {
     super(task, name);
     setDaemon(true);
   }
 
-  /** Makes and starts a thread. */
+  /** Creates and starts a thread. */
   public static DaemonThread begin(Runnable task, String name) {
     DaemonThread thread = new DaemonThread(task, name);
     thread.start();
     return thread;
   }
 
-  /** Waits until the thread has ended, at most {@code ms}; an interruption ends the waiting. */
+  /** Waits at most {@code ms} for the thread to terminate. Returns early if interrupted. */
   public void await(long ms) {
     try {
       join(ms);

@@ -3,10 +3,10 @@ package io.rulemaker.transport;
 import io.rulemaker.engine.port.Message;
 
 /**
- * A message as it travels between processes.
+ * A message with the metadata that accompanies it between processes.
  *
- * @param sender name of the node that sent it
- * @param number counts the messages of this sender, so that a receiver detects repeated ones
+ * @param sender name of the sending node
+ * @param number the sender's sequence number, which lets a receiver detect duplicates
  * @param message the message
  */
 public record Envelope(String sender, long number, Message message) {}

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds free ports on this host for servers in tests and trials. It avoids the range from which
- * kernels choose the source port of outgoing connections: a client that calls such a port before
- * the server listens may get the same port, connect to itself, and block the server's port.
+ * Finds free ports on this host for servers in tests and benchmarks. Avoids the ephemeral port
+ * range: a client that connects to such a port before the server listens may be assigned the same
+ * source port, connect to itself, and block the server's port.
  */
 public final class FreePorts {
   private static final int LOWEST = 10_000;
@@ -25,7 +25,7 @@ public final class FreePorts {
     return some(1)[0];
   }
 
-  /** Returns different free ports on the loopback address. */
+  /** Returns {@code count} distinct free ports on the loopback address. */
   public static int[] some(int count) throws IOException {
     List<ServerSocket> held = new ArrayList<>();
     try {

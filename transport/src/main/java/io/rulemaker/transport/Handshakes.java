@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the connections whose handshake is under way. Each is closed after a time limit, even if
- * it sends data. When all places are taken, a new connection replaces the oldest one: to keep
- * members out, an attacker has to reconnect again and again within the time of a single handshake.
- * Expected hosts have places of their own, which strangers cannot take.
+ * Limits the number and duration of in-progress connection handshakes. A connection is closed when
+ * its handshake times out, even if it is sending data. When all slots are taken, a new connection
+ * evicts the oldest one, so an attacker can lock members out only by reconnecting many times within
+ * a single handshake. Expected hosts have reserved slots, which unknown hosts cannot take.
  */
 public final class Handshakes {
   private static final Logger LOG = LoggerFactory.getLogger(Handshakes.class);
@@ -31,17 +31,17 @@ public final class Handshakes {
   private final Set<Place> taken = new LinkedHashSet<>();
 
   /**
-   * Sets the limits.
+   * Creates a limiter.
    *
-   * @param expected the hosts that have places of their own
-   * @param limitMs how long a handshake may take, in ms
+   * @param expected the hosts that have reserved slots
+   * @param limitMs the handshake timeout, in ms
    */
   public Handshakes(Set<InetAddress> expected, long limitMs) {
     this.expected = Set.copyOf(expected);
     this.limitMs = limitMs;
   }
 
-  /** Replaces the hosts that have places of their own. */
+  /** Replaces the set of hosts that have reserved slots. */
   public void expect(Set<InetAddress> others) {
     expected = Set.copyOf(others);
   }
@@ -54,7 +54,7 @@ public final class Handshakes {
   }
 
   /**
-   * Runs an action after a delay unless it is cancelled before.
+   * Schedules an action to run after a delay unless it is cancelled first.
    *
    * @param limitMs the delay, in ms
    * @param cutOff the action; it must not block
@@ -63,7 +63,7 @@ public final class Handshakes {
     return CLOCK.schedule(cutOff, limitMs, TimeUnit.MILLISECONDS);
   }
 
-  /** The place of one connection, taken until {@link #close}. */
+  /** The handshake slot of one connection, held until {@link #close}. */
   public final class Place implements AutoCloseable {
     private final InetAddress host;
     private final Runnable cutOff;
@@ -75,7 +75,7 @@ public final class Handshakes {
     }
 
     private void lose() {
-      // a connection whose handshake has just succeeded is not closed
+      // The lock prevents closing a connection whose handshake has just succeeded.
       synchronized (Handshakes.this) {
         if (taken.remove(this)) {
           limit.cancel(false);
@@ -84,7 +84,7 @@ public final class Handshakes {
       }
     }
 
-    /** Frees the place: the handshake succeeded, or the connection ended. */
+    /** Releases the slot after the handshake has succeeded or the connection has closed. */
     @Override
     public void close() {
       synchronized (Handshakes.this) {
@@ -95,9 +95,9 @@ public final class Handshakes {
   }
 
   /**
-   * Takes a place for a new connection.
+   * Acquires a slot for a new connection.
    *
-   * @param host where the connection comes from
+   * @param host the remote address of the connection
    * @param cutOff closes the connection; called on any thread, at most once and never after {@link
    *     Place#close}; must not block
    */
@@ -112,17 +112,17 @@ public final class Handshakes {
     return place;
   }
 
-  /** Takes a place for a new connection, which is closed if it loses the place. */
+  /** Acquires a slot for a new socket, which is closed if it is evicted or times out. */
   public Place take(Socket connection) {
     return take(connection.getInetAddress(), () -> close(connection));
   }
 
-  /** Closes a connection that is of no use any more. */
+  /** Closes a connection, logging any failure instead of throwing. */
   public static void close(Socket connection) {
     try {
       connection.close();
     } catch (IOException e) {
-      LOG.debug("A connection did not close: {}", e.getMessage());
+      LOG.debug("Failed to close a connection: {}", e.getMessage());
     }
   }
 

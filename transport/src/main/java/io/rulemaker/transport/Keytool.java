@@ -7,21 +7,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the runtime's {@code keytool}: no public class of Java makes certificates. */
+/**
+ * Runs the Java runtime's {@code keytool}, because Java has no public API for creating
+ * certificates.
+ */
 public final class Keytool {
   private Keytool() {}
 
   /**
-   * Makes a private key with its self-signed certificate, in a new PKCS12 file.
+   * Generates a private key and a self-signed certificate in a new PKCS12 file.
    *
-   * @param file the file to write; keytool makes it readable for all, so it belongs in a directory
-   *     closed to others
-   * @param password of the file and of its key; other users of the host can see it while keytool
-   *     runs
-   * @param alias of the entry
-   * @param owner the name in the certificate, such as {@code CN=…}
+   * @param file the file to write; keytool makes it world-readable, so it must be in a private
+   *     directory
+   * @param password the password of the file and its key; visible to other users of the host while
+   *     keytool runs
+   * @param alias the alias of the entry
+   * @param owner the subject name of the certificate, such as {@code CN=…}
    * @param days how long the certificate is valid
-   * @param extensions of the certificate, as keytool's option {@code -ext} takes them
+   * @param extensions the certificate extensions, in the format of keytool's {@code -ext} option
    * @throws IOException if keytool fails; the message is one line for the operator
    */
   public static void makeKey(
@@ -35,13 +38,13 @@ public final class Keytool {
   }
 
   /**
-   * Signs a certificate for a key with another key.
+   * Issues a certificate for one key, signed with another key.
    *
-   * @param file with the key that gets the certificate
-   * @param password of both files
-   * @param by the file with the key that signs
+   * @param file the keystore with the key to certify
+   * @param password the password of both keystores
+   * @param by the keystore with the signing key
    * @param days how long the certificate is valid
-   * @param target where the certificate is written
+   * @param target the file to which the certificate is written
    * @throws IOException if keytool fails; the message is one line for the operator
    */
   static void sign(
@@ -57,7 +60,7 @@ public final class Keytool {
     run(signing);
   }
 
-  /** Returns the beginning of a command on an entry of a file. */
+  /** Returns the common leading arguments of a keytool command on a keystore entry. */
   private static List<String> command(String what, Path file, String password, String alias) {
     String tool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     List<String> command = new ArrayList<>(List.of(tool, what, "-alias", alias));

@@ -12,19 +12,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes messages from this member to the others, and from them to the listener. Inside the process
- * a message is a {@link Message}, on the bus it is bytes. A queue separates bus and listener: the
- * bus, which also detects lost members, never waits for the listener, and the listener is called on
- * one thread.
+ * Routes outgoing messages to the other members and incoming messages to the listener. A message is
+ * a {@link Message} inside the process and bytes on the bus. A queue decouples the bus from the
+ * listener: the bus, which also detects member failures, never waits for the listener, and the
+ * listener is called on a single thread.
  */
 final class LinkRoutes extends RouteBuilder {
-  /** Takes messages for all members; with the header {@link MemberComponent#TO}, for one. */
+  /**
+   * The endpoint for outgoing messages. They go to all members, or to one if the header {@link
+   * MemberComponent#TO} is set.
+   */
   static final String ENTRY = "direct:to-members";
 
-  /** The route that joins the cluster; it is started last. */
+  /** The ID of the inbound route. Starting it joins the cluster, so it is started last. */
   static final String IN = "in";
 
-  /** The name of the Camel component that is the bus. */
+  /** The name of the Camel component that wraps the bus. */
   static final String MEMBERS = "members";
 
   private static final String MEMBERS_URI = MEMBERS + ":all";
@@ -74,16 +77,16 @@ final class LinkRoutes extends RouteBuilder {
           .ifPresentOrElse(
               read -> listener.received(sender, read.message()), () -> passOver(sender));
     } catch (WireFormat.WireException e) {
-      LOG.error("A message of member [{}] was dropped: {}", sender, e.getMessage());
+      LOG.error("Dropped an unreadable message from member [{}]: {}", sender, e.getMessage());
     }
   }
 
-  /** Ignores a message type that only newer versions know, and logs that once for each sender. */
+  /** Logs, once per sender, that a message type from a newer version was ignored. */
   private void passOver(String sender) {
     if (newer.add(sender)) {
       LOG.warn(
-          "Member [{}] is of a newer version and sends messages that are unknown here; they are"
-              + " passed over. Upgrade this node, too",
+          "Ignoring messages of unknown types from member [{}], which runs a newer"
+              + " version. Upgrade this node too",
           sender);
     }
   }

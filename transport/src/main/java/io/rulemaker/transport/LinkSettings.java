@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * How one member reaches the others.
+ * The settings with which a member connects to the others.
  *
  * @param node the name of this member, unique in the cluster
- * @param cluster the name of the cluster: messages of other clusters are ignored
- * @param addresses where this member listens, {@code host:port}, one for each link
+ * @param cluster the name of the cluster; messages from other clusters are ignored
+ * @param addresses the listen addresses of this member, {@code host:port}, one for each link
  * @param peers the addresses of the members, by name; may include this member
- * @param key the file with the key that all members share, see {@link ClusterKey}
- * @param lossDetectionMs how long a member may be silent before the others count it as lost, in ms;
- *     at least {@link #LEAST_LOSS_DETECTION_MS}
+ * @param key the key file that all members share; see {@link ClusterKey}
+ * @param lossDetectionMs the failure timeout: how long a member may be unresponsive before the
+ *     others consider it failed, in ms; at least {@link #LEAST_LOSS_DETECTION_MS}
  */
 public record LinkSettings(
     String node,
@@ -27,7 +27,10 @@ public record LinkSettings(
   /** Default of {@link #lossDetectionMs}, in ms. */
   public static final int LOSS_DETECTION_MS = 1_000;
 
-  /** Lowest accepted {@link #lossDetectionMs}, in ms: below it a busy host would look lost. */
+  /**
+   * The minimum {@link #lossDetectionMs}, in ms. With a lower value, a busy host would appear to
+   * have failed.
+   */
   public static final int LEAST_LOSS_DETECTION_MS = 300;
 
   public LinkSettings {
@@ -35,7 +38,7 @@ public record LinkSettings(
     peers = Map.copyOf(peers);
   }
 
-  /** Settings for members with one address each. */
+  /** Creates settings for members with one address each. */
   public LinkSettings(
       String node,
       String cluster,

@@ -9,23 +9,25 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Carries bytes between members and reports which of them are in touch. It is the part of a bus for
- * which Camel has no component; {@link MemberComponent} makes it one.
+ * Carries bytes between members and reports which members are connected. Camel has no component for
+ * this part of a bus, so {@link MemberComponent} wraps it as one.
  */
 public interface MemberChannel extends AutoCloseable {
 
-  /** What the channel reports to its owner. */
+  /** An event that the channel reports to its owner. */
   sealed interface Arrival {
-    /** A message. */
+    /** A received message. */
     record Bytes(String sender, byte[] body) implements Arrival {}
 
-    /** The members in touch changed. */
+    /** The set of connected members changed. */
     record View(ClusterView view) implements Arrival {}
 
-    /** The bus refused what this member sent as leader: it no longer leads. */
+    /**
+     * The bus rejected a message that this member sent as leader, so it is no longer the leader.
+     */
     record Outranked(String why) implements Arrival {}
 
-    /** The state of the links to the members in touch changed. */
+    /** The state of the links to the connected members changed. */
     record Links(List<PeerLink> links) implements Arrival {
       public Links {
         links = List.copyOf(links);
@@ -36,16 +38,16 @@ public interface MemberChannel extends AutoCloseable {
   /**
    * Joins the cluster.
    *
-   * @param arrivals takes what the channel reports, from any thread, in order for each sender; must
+   * @param arrivals receives the channel's events, on any thread but in order for each sender; must
    *     not block
-   * @throws LinkException if the settings can never work
+   * @throws LinkException if the settings are unusable
    */
   void open(Consumer<Arrival> arrivals) throws LinkException;
 
   /**
-   * Sends bytes. They are dropped if the receiver is not in touch.
+   * Sends bytes. They are dropped if the receiver is not connected.
    *
-   * @param member the receiver; null for all members in touch, this one included
+   * @param member the receiver; null for all connected members, including this one
    */
   void send(String member, byte[] body);
 
@@ -55,15 +57,15 @@ public interface MemberChannel extends AutoCloseable {
   /** Changes the timeout of the failure detector; see {@link ClusterLink#setFailureTimeout}. */
   default void setFailureTimeout(int ms) {}
 
-  /** Says whether this member leads from now on; see {@link ClusterLink#lead}. */
+  /** Sets whether this member is the leader; see {@link ClusterLink#lead}. */
   default void lead(boolean leads) {}
 
-  /** Runs an action once it is sure that this member leads; see {@link ClusterLink#confirm}. */
+  /** Runs an action once this member's leadership is confirmed; see {@link ClusterLink#confirm}. */
   default void confirm(Runnable act) {
     act.run();
   }
 
-  /** Leaves the cluster: the other members see that at once. */
+  /** Leaves the cluster. The other members see the departure immediately. */
   @Override
   void close();
 }

@@ -12,12 +12,12 @@ import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.DefaultProducer;
 
 /**
- * Makes a {@link MemberChannel} an endpoint of Camel. An exchange sent to it goes to the member
- * named in the header {@link #TO}, or to all members without that header. An exchange from it holds
- * a {@link MemberChannel.Arrival}. The channel is open while the route from it runs.
+ * Exposes a {@link MemberChannel} as a Camel endpoint. An outgoing exchange goes to the member
+ * named in the header {@link #TO}, or to all members if the header is absent. An incoming exchange
+ * holds a {@link MemberChannel.Arrival}. The channel is open while the consuming route runs.
  */
 final class MemberComponent extends DefaultComponent {
-  /** Header with the name of the receiving member; absent for all members. */
+  /** The header that names the receiving member; absent for a broadcast. */
   static final String TO = "RulemakerTo";
 
   private final MemberChannel channel;
@@ -81,7 +81,7 @@ final class MemberComponent extends DefaultComponent {
       exchange.getMessage().setBody(arrival);
       try {
         getProcessor().process(exchange);
-      } catch (Exception e) { // declared by Camel
+      } catch (Exception e) { // Camel declares the generic Exception.
         exchange.setException(e);
       }
       if (exchange.getException() != null) {

@@ -13,7 +13,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** TLS 1.3 between hosts that know each other's certificates, without certificate authorities. */
+/**
+ * Creates TLS 1.3 contexts for hosts that verify each other's certificates directly, without
+ * certificate authorities.
+ */
 public final class PeerTls {
   private static final char[] PASSWORD = "rulemaker".toCharArray();
 
@@ -23,9 +26,9 @@ public final class PeerTls {
   @FunctionalInterface
   public interface Check {
     /**
-     * Refuses a peer by an exception.
+     * Checks a peer and throws to reject it.
      *
-     * @param chain its certificate, and those that signed it
+     * @param chain the peer's certificate chain, starting with its own certificate
      */
     void check(X509Certificate[] chain) throws CertificateException;
   }
@@ -49,12 +52,12 @@ public final class PeerTls {
     }
   }
 
-  /** Returns a context for connections on which this side shows no certificate. */
+  /** Returns a context for connections on which this side presents no certificate. */
   public static SSLContext context(Check peers) throws GeneralSecurityException {
     return context((KeyManager[]) null, peers);
   }
 
-  /** Returns a context for connections on which this side proves a key. */
+  /** Returns a context for connections on which this side authenticates with the given key. */
   public static SSLContext context(Key key, Certificate[] chain, Check peers)
       throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");

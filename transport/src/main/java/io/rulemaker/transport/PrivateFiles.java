@@ -11,19 +11,19 @@ import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Files and folders that only their owner may read. */
+/** Helpers for files and directories that only their owner may read. */
 public final class PrivateFiles {
   /** Mode 0600, for new files. */
   public static final FileAttribute<Set<PosixFilePermission>> FILE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-  /** Mode 0700, for new folders. */
+  /** Mode 0700, for new directories. */
   public static final FileAttribute<Set<PosixFilePermission>> FOLDER =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private PrivateFiles() {}
 
-  /** Deletes a file, or a folder with all that is in it; does nothing if it does not exist. */
+  /** Deletes a file, or a directory recursively; does nothing if the path does not exist. */
   public static void delete(Path path) throws IOException {
     if (Files.exists(path)) {
       try (Stream<Path> below = Files.walk(path)) {
@@ -31,7 +31,7 @@ public final class PrivateFiles {
           Files.deleteIfExists(each);
         }
       } catch (UncheckedIOException e) {
-        throw e.getCause(); // a file went while the folder was read
+        throw e.getCause(); // For example, a file was removed during the directory walk.
       }
     }
   }

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A folder for work in progress that only its owner can read; deleted with all that is in it. */
+/** A temporary directory that only its owner can read. It is deleted recursively on close. */
 public record TemporaryFolder(Path path) implements AutoCloseable {
-  /** Makes a new folder, in that of the system for temporary files. */
+  /** Creates a new directory in the system's temporary directory. */
   public TemporaryFolder() throws IOException {
     this(Files.createTempDirectory("rulemaker"));
   }
 
-  /** Returns the path of a file in this folder. */
+  /** Returns the path of a file in this directory. */
   public Path file(String name) {
     return path.resolve(name);
   }

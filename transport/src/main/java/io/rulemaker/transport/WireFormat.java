@@ -40,16 +40,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes messages for other processes: JSON in an envelope with a schema version and the sender.
- * Each message names its type in {@code is}. Members of different versions read each other during
- * an upgrade: unknown fields are ignored, missing fields are null or zero, and messages of unknown
- * types are skipped. The schema version rises only when that is not enough.
+ * Encodes messages for other processes as JSON, in an envelope with a schema version and the
+ * sender. The {@code is} field holds the message type. Members of different versions interoperate
+ * during a rolling upgrade: unknown fields are ignored, missing fields are null or zero, and
+ * messages of unknown types are skipped. The schema version is incremented only when that is not
+ * sufficient.
  */
 public final class WireFormat {
   /** The schema version that is written, and the highest that can be read. */
   public static final int SCHEMA = 1;
 
-  /** The sealed types of messages. All types that they permit, at any depth, need unique names. */
+  /**
+   * The sealed message hierarchies. All their subtypes, at any depth, must have unique simple
+   * names.
+   */
   static final List<Class<?>> KINDS =
       List.of(
           Event.class,
@@ -64,7 +68,9 @@ public final class WireFormat {
 
   private final ObjectMapper json;
 
-  /** Makes each message name its type, also where it is a field of another message. */
+  /**
+   * A Jackson mix-in that adds the type name to every message, including messages nested in others.
+   */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
@@ -102,7 +108,7 @@ public final class WireFormat {
     }
   }
 
-  /** An envelope that cannot be read. Its message is one line for the operator. */
+  /** Thrown when an envelope cannot be decoded. The message is one line for the operator. */
   public static final class WireException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -113,7 +119,7 @@ public final class WireFormat {
       this.number = number;
     }
 
-    /** The number of the envelope; 0 if it could not be read either. */
+    /** Returns the envelope's sequence number; 0 if that could not be read either. */
     public long number() {
       return number;
     }
@@ -167,7 +173,10 @@ public final class WireFormat {
     }
   }
 
-  /** Returns why a record refused a field, or else the message of the JSON parser. */
+  /**
+   * Returns the reason why a record's validation rejected a field, or else the JSON parser's
+   * message.
+   */
   private static String reason(Exception e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof Require.NotMet) {
@@ -182,7 +191,10 @@ public final class WireFormat {
     return text.lines().findFirst().orElse(text);
   }
 
-  /** Wraps an element that is no document: the parser reads only whole documents. */
+  /**
+   * The attribute that marks a {@code cib} wrapper around a fragment, needed because the parser
+   * reads only whole CIBs.
+   */
   private static final String PART = "part";
 
   /** Writes XML documents and elements as text. */

@@ -1,2 +1,2 @@
-/** The bus: Camel routes that carry messages between members, and the format of messages. */
+/** The message bus: the Camel routes that carry messages between members, and the wire format. */
 package io.rulemaker.transport;

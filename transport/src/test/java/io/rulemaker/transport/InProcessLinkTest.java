@@ -19,12 +19,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Members within one process. */
+/** Tests the cluster link with all members in one process. */
 class InProcessLinkTest {
   private final InProcessNetwork network = new InProcessNetwork();
   private final List<Member> members = new ArrayList<>();
 
-  /** Records what it receives as text, and on which threads. */
+  /**
+   * A member that records received views and messages as text, and the threads that delivered them.
+   */
   private final class Member implements ClusterLink.Listener {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
     private final Set<Thread> threads = new HashSet<>();
@@ -67,7 +69,7 @@ class InProcessLinkTest {
   }
 
   @Test
-  void aMemberAloneSeesAndHearsItself() throws Exception {
+  void singleMemberReceivesOwnViewAndMessages() throws Exception {
     Member a = new Member("a");
     a.link.send("a", note("to me"));
     a.link.broadcast(note("to all"));
@@ -75,7 +77,7 @@ class InProcessLinkTest {
   }
 
   @Test
-  void membersSeeEachOtherInOrderOfSeniority() throws Exception {
+  void listsMembersInJoinOrderAndDeliversMessages() throws Exception {
     Member a = new Member("a");
     Member b = new Member("b");
     b.link.send("a", note("one"));
@@ -89,7 +91,7 @@ class InProcessLinkTest {
   }
 
   @Test
-  void theListenerIsCalledOnOneThread() throws Exception {
+  void callsListenerOnSingleThread() throws Exception {
     Member a = new Member("a");
     Member b = new Member("b");
     for (int i = 0; i < 1_000; i++) {
@@ -104,7 +106,7 @@ class InProcessLinkTest {
   }
 
   @Test
-  void aNameIsTakenOnce() throws Exception {
+  void rejectsDuplicateMemberName() throws Exception {
     new Member("a");
     LinkException refused = assertThrows(LinkException.class, () -> new Member("a"));
     assertEquals("there is a member [a] already; choose another name", refused.getMessage());

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Connects members within one process. They see each other while their channels are open. */
+/**
+ * Connects members within one process. Members are in each other's view while their channels are
+ * open.
+ */
 public final class InProcessNetwork {
   private final Map<String, Consumer<MemberChannel.Arrival>> members = new LinkedHashMap<>();
   private long views;
@@ -39,7 +42,10 @@ public final class InProcessNetwork {
     members.values().forEach(member -> member.accept(new MemberChannel.Arrival.View(view)));
   }
 
-  /** Holds the lock while it delivers: all members see messages and views in the same order. */
+  /**
+   * Delivers a message while holding the lock, so that all members see messages and views in the
+   * same order.
+   */
   private synchronized void send(String from, String to, byte[] body) {
     if (!members.containsKey(from)) {
       return;

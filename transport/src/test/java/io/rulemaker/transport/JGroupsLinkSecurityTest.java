@@ -37,7 +37,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host without the key cannot join or send messages, and random bytes do no harm. */
+/**
+ * Verifies that a host without the cluster key cannot join or send messages, and that garbage input
+ * does no harm.
+ */
 class JGroupsLinkSecurityTest {
   private static final Path KEY = PeerGroup.newKey();
 
@@ -51,24 +54,29 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void anotherKeyIsRefused() throws Exception {
+  void rejectsPeerWithDifferentKey() throws Exception {
     List<Peer> peers = group.start("a", "b");
     int marked = peers.get(0).mark();
     Peer c = group.startWith(PeerGroup.newKey(), "c");
     c.awaitView(0, "c");
     c.tell("burst 100");
     c.await(0, line -> line.equals("GOT c burst 99"), "its own messages");
-    Thread.sleep(3_000); // several searches for members of other views
+    Thread.sleep(3_000); // Long enough for several merge attempts.
     assertTrue(
         peers.get(0).since(marked).stream()
-            .allMatch(line -> line.text().startsWith("LINK c 0: ")), // the reason why c is missing
+            .allMatch(
+                line ->
+                    line.text()
+                        .startsWith(
+                            "LINK c 0: ")), // The only expected output is the reason why c is not
+                                            // connected.
         () -> "a sees or hears c: " + peers.get(0).since(marked));
     assertTrue(
         c.since(0).stream().noneMatch(line -> line.text().matches("VIEW .*,.*|GOT [ab] .*")),
         () -> "c sees or hears the others: " + c.since(0));
   }
 
-  /** Accepts any peer, and presents no key or one of another cluster. */
+  /** Returns a TLS context that trusts any peer and presents no key. */
   private static SSLContext stranger() throws Exception {
     X509TrustManager anybody =
         new X509TrustManager() {
@@ -100,7 +108,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void whoProvesNothingHearsNothing() throws Exception {
+  void rejectsClientWithoutCertificate() throws Exception {
     group.start("a");
     try (SSLSocket socket = encrypted(stranger(), "a")) {
       socket.setSoTimeout(20_000);
@@ -116,7 +124,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void rubbishAndSilenceDoNoHarm() throws Exception {
+  void toleratesGarbageInputAndIdleConnections() throws Exception {
     List<Peer> peers = group.start("a", "b");
     int marked = peers.get(1).mark();
     Random chance = new Random(7);
@@ -126,7 +134,8 @@ class JGroupsLinkSecurityTest {
       try (Socket socket = plain("a")) {
         socket.getOutputStream().write(randomBytes(chance, 1 + chance.nextInt(2_000)));
       } catch (IOException e) {
-        assertFalse(e.getMessage().isEmpty()); // the server closed the connection, which is as good
+        assertFalse(
+            e.getMessage().isEmpty()); // The server closed the connection, which is acceptable.
       }
     }
     SSLContext insider = ClusterKey.read(KEY).tls();
@@ -137,7 +146,7 @@ class JGroupsLinkSecurityTest {
         assertFalse(e.getMessage().isEmpty());
       }
     }
-    // All members still work, and another one can join beside the silent connections.
+    // All members still work, and another can join despite the idle connections.
     group.start("c").get(0).awaitView(0, "a", "b", "c");
     peers.get(0).tell("send b hello");
     peers.get(1).await(marked, line -> line.equals("GOT a hello"), "a message");
@@ -147,9 +156,12 @@ class JGroupsLinkSecurityTest {
     }
   }
 
-  /** More connections than there are places; each sends a byte before a read would time out. */
+  /**
+   * Opens more connections than there are handshake slots; each sends one byte at a time to avoid
+   * the read timeout.
+   */
   @Test
-  void handshakesThatAreKeptUpByteByByteKeepNoMemberOut() throws Exception {
+  void slowHandshakesDoNotLockOutMembers() throws Exception {
     List<Peer> peers = group.start("a", "b");
     AtomicBoolean attack = new AtomicBoolean(true);
     List<Thread> attackers = new ArrayList<>();
@@ -159,7 +171,7 @@ class JGroupsLinkSecurityTest {
       attacker.start();
     }
     try {
-      Thread.sleep(1_000); // until all places are taken
+      Thread.sleep(1_000); // Wait until all handshake slots are taken.
       int marked = peers.get(0).mark();
       peers.get(1).close();
       peers.get(0).awaitView(marked, "a");
@@ -184,13 +196,13 @@ class JGroupsLinkSecurityTest {
           Thread.sleep(500);
         }
       } catch (IOException | InterruptedException e) {
-        assertFalse(e.toString().isEmpty()); // cut off: the stranger connects again
+        assertFalse(e.toString().isEmpty()); // Disconnected; the attacker reconnects.
       }
     }
   }
 
   @Test
-  void whoIsWaitedForIsSaidWithTheReason() throws Exception {
+  void reportsWhyMissingMemberIsNotConnected() throws Exception {
     Peer a = group.startWith(KEY, "a");
     a.await(0, line -> line.startsWith("LINK b 0: connection refused"), "why b is missing");
     group.startWith(PeerGroup.newKey(), "b");
@@ -198,7 +210,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void aNameThatLeadsToThisHostOnlyIsRefused() {
+  void rejectsLoopbackAddressWhenPeersAreRemote() {
     Map<String, String> members = Map.of("a", "127.0.1.1:5405", "b", "192.0.2.1:5405");
     assertEquals(
         "address of node [a] is [127.0.1.1:5405] here, at which no other host can reach it; write"
@@ -212,7 +224,10 @@ class JGroupsLinkSecurityTest {
     return bytes;
   }
 
-  /** The greeting of the transport, then frames of random content and of false length. */
+  /**
+   * Sends a valid transport preamble, followed by frames with random content, the last with a wrong
+   * length.
+   */
   private static void sendRubbishAsMember(SSLSocket socket, Random chance) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
@@ -234,7 +249,7 @@ class JGroupsLinkSecurityTest {
     to.flush();
   }
 
-  // Returns the error that an operator gets for wrong settings.
+  // Returns the error message that an operator gets for invalid settings.
 
   private static String refusal(LinkSettings settings) {
     ClusterLink.Listener nobody =
@@ -255,7 +270,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void anAddressInUseIsRefused() throws Exception {
+  void rejectsAddressInUse() throws Exception {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + other.getLocalPort();
       assertEquals(
@@ -267,7 +282,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void anAddressOfAnotherHostIsRefused() {
+  void rejectsAddressOfAnotherHost() {
     assertEquals(
         "address [192.0.2.1:5405] cannot be listened on: it is in use, or not an address of this"
             + " host",
@@ -275,7 +290,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void oneOfSeveralAddressesIsEnough() throws Exception {
+  void opensIfAtLeastOneAddressIsUsable() throws Exception {
     String good = Loopback.free(1, 1).get(0).get(0);
     List<String> addresses = List.of("192.0.2.1:5405", good);
     LinkSettings settings =
@@ -306,7 +321,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void aMalformedAddressIsRefused() {
+  void rejectsMalformedAddress() {
     assertEquals(
         "address of this node [web1] is not of the form host:port", refusal(settings("web1", KEY)));
     assertEquals(
@@ -315,7 +330,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void aKeyOpenToOthersIsRefused() throws Exception {
+  void rejectsKeyFileReadableByOthers() throws Exception {
     Path open = dir.resolve("open");
     ClusterKey.generate(open);
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r-----"));
@@ -325,7 +340,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void aMissingOrMalformedKeyIsRefused() throws Exception {
+  void rejectsMissingOrMalformedKeyFile() throws Exception {
     Path missing = dir.resolve("missing");
     assertEquals(
         "cluster key [" + missing + "] cannot be read: no such file; copy it from another member",
@@ -338,7 +353,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void aKeyIsNeverOverwritten() throws Exception {
+  void neverOverwritesExistingKeyFile() throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
@@ -353,7 +368,7 @@ class JGroupsLinkSecurityTest {
   }
 
   @Test
-  void tooShortAPatienceIsRefused() {
+  void rejectsTooShortFailureTimeout() {
     assertEquals(
         "loss-detection time [100 ms] is less than [300 ms]: a busy host would look lost",
         refusal(new LinkSettings("a", "test", "127.0.0.1:5405", Map.of(), KEY, 100)));

@@ -1,6 +1,6 @@
 package io.rulemaker.transport;
 
-/** Members with one address each. */
+/** Runs the JGroups link tests with one address per member. */
 class JGroupsLinkTest extends JGroupsLinkTests {
   JGroupsLinkTest() {
     super(1);

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Members in processes of their own, over JGroups. All tests share three of them, and each test
- * leaves them in one view. Times are printed, not checked: the machine may be busy.
+ * Tests the JGroups link with each member in its own process. All tests share three members and
+ * must leave them in one view. Timings are printed but not asserted, because the machine may be
+ * busy.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class JGroupsLinkTests {
@@ -21,9 +22,9 @@ abstract class JGroupsLinkTests {
   private final Map<String, Peer> peers = new HashMap<>();
 
   /**
-   * Prepares members.
+   * Creates the member group.
    *
-   * @param links how many addresses each has
+   * @param links the number of addresses per member
    */
   JGroupsLinkTests(int links) {
     group = new PeerGroup(PeerGroup.newKey(), links);
@@ -39,7 +40,7 @@ abstract class JGroupsLinkTests {
     group.close();
   }
 
-  /** Starts members, and waits until all three are together. */
+  /** Starts the named members and waits until all three are in one view. */
   private void restart(String... names) throws Exception {
     Map<String, Integer> marks = new HashMap<>();
     peers.forEach((name, peer) -> marks.put(name, peer.mark()));
@@ -61,7 +62,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void seesWhoDiedAndStartedAgain() throws Exception {
+  void detectsKilledMemberAndItsRestart() throws Exception {
     int mark = peer("a").mark();
     long killed = System.currentTimeMillis();
     peer("c").signal("KILL");
@@ -70,7 +71,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void aQuickRestartIsShownAsALoss() throws Exception {
+  void reportsQuickRestartAsMemberFailure() throws Exception {
     int mark = peer("a").mark();
     peer("c").close();
     restart("c");
@@ -78,7 +79,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void seesWhoLeaves() throws Exception {
+  void detectsGracefulLeave() throws Exception {
     int mark = peer("b").mark();
     peer("a").tell("close");
     peer("b").awaitView(mark, "b", "c");
@@ -101,7 +102,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void appliesANewFailureTimeoutWhileConnected() throws Exception {
+  void appliesNewFailureTimeoutWhileConnected() throws Exception {
     setFailureTimeout(60_000);
     int mark = peer("a").mark();
     peer("c").signal("STOP");
@@ -123,7 +124,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void aFrozenMemberHoldsUpNobody() throws Exception {
+  void frozenMemberDoesNotBlockOthers() throws Exception {
     Peer a = peer("a");
     Peer b = peer("b");
     int markA = a.mark();
@@ -141,7 +142,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void keepsTheOrderOfASender() throws Exception {
+  void preservesMessageOrderPerSender() throws Exception {
     int count = 2_000;
     Map<String, Integer> marks = new HashMap<>();
     peers.forEach((name, peer) -> marks.put(name, peer.mark()));
@@ -163,7 +164,7 @@ abstract class JGroupsLinkTests {
   }
 
   @Test
-  void carriesBigMessages() throws Exception {
+  void deliversLargeMessages() throws Exception {
     int mark = peer("c").mark();
     peer("a").tell("big c 2000000");
     peer("c").await(mark, line -> line.equals("GOT a 2000000 characters"), "a big message");

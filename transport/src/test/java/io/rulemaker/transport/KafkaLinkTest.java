@@ -2,7 +2,7 @@ package io.rulemaker.transport;
 
 import io.rulemaker.transport.kafka.SharedBroker;
 
-/** Uses a broker that is a process of this machine. */
+/** Runs the Kafka link tests against a broker process on this machine. */
 class KafkaLinkTest extends KafkaLinkTests {
   @Override
   String address() throws Exception {

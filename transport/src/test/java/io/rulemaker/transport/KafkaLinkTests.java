@@ -23,11 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Members in processes of their own, through a real broker. Each test leaves them in one view. */
+/**
+ * Tests the Kafka link through a real broker, with each member in its own process. Each test must
+ * leave the members in one view.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KafkaLinkTests {
-  /** Shorter than the default, because the tests wait for it most of the time. */
+  /** Shorter than the default, because the tests spend most of their time waiting for it. */
   private static final int LOSS_DETECTION_MS = 2_000;
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();
@@ -92,7 +95,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(1)
-  void keepsTheOrderOfASenderWhetherItLeadsOrNot() throws Exception {
+  void preservesMessageOrderForLeaderAndFollower() throws Exception {
     Map<String, Integer> marks = marks();
     int count = 1_000;
     peer("a").tell("lead true");
@@ -112,7 +115,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(2)
-  void carriesBigMessages() throws Exception {
+  void deliversLargeMessages() throws Exception {
     int mark = peer("c").mark();
     peer("b").tell("big c 3000000");
     peer("c").await(mark, "GOT b 3000000 characters"::equals, "a big message");
@@ -120,7 +123,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(3)
-  void aLeaderThatAnotherOneFollowedReachesNobodyAndActsNoMore() throws Exception {
+  void supersededLeaderCannotSendOrConfirmActions() throws Exception {
     Map<String, Integer> marks = marks();
     peer("a").tell("confirm first");
     peer("a").await(marks.get("a"), "DID first"::equals, "what it may do while it leads");
@@ -140,7 +143,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(4)
-  void whoWasFrozenWhileItLedLeadsNoMoreAndReturnsAsTheMostJunior() throws Exception {
+  void frozenLeaderLosesLeadershipAndRejoinsAsNewestMember() throws Exception {
     List<String> before = List.of(lastView("b").split(","));
     String frozen = before.get(0);
     List<String> others = before.subList(1, 3);
@@ -158,7 +161,7 @@ abstract class KafkaLinkTests {
     peer(next).tell("lead true");
     peer(next).tell("confirm next");
     peer(next).await(after.get(next), "DID next"::equals, "that the next one leads");
-    // the paused leader still believes that it leads when it resumes
+    // The paused leader still considers itself the leader when it resumes.
     peer(frozen).tell("confirm late");
     peer(frozen).tell("send " + others.get(1) + " stale");
     peer(frozen).signal("CONT");
@@ -180,10 +183,10 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(5)
-  void seesWhoDiedLeftAndStartedAgain() throws Exception {
+  void detectsMemberCrashLeaveAndRestart() throws Exception {
     Map<String, Integer> marks = marks();
     peer("c").close();
-    peers.put("c", peer("c", key)); // restarted at once: the others must see its loss nevertheless
+    peers.put("c", peer("c", key)); // Restarted immediately; the others must still see the failure.
     marks.put("c", 0);
     peer("a").awaitView(marks.get("a"), "a", "b");
     together(marks);
@@ -198,7 +201,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(6)
-  void whileTheBrokerIsAwayEachKnowsThatItIsCutOffAndNobodyIsHeldLost() throws Exception {
+  void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
     Map<String, Integer> marks = marks();
     takeAway();
     for (Peer peer : peers.values()) {
@@ -216,10 +219,10 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(7)
-  void whoHasAnotherKeyIsNotHeard() throws Exception {
+  void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
     try (Peer stranger = peer("d", PeerGroup.newKey())) {
-      stranger.awaitView(0, "d"); // for all it knows, it is alone
+      stranger.awaitView(0, "d"); // Its view contains only itself.
       stranger.tell("send a obey");
       peer("a").tell("send b heard");
       peer("b").await(marks.get("b"), "GOT a heard"::equals, "a message of a member");
@@ -237,7 +240,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(8)
-  void executorsAreSeenByMembersAndSeeMembersOnly() throws Exception {
+  void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
     Map<String, Integer> marks = marks();
     try (Peer x = executor("x");
         Peer y = executor("y")) {
@@ -285,7 +288,7 @@ abstract class KafkaLinkTests {
 
       marks = marks();
       x.tell("close");
-      y.close(); // as a loss of power would end it
+      y.close(); // Kill the process, as a power loss would.
       for (Map.Entry<String, Integer> each : marks.entrySet()) {
         peer(each.getKey()).awaitView(each.getValue(), "a", "b", "c");
       }
@@ -294,7 +297,7 @@ abstract class KafkaLinkTests {
 
   @Test
   @Order(9)
-  void whatALostLeaderHadBegunKeepsNobodyFromElectingTheNext() throws Exception {
+  void openTransactionOfFailedLeaderDoesNotBlockElection() throws Exception {
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds free loopback addresses. Each test process uses addresses of its own, because a port is
- * free for a while between two starts of a member, and other processes could take it on 127.0.0.1.
+ * Finds free loopback addresses. Each test process uses its own IP addresses, because a member's
+ * port is briefly free during a restart and another process could take it on 127.0.0.1.
  */
 public final class Loopback {
   private static final int NETWORKS = 250;
@@ -17,11 +17,11 @@ public final class Loopback {
   private Loopback() {}
 
   /**
-   * Finds addresses.
+   * Finds free addresses.
    *
-   * @param nodes how many nodes
-   * @param links how many addresses each has, on as many networks
-   * @return for each node {@code host:port} for each link
+   * @param nodes the number of nodes
+   * @param links the number of addresses per node, each on a different network
+   * @return for each node, the {@code host:port} of each link
    */
   public static List<List<String>> free(int nodes, int links) {
     long pid = ProcessHandle.current().pid();

@@ -16,20 +16,20 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A member in a process of its own, see {@link PeerMain}. */
+/** A member that runs in its own process; see {@link PeerMain}. */
 final class Peer implements AutoCloseable {
   private static final long PATIENCE_MS = 120_000;
 
-  /** Number of lines printed of a member that did not do what the test expected. */
+  /** The number of output lines shown when a member does not behave as expected. */
   private static final int SHOWN = 50;
 
-  /** A line of a member's output: time and text. */
+  /** Matches a line of a member's output: timestamp and text. */
   private static final Pattern TOLD = Pattern.compile("(\\d+) (.*)");
 
   /**
    * A line of a member's output.
    *
-   * @param atMs ms since 1970
+   * @param atMs the timestamp, in ms since the epoch
    */
   record Line(long atMs, String text) {}
 
@@ -87,14 +87,14 @@ final class Peer implements AutoCloseable {
     }
   }
 
-  /** Returns the number of lines so far. */
+  /** Returns the number of output lines so far, for use as a mark. */
   int mark() {
     synchronized (lines) {
       return lines.size();
     }
   }
 
-  /** The lines after a mark. */
+  /** Returns the output lines after a mark. */
   List<Line> since(int mark) {
     synchronized (lines) {
       return List.copyOf(lines.subList(mark, lines.size()));
@@ -102,9 +102,9 @@ final class Peer implements AutoCloseable {
   }
 
   /**
-   * Waits for the first line after a mark that fits.
+   * Waits for the first matching line after a mark.
    *
-   * @param what the expected line, for the error message
+   * @param what a description of the expected line, for the error message
    */
   Line await(int mark, Predicate<String> fits, String what) throws InterruptedException {
     long deadline = System.currentTimeMillis() + PATIENCE_MS;

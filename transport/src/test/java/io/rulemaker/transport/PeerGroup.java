@@ -10,18 +10,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Members a, b and c as processes on free ports of this host. */
+/** Runs members a, b and c as processes on free ports of this host. */
 final class PeerGroup implements AutoCloseable {
   private final Path key;
   private final Map<String, String> members = new LinkedHashMap<>();
   private final List<Peer> running = new ArrayList<>();
 
-  /** Members with one address each. */
+  /** Creates a group whose members have one address each. */
   PeerGroup(Path key) {
     this(key, 1);
   }
 
-  /** Members with several addresses each, as in {@code host:port,host:port}. */
+  /**
+   * Creates a group whose members have several addresses each, as in {@code host:port,host:port}.
+   */
   PeerGroup(Path key, int links) {
     this.key = key;
     Iterator<List<String>> addresses = Loopback.free(3, links).iterator();
@@ -30,7 +32,7 @@ final class PeerGroup implements AutoCloseable {
     }
   }
 
-  /** Makes a key in a directory that is deleted when the tests end. */
+  /** Generates a key in a directory that is deleted when the JVM exits. */
   static Path newKey() {
     try {
       Path dir = Files.createTempDirectory("key");
@@ -48,14 +50,14 @@ final class PeerGroup implements AutoCloseable {
     return members;
   }
 
-  /** Starts a member that has another key. */
+  /** Starts a member with the given key file. */
   Peer startWith(Path otherKey, String name) throws IOException {
     Peer peer = new Peer(name, otherKey.toString(), LinkSettings.LOSS_DETECTION_MS, members);
     running.add(peer);
     return peer;
   }
 
-  /** Starts members, and waits until they and the running ones see each other. */
+  /** Starts members and waits until each of them has a view that contains all of them. */
   List<Peer> start(String... names) throws IOException, InterruptedException {
     List<Peer> started = new ArrayList<>();
     for (String name : names) {

@@ -18,12 +18,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A member as a process of its own, for tests. Arguments: its name, the key file, the
- * loss-detection time in ms, then {@code name=host:port,…} for each member. It prints what it sees
- * with the time in ms, and reads lines: {@code send MEMBER TEXT}, {@code burst COUNT} (broadcasts
- * and messages to each in turn), {@code big MEMBER BYTES}, {@code lead true|false}, {@code confirm
- * TEXT}, {@code timeout MS}, {@code close}. On the bus {@code kafka:BROKERS}, the member {@code
- * key} is the key file, and {@code role} may be {@code executor}.
+ * Runs a member as a separate process, for tests. Arguments: its name, the key file, the failure
+ * timeout in ms, then {@code name=host:port,…} for each member. It prints each event with a
+ * timestamp in ms, and reads commands from standard input: {@code send MEMBER TEXT}, {@code burst
+ * COUNT} (alternates broadcasts and direct messages), {@code big MEMBER BYTES}, {@code lead
+ * true|false}, {@code confirm TEXT}, {@code timeout MS}, {@code close}. To use Kafka, pass {@code
+ * kafka:BROKERS} in place of the key file; the entry {@code key} then names the key file, and
+ * {@code role} may be {@code executor}.
  */
 final class PeerMain implements ClusterLink.Listener {
   private static final String KAFKA = "kafka:";

@@ -2,14 +2,14 @@ package io.rulemaker.transport;
 
 import org.junit.jupiter.api.Test;
 
-/** Runs the tests of members with one address with two addresses each. */
+/** Runs the JGroups link tests with two addresses per member. */
 class RedundantLinkTest extends JGroupsLinkTests {
   RedundantLinkTest() {
     super(2);
   }
 
   @Test
-  void tellsOfAllLinksToTheMembers() throws Exception {
+  void reportsStateOfEveryLink() throws Exception {
     for (String other : new String[] {"b", "c"}) {
       for (int link = 0; link < 2; link++) {
         String told = "LINK " + other + " " + link + " up";

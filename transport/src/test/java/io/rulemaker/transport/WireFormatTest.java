@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Messages survive writing and reading, and those of newer versions are understood. */
+/** Verifies that messages survive a round trip and stay compatible across versions. */
 class WireFormatTest {
   private static final TransitionKey KEY = new TransitionKey(3, 17, 7, "u-u-i-d");
   private static final OperationRequest REQUEST =
@@ -166,7 +166,7 @@ class WireFormatTest {
 
   @ParameterizedTest
   @MethodSource("messages")
-  void goesThereAndBack(Message message) throws WireFormat.WireException {
+  void roundTripsMessage(Message message) throws WireFormat.WireException {
     Envelope sent = new Envelope("web2", 9, message);
     assertEquals(sent, wire.read(wire.write(sent)).orElseThrow());
   }
@@ -216,7 +216,10 @@ class WireFormatTest {
     return cib;
   }
 
-  /** Documents have no equals method, so their text is compared. */
+  /**
+   * Returns messages that contain XML elements. Elements have no {@code equals} method, so the
+   * serialized text is compared.
+   */
   static Stream<Message> withDocuments() {
     Element cib = cib();
     Element configuration = cib().child("configuration");
@@ -305,7 +308,7 @@ class WireFormatTest {
 
   @ParameterizedTest
   @MethodSource("withDocuments")
-  void documentsGoThereAndBack(Message message) throws WireFormat.WireException {
+  void roundTripsMessageContainingCib(Message message) throws WireFormat.WireException {
     byte[] written = wire.write(new Envelope("web2", 1, message));
     Envelope read = wire.read(written).orElseThrow();
     assertEquals(message.getClass(), read.message().getClass());
@@ -316,7 +319,7 @@ class WireFormatTest {
   }
 
   @Test
-  void everyKindOfMessageIsTested() {
+  void coversEveryMessageType() {
     TreeSet<String> tested = new TreeSet<>();
     Stream.concat(messages(), withDocuments())
         .forEach(message -> tested.add(message.getClass().getSimpleName()));
@@ -328,7 +331,7 @@ class WireFormatTest {
   }
 
   @Test
-  void fieldsOfNewerMembersAreIgnored() throws WireFormat.WireException {
+  void ignoresUnknownFieldsFromNewerMembers() throws WireFormat.WireException {
     byte[] newer =
         bytes(
             """
@@ -338,7 +341,7 @@ class WireFormatTest {
   }
 
   @Test
-  void fieldsOfNewerMembersMayBeMissingHere() throws WireFormat.WireException {
+  void defaultsFieldsMissingFromOlderMembers() throws WireFormat.WireException {
     byte[] older = bytes("{\"schema\":1,\"body\":{\"is\":\"TicketChanged\",\"ticket\":\"t\"}}");
     assertEquals(
         new Event.TicketChanged("t", null, null), wire.read(older).orElseThrow().message());
@@ -353,7 +356,7 @@ class WireFormatTest {
   }
 
   @Test
-  void unknownTypesAreSkipped() throws WireFormat.WireException {
+  void skipsUnknownMessageTypes() throws WireFormat.WireException {
     assertTrue(wire.read(bytes("{\"schema\":1,\"body\":{\"is\":\"MoonPhase\"}}")).isEmpty());
     byte[] within =
         bytes("{\"schema\":1,\"body\":{\"is\":\"Happen\",\"event\":{\"is\":\"MoonPhase\"}}}");
@@ -361,7 +364,7 @@ class WireFormatTest {
   }
 
   @Test
-  void whatCannotBeReadSaysWhy() {
+  void reportsReasonForUnreadableMessage() {
     assertEquals(
         "message in schema [2], but this version reads 1 to [1]; upgrade this node",
         message("{\"schema\":2,\"body\":{\"is\":\"ShutdownRequested\",\"node\":\"n\"}}"));

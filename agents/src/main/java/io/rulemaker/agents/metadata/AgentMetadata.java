@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The meta-data that an agent prints. OCF agents and fence agents use the same format.
+ * The metadata that an agent prints. OCF agents and fence agents use the same format.
  *
- * @param name of the agent
- * @param version of the agent; empty if it is missing
- * @param summary one line
- * @param description the long text
- * @param parameters in the order given
- * @param actions in the order given
+ * @param name the agent name
+ * @param version the agent version; empty if not specified
+ * @param summary the one-line description
+ * @param description the long description
+ * @param parameters the parameters in declaration order
+ * @param actions the actions in declaration order
  */
 public record AgentMetadata(
     String name,
@@ -27,20 +27,22 @@ public record AgentMetadata(
   }
 
   /**
-   * A parameter.
+   * A parameter declared by an agent.
    *
-   * @param name of the parameter
-   * @param type {@code string}, {@code integer}, {@code boolean}, {@code select} …
-   * @param defaultValue null if there is none
-   * @param required must be given
-   * @param reloadable a change takes effect by {@code reload-agent}, without a restart
-   * @param uniqueGroup no two resources may agree in all parameters of a group; null if none
-   * @param secret must not be recorded or shown
-   * @param deprecated should not be used any more
-   * @param obsoletes the deprecated parameter that this one replaces, and that may be given in its
-   *     place; null if none
-   * @param summary one line
-   * @param description the long text
+   * @param name the parameter name
+   * @param type the value type, such as {@code string}, {@code integer}, {@code boolean} or {@code
+   *     select}
+   * @param defaultValue the default value; null if there is none
+   * @param required whether the parameter must be set
+   * @param reloadable whether a change can be applied by {@code reload-agent}, without a restart
+   * @param uniqueGroup the uniqueness group: no two resources may have the same values for all
+   *     parameters of a group; null if none
+   * @param secret whether the value must not be recorded or displayed
+   * @param deprecated whether the parameter is deprecated
+   * @param obsoletes the deprecated parameter that this one replaces, which may be set instead;
+   *     null if none
+   * @param summary the one-line description
+   * @param description the long description
    */
   public record Parameter(
       String name,
@@ -56,16 +58,18 @@ public record AgentMetadata(
       String description) {}
 
   /**
-   * An action that the agent offers, with the times that its author recommends.
+   * An action that the agent supports, with the timing recommended by its author.
    *
-   * @param name of the action
-   * @param role of a monitor; null if it is missing
-   * @param timeout as written; null if it is missing
-   * @param interval as written; null if it is missing
-   * @param startDelay as written; null if it is missing
-   * @param depth of a monitor, given to the agent as {@code OCF_CHECK_LEVEL}; null if it is missing
-   * @param onTarget of a fence agent: the action must run on the node that it acts on
-   * @param automatic of a fence agent's {@code on}: a node must be unfenced when it joins
+   * @param name the action name
+   * @param role the role of a monitor; null if not specified
+   * @param timeout the unparsed timeout; null if not specified
+   * @param interval the unparsed interval; null if not specified
+   * @param startDelay the unparsed start delay; null if not specified
+   * @param depth the depth of a monitor, passed to the agent as {@code OCF_CHECK_LEVEL}; null if
+   *     not specified
+   * @param onTarget for a fence agent, whether the action must run on the target node
+   * @param automatic for a fence agent's {@code on} action, whether a node must be unfenced when it
+   *     joins
    */
   public record Operation(
       String name,
@@ -88,12 +92,12 @@ public record AgentMetadata(
     }
   }
 
-  /** Returns the parameter with a name. */
+  /** Returns the parameter with the given name, if it is declared. */
   public Optional<Parameter> parameter(String parameterName) {
     return parameters.stream().filter(p -> p.name().equals(parameterName)).findFirst();
   }
 
-  /** Returns whether the agent offers an action. */
+  /** Returns whether the agent supports the given action. */
   public boolean offers(String action) {
     return actions.stream().anyMatch(operation -> operation.name().equals(action));
   }

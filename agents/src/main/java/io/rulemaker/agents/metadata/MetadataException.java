@@ -1,6 +1,8 @@
 package io.rulemaker.agents.metadata;
 
-/** An agent printed no usable meta-data. The message is one line for the operator. */
+/**
+ * Thrown when an agent provides no usable metadata. The message is a single line for the operator.
+ */
 public final class MetadataException extends Exception {
   private static final long serialVersionUID = 1L;
 

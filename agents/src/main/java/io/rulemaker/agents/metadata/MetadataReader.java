@@ -10,8 +10,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Reads the meta-data that an agent printed: XML whose document type must not be fetched. Output
- * before the XML, such as warnings of an interpreter, is skipped.
+ * Parses the metadata XML that an agent printed, without fetching its DTD. Output before the XML,
+ * such as interpreter warnings, is skipped.
  */
 public final class MetadataReader {
   private static final Set<String> TRUE = Set.of("1", "true", "yes", "on");
@@ -29,11 +29,11 @@ public final class MetadataReader {
   }
 
   /**
-   * Reads meta-data.
+   * Parses agent metadata.
    *
-   * @param agent name of the agent, for messages
-   * @param text the output of the agent
-   * @throws MetadataException if it contains no meta-data
+   * @param agent the agent name, for error messages
+   * @param text the agent's output
+   * @throws MetadataException if the output contains no well-formed metadata
    */
   public static AgentMetadata read(String agent, String text) throws MetadataException {
     int declaration = text.indexOf("<?xml");
@@ -111,7 +111,7 @@ public final class MetadataReader {
     String obsoletes = attribute("obsoletes", null);
     String group = attribute("unique-group", null);
     if (group == null && flag("unique")) {
-      group = parameter; // OCF 1.0: unique by itself
+      group = parameter; // OCF 1.0: a unique parameter forms its own group
     }
     String type = "string";
     String defaultValue = null;

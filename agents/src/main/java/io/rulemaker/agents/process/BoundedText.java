@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Collects the output of a child process up to a limit. The rest is read and dropped, so that an
- * agent with much output neither blocks on a full pipe nor fills this process's memory.
+ * Collects the output of a child process up to a limit. The excess is read and discarded, so that a
+ * verbose agent neither blocks on a full pipe nor exhausts this process's memory.
  */
 final class BoundedText {
   private final int limitBytes;
@@ -20,8 +20,8 @@ final class BoundedText {
   }
 
   /**
-   * Reads what is available without waiting. It does not wait for the end of the stream: a daemon
-   * that the agent started may hold the pipe open for years.
+   * Reads the available bytes without blocking. Does not wait for the end of the stream, because a
+   * daemon started by the agent may keep the pipe open indefinitely.
    */
   synchronized void takeAvailable(InputStream in) throws IOException {
     int available = in.available();
@@ -41,7 +41,7 @@ final class BoundedText {
     truncated |= count > room;
   }
 
-  /** Returns the text so far. */
+  /** Returns the text collected so far, with a note if it was truncated. */
   synchronized String text() {
     String text = kept.toString(StandardCharsets.UTF_8);
     return truncated ? text + "\n[output cut after " + limitBytes + " bytes]" : text;

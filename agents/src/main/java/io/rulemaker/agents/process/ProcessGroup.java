@@ -8,15 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Signals a process group, whose processes it finds in {@code /proc}: Java signals single
- * processes, and shells differ in how they signal groups.
+ * Sends signals to a process group by finding its members in {@code /proc}. Java can only signal
+ * individual processes, and shells differ in how they signal groups.
  */
 final class ProcessGroup {
   private static final Path PROC = Path.of("/proc");
 
   private final long id;
 
-  /** Finds the group that a process leads. */
+  /** Creates a handle for the group with the given leader PID. */
   ProcessGroup(long leader) {
     this.id = leader;
   }
@@ -26,7 +26,10 @@ final class ProcessGroup {
     members().forEach(ProcessHandle::destroy);
   }
 
-  /** Kills all processes, also those forked meanwhile; returns whether none is left. */
+  /**
+   * Kills all processes of the group, including any forked in the meantime, and returns whether
+   * none remain.
+   */
   boolean kill() {
     for (int round = 0; round < 10; round++) {
       List<ProcessHandle> members = members();
@@ -54,14 +57,17 @@ final class ProcessGroup {
     return members;
   }
 
-  /** Reads {@code PID (NAME) STATE PPID PGRP …}; the name may contain blanks and brackets. */
+  /**
+   * Returns whether a live process belongs to this group. Parses {@code PID (NAME) STATE PPID PGRP
+   * …}, where the name may contain spaces and parentheses.
+   */
   private boolean belongs(Path process) {
     try {
       String stat = Files.readString(process.resolve("stat"));
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 4);
       return Long.parseLong(fields[2]) == id && !fields[0].equals("Z");
     } catch (IOException e) {
-      return false; // the process ended meanwhile
+      return false; // the process has exited in the meantime
     }
   }
 }

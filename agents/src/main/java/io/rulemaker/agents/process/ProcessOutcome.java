@@ -1,27 +1,27 @@
 package io.rulemaker.agents.process;
 
 /**
- * How a child process ended.
+ * The outcome of a child process.
  *
- * @param ending in which way
- * @param exitCode its exit code; 128 + the signal's number if a signal ended it; -1 if it never ran
- * @param output its standard output, bounded
- * @param errors its standard error, bounded; the system's message if it never ran
- * @param elapsedMs how long it ran, in ms
+ * @param ending how the process terminated
+ * @param exitCode the exit code; 128 + the signal number if killed by a signal; -1 if it never ran
+ * @param output the standard output, truncated if too long
+ * @param errors the standard error, truncated if too long; the system error message if it never ran
+ * @param elapsedMs the run time in milliseconds
  */
 public record ProcessOutcome(
     Ending ending, int exitCode, String output, String errors, long elapsedMs) {
 
-  /** How a process ended. */
+  /** The way a process terminated. */
   public enum Ending {
     EXITED,
-    /** Its time ran out, and its process group was killed. */
+    /** The process timed out and its process group was killed. */
     TIMED_OUT,
     /** The program could not be started. */
     NOT_STARTED
   }
 
-  /** Returns whether the process ended in time with exit code 0. */
+  /** Returns whether the process exited with code 0 before its timeout. */
   public boolean succeeded() {
     return ending == Ending.EXITED && exitCode == 0;
   }

@@ -17,19 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs child processes in parallel. Each gets a session and thus a process group of its own, so
- * that a time-out kills the helpers that an agent started, and not this process. Daemons that an
- * agent leaves behind when it ends in time are left alone: starting them was its task.
+ * Runs child processes in parallel. Each child gets its own session and therefore its own process
+ * group, so that a timeout kills the agent's helper processes but not this process. Daemons left by
+ * an agent that exits in time keep running, because starting them is the agent's job.
  */
 public final class ProcessRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
 
-  /** How often output is read while a child runs, in ms. */
+  /** The interval in milliseconds at which the output of a running child is read. */
   private static final long PUMP_MS = 20;
 
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
 
-  /** Gives a child the normal priority, whatever this process has, and a session of its own. */
+  /**
+   * Command prefix that gives a child its own session and normal scheduling priority, regardless of
+   * this process's priority.
+   */
   private static final List<String> PREFIX = List.of("chrt", "-o", "0", "setsid", "--");
 
   /** Message of {@code setsid} if the program could not be started. */
@@ -39,10 +42,11 @@ public final class ProcessRunner implements AutoCloseable {
   private final ScheduledExecutorService worker;
 
   /**
-   * Starts the threads.
+   * Creates a runner with its own thread pool.
    *
-   * @param killGraceMs between the TERM and the KILL that follow a time-out, in ms
-   * @param threads for output, input and time-outs; a running child needs none
+   * @param killGraceMs the delay in milliseconds between TERM and KILL after a timeout
+   * @param threads the number of threads for output, input and timeouts; a running child does not
+   *     occupy one
    */
   public ProcessRunner(long killGraceMs, int threads) {
     this.killGraceMs = killGraceMs;
@@ -59,9 +63,9 @@ public final class ProcessRunner implements AutoCloseable {
   }
 
   /**
-   * Runs a child.
+   * Runs a child process asynchronously.
    *
-   * @param whenDone takes the outcome, exactly once, on another thread
+   * @param whenDone receives the outcome exactly once, on another thread
    */
   public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
     worker.execute(() -> start(spec, whenDone));
@@ -84,13 +88,13 @@ public final class ProcessRunner implements AutoCloseable {
     new Child(process, spec, whenDone).begin();
   }
 
-  /** Ends the threads; children that still run are not stopped. */
+  /** Shuts down the thread pool; running child processes are not stopped. */
   @Override
   public void close() {
     worker.shutdownNow();
   }
 
-  /** One running child. */
+  /** A running child process. */
   private final class Child {
     private final Process process;
     private final ProcessSpec spec;
@@ -134,11 +138,11 @@ public final class ProcessRunner implements AutoCloseable {
       try {
         into.takeAvailable(from);
       } catch (IOException e) {
-        LOG.debug("{}: output lost: {}", spec.command(), e.getMessage());
+        LOG.debug("Failed to read the output of {}: {}", spec.command(), e.getMessage());
       }
     }
 
-    /** Sends TERM, and KILL after the grace period; the end of the group's leader ends both. */
+    /** Sends TERM, then KILL after the grace period unless the group leader has exited by then. */
     private void timeOut() {
       timedOut = true;
       group.terminate();
@@ -146,7 +150,7 @@ public final class ProcessRunner implements AutoCloseable {
           () -> {
             if (process.isAlive() && !group.kill()) {
               LOG.error(
-                  "{} ran out of time and cannot be killed; is it waiting for a device?",
+                  "{} timed out and cannot be killed; it may be blocked on a device",
                   spec.command());
             }
           },

@@ -1,2 +1,2 @@
-/** Child processes with a time limit, bounded output, and a session of their own. */
+/** Runs child processes with a timeout, bounded output and their own session. */
 package io.rulemaker.agents.process;

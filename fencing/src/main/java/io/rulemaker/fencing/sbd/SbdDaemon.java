@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The sbd daemon of this host, as {@code /proc} shows it.
+ * The sbd daemon on this host, as found in {@code /proc}.
  *
  * @param process the main process, which feeds the watchdog
  * @param watchdog the watchdog device that it has open; null if it has none
- * @param slots the number of the slot that it watches, by UUID of the disk
+ * @param slots the number of the slot that it watches on each disk, by disk UUID
  */
 public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Integer> slots) {
   private static final Path PROC = Path.of("/proc");
@@ -74,7 +74,10 @@ public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Intege
     }
   }
 
-  /** Returns the title of a root process, otherwise "": any user can imitate a title. */
+  /**
+   * Returns the title of an sbd process owned by root, otherwise "". The owner is checked because
+   * any user can fake a title.
+   */
   private static String title(ProcessHandle process) {
     Path directory = PROC.resolve(Long.toString(process.pid()));
     try {

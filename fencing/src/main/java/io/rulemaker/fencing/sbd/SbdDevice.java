@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 /**
  * An SBD fence device as it applies to one target node.
  *
- * @param id of the fence resource
- * @param configuredDisks paths of the shared disks; empty to use {@code SBD_DEVICE}
+ * @param id the id of the fence resource
+ * @param configuredDisks the paths of the shared disks; empty to use {@code SBD_DEVICE}
  * @param slot the name of the slot to which the agent writes the target's poison pill
  * @param timeoutOption the option that limits how long the agent may run
  * @param timeoutMs the value of that option, in ms
@@ -95,7 +95,7 @@ public record SbdDevice(
     return new SbdDevice(device.id(), split(disks), slot, option, timeoutMs);
   }
 
-  /** Returns the time after which the agent itself gives up, in ms; 0 if it never does. */
+  /** Returns the agent's own timeout in ms; 0 if it has none. */
   private static long agentTimeoutMs(FenceDevice device, Map<String, String> parameters) {
     boolean disabled = parameters.getOrDefault("disable_timeout", "").matches("(?i)1|yes|on|true");
     return disabled || !device.agent().equals("fence_sbd")

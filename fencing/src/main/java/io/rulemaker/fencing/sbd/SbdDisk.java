@@ -3,9 +3,9 @@ package io.rulemaker.fencing.sbd;
 import java.util.Map;
 
 /**
- * The header and the allocated slots of a shared disk.
+ * The header and allocated slots of a shared disk.
  *
- * @param path on this host
+ * @param path the device path on this host
  * @param uuid identifies the disk on all hosts
  * @param watchdogSeconds the timeout that the daemon sets on its watchdog
  * @param msgwaitSeconds the time after which a poison pill counts as delivered

@@ -26,7 +26,7 @@ final class SbdDiskReader {
     this.processes = processes;
   }
 
-  /** Returns those of the disks that are readable and initialized. */
+  /** Reads the given disks and returns those that are readable and initialized. */
   CompletableFuture<List<SbdDisk>> read(List<String> paths) {
     List<CompletableFuture<Optional<SbdDisk>>> disks = paths.stream().map(this::read).toList();
     return CompletableFuture.allOf(disks.toArray(CompletableFuture<?>[]::new))

@@ -19,15 +19,17 @@ public final class SbdPrecondition implements FencingPrecondition {
   private final Supplier<CompletableFuture<ClusterState>> state;
 
   /**
-   * The state of the cluster as this node knows it.
+   * This node's view of the cluster state.
    *
-   * @param cib with the status section
-   * @param cluster observed from that CIB
+   * @param cib the CIB, including the status section
+   * @param cluster the cluster as observed from that CIB
    */
   public record ClusterState(Element cib, Cluster cluster) {}
 
   /**
-   * @param state returns the current state; called for each action of an SBD device
+   * Creates the precondition.
+   *
+   * @param state supplies the current cluster state; called for each action of an SBD device
    */
   public SbdPrecondition(ProcessRunner processes, Supplier<CompletableFuture<ClusterState>> state) {
     this.reader = new SbdDiskReader(processes);
@@ -60,8 +62,8 @@ public final class SbdPrecondition implements FencingPrecondition {
       }
       return rejected("device '" + id + "' is not configured for it");
     }
-    // A node that was not seen since the cluster started has no report. It must be fenced before
-    // anything can start, and it cannot have started resources without its daemon.
+    // A node that has not been seen since the cluster started has no report. It must be fenced
+    // before anything can start, and it cannot have started resources without its daemon.
     Node node = now.cluster().nodes.named(target);
     return node != null && (node.online() || !node.active.isEmpty())
         ? rejected("it has not reported a running sbd daemon")
@@ -69,7 +71,8 @@ public final class SbdPrecondition implements FencingPrecondition {
   }
 
   /**
-   * A path may name another disk on this host, and the device may have changed since the report.
+   * Checks that the device's slot and disks match the target's report. A path may refer to a
+   * different disk on this host, and the device may have changed since the report.
    */
   private static Optional<String> mismatch(
       Watching report, SbdDevice device, List<String> paths, List<SbdDisk> readable) {

@@ -16,7 +16,7 @@ public final class SbdProblems {
 
   private SbdProblems() {}
 
-  /** Returns the cause and its remedy, by node name. */
+  /** Returns a description of each problem and its fix, by node name. */
   public static Map<String, String> byNode(Element cib, Cluster cluster) {
     Map<String, String> problems = new TreeMap<>();
     if (!SbdDevice.isConfigured(cib)) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a node reports about its sbd daemon, in the private node attribute {@value #ATTRIBUTE}. */
+/** A node's report on its sbd daemon, stored in the private node attribute {@value #ATTRIBUTE}. */
 public sealed interface SbdReport {
   String ATTRIBUTE = "rulemaker-sbd";
 
@@ -29,11 +29,11 @@ public sealed interface SbdReport {
   }
 
   /**
-   * A poison pill resets the node.
+   * Reports that a poison pill will reset the node.
    *
    * @param slot the name of the slot that the daemon watches
-   * @param uuids of the disks that it watches
-   * @param msgwaitSeconds how long the agent waits after it has written the pill
+   * @param uuids the UUIDs of the disks that it watches
+   * @param msgwaitSeconds how long the agent waits after writing the pill
    */
   record Watching(String slot, List<String> uuids, int msgwaitSeconds) implements SbdReport {
     private static final Pattern FORMAT =
@@ -46,9 +46,9 @@ public sealed interface SbdReport {
   }
 
   /**
-   * A poison pill may have no effect on the node.
+   * Reports that a poison pill may have no effect on the node.
    *
-   * @param reason the cause and its remedy, in one line
+   * @param reason a one-line description of the cause and its fix
    */
   record Unprotected(String reason) implements SbdReport {
     @Override

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Verifies that the sbd daemon of this host acts on the poison pills of a fence device. */
 public final class SbdVerifier {
-  /** The report of a host without a daemon. */
+  /** The report for a host on which the daemon is not running. */
   public static final SbdReport NOT_RUNNING =
       new Unprotected(
           "the sbd daemon is not running; set SBD_DEVICE in /etc/default/sbd and run 'systemctl"
@@ -20,7 +20,10 @@ public final class SbdVerifier {
     this.reader = new SbdDiskReader(processes);
   }
 
-  /** Reads the device's disks, which may block for some seconds, and compares with the daemon. */
+  /**
+   * Reads the device's disks and checks them against the daemon's state. May block for several
+   * seconds.
+   */
   public SbdReport verify(SbdDevice device, SbdDaemon daemon) {
     List<String> paths = device.disks();
     return verify(device.slot(), paths, reader.read(paths).join(), daemon);
@@ -48,7 +51,11 @@ public final class SbdVerifier {
                 + " SBD_WATCHDOG_DEV in /etc/default/sbd");
   }
 
-  /** The agent needs a majority of its disks, so the daemon must not survive on other disks. */
+  /**
+   * Checks that the daemon watches a majority of the device's disks and no others. The agent
+   * succeeds once it writes to a majority, so the daemon must not be able to survive on other
+   * disks.
+   */
   private static Optional<String> diskProblem(
       List<String> paths, List<SbdDisk> readable, SbdDaemon daemon) {
     if (2 * readable.size() <= paths.size()) {

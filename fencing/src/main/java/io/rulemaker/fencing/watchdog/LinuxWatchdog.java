@@ -20,7 +20,7 @@ public final class LinuxWatchdog implements WatchdogDevice {
   private static final int O_CLOEXEC = 0x80000;
   private static final int ENOTTY = 25;
 
-  /** The direction bits of an ioctl that only reads differ between architectures. */
+  /** The direction bits of a read-only ioctl, which differ between architectures. */
   private static final long IOR = Platform.isPPC() || Platform.isMIPS() ? 1L << 30 : 2L << 30;
 
   private static final long WDIOC_GETSUPPORT = IOR | 0x285700;
@@ -95,7 +95,8 @@ public final class LinuxWatchdog implements WatchdogDevice {
     try {
       ioctl(WDIOC_SETTIMEOUT, new int[] {seconds});
     } catch (LastErrorException e) {
-      // The device has a fixed timeout or another range. Only the value read back counts.
+      // The device has a fixed timeout or does not support this value. The timeout that is read
+      // back afterwards is authoritative.
     }
   }
 

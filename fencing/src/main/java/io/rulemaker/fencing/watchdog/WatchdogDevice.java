@@ -2,7 +2,10 @@ package io.rulemaker.fencing.watchdog;
 
 import java.io.IOException;
 
-/** A device that resets the machine unless it is fed in time. It outlives the process. */
+/**
+ * A device that resets the machine unless it is fed in time. It stays armed after the process
+ * exits.
+ */
 public interface WatchdogDevice {
   /**
    * Opens the device, which arms and feeds it.
@@ -16,7 +19,7 @@ public interface WatchdogDevice {
   /** Restarts the countdown of the open device. */
   void feed() throws IOException;
 
-  /** Closes the device and leaves it armed. Like the exit of the process, this feeds it once. */
+  /** Closes the device and leaves it armed. Like process exit, this feeds it once. */
   void release() throws IOException;
 
   /** Stops the countdown and closes the device. */

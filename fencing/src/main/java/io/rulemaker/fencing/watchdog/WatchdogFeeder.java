@@ -16,11 +16,13 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>The device is armed only when the node joins the cluster, and disarmed when the service
- *       exits while no resource runs. A start that fails or is slow cannot cause a reboot loop.
+ *       exits with no resources running. A failed or slow startup therefore cannot cause a reboot
+ *       loop.
  *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline advances
- *       while a quorate leader counts on the node, or while the node runs no resources.
- *   <li>The deadline outlives the process, and the device is not opened after it: opening feeds the
- *       device, so a service that restarts in a loop would postpone the reset forever.
+ *       while a quorate leader relies on the node, or while the node runs no resources.
+ *   <li>The deadline is persisted across process restarts, and the device is not opened once it has
+ *       passed. Opening feeds the device, so a service in a restart loop would otherwise postpone
+ *       the reset forever.
  * </ul>
  *
  * <p>The caller provides the timer. Thread-safe.
@@ -44,12 +46,12 @@ public final class WatchdogFeeder {
   private String lastWarning;
 
   /**
-   * Takes over the watchdog from the previous process, without touching the device.
+   * Takes over the watchdog state from the previous process, without accessing the device.
    *
    * @param requestedMs the timeout to set when the device is armed; 0 to keep the driver's
-   * @param clock a monotonic clock, in ms, that all processes of the machine share
-   * @param idle returns whether this node runs nothing that another node could start
-   * @param warnings takes messages for the operator
+   * @param clock a monotonic clock, in ms, that is shared by all processes on the machine
+   * @param idle returns whether this node runs no resource that another node could start
+   * @param warnings receives messages for the operator
    */
   public WatchdogFeeder(
       WatchdogDevice device,
@@ -67,19 +69,22 @@ public final class WatchdogFeeder {
     this.state = store.load().orElse(null);
   }
 
-  /** Notes that the node is connected to the cluster. The next {@link #tick} arms the device. */
+  /** Records that the node has joined the cluster. The next {@link #tick} arms the device. */
   public synchronized void join() {
     joined = true;
   }
 
-  /** Returns the timeout that the node may promise to the cluster, in ms; 0 for no promise. */
+  /**
+   * Returns the confirmed watchdog timeout that the node can guarantee to the cluster, in ms; 0 if
+   * there is none.
+   */
   public synchronized long confirmedMs() {
     return state == null ? 0 : state.timeoutMs();
   }
 
   /**
-   * Feeds the device if that is allowed. Call it every {@link FailureTimeout#WATCHDOG_FEED_MS} on
-   * the member's thread, so that a member that hangs is reset.
+   * Feeds the device if permitted. Call this every {@link FailureTimeout#WATCHDOG_FEED_MS} on the
+   * member's thread, so that a hung member causes a reset.
    */
   public synchronized void tick(SelfFencing duty) {
     if (stopped) {
@@ -101,7 +106,8 @@ public final class WatchdogFeeder {
   }
 
   private void arm() throws IOException {
-    // Nothing is armed or promised unless the next process can learn of it.
+    // Persist first, so that the device is never armed without the next process being able to
+    // detect it.
     store.save(new WatchdogState(0, NO_DEADLINE));
     long confirmedMs = device.open(requestedMs);
     open = true;
@@ -160,9 +166,10 @@ public final class WatchdogFeeder {
   }
 
   /**
-   * Stops feeding because the service exits. If resources may still run, the device stays armed.
+   * Stops feeding because the service is exiting. If resources may still be running, the device
+   * stays armed.
    *
-   * @param clean whether the cluster has confirmed that nothing runs here
+   * @param clean whether the cluster has confirmed that no resources run on this node
    */
   public synchronized void stop(boolean clean) {
     stopped = true;
@@ -189,7 +196,10 @@ public final class WatchdogFeeder {
     }
   }
 
-  /** Keeps the timeout that was promised, even if node.yaml now requests another one. */
+  /**
+   * Opens the device with the timeout already guaranteed to the cluster, even if node.yaml now
+   * requests a different one.
+   */
   private void openIfClosed() throws IOException {
     if (!open) {
       state = new WatchdogState(device.open(state.timeoutMs()), state.feedUntilMs());

@@ -31,37 +31,37 @@ class SbdVerifierTest {
   }
 
   @Test
-  void acceptsADaemonThatWatchesAMajorityOfTheDisks() {
+  void acceptsDaemonThatWatchesMajorityOfDisks() {
     assertEquals(
         new SbdReport.Watching("n1", List.of("a", "b"), 10),
         SbdVerifier.verify("n1", THREE, List.of(A, B), daemon(Map.of("a", 0, "b", 0))));
   }
 
   @Test
-  void rejectsADaemonWithoutWatchdog() {
+  void rejectsDaemonWithoutWatchdog() {
     SbdDaemon daemon = new SbdDaemon(ProcessHandle.current(), null, Map.of("a", 0));
     assertRejected("without a watchdog", ONE, List.of(A), daemon);
   }
 
   @Test
-  void rejectsADaemonThatWatchesOtherDisks() {
+  void rejectsDaemonThatWatchesOtherDisks() {
     assertRejected("same disks", ONE, List.of(A), daemon(Map.of("b", 0)));
     assertRejected("same disks", ONE, List.of(A), daemon(Map.of("a", 0, "b", 0)));
     assertRejected("same disks", THREE, List.of(A, B), daemon(Map.of("a", 0)));
   }
 
   @Test
-  void rejectsAMinorityOfReadableDisks() {
+  void rejectsMinorityOfReadableDisks() {
     assertRejected("cannot read a majority", THREE, List.of(A), daemon(Map.of("a", 0)));
   }
 
   @Test
-  void rejectsADaemonThatWatchesTheSlotOfAnotherName() {
+  void rejectsDaemonThatWatchesSlotOfAnotherNode() {
     assertRejected("does not watch slot 'n1'", ONE, List.of(A), daemon(Map.of("a", 1)));
   }
 
   @Test
-  void rejectsMsgwaitBelowTwiceTheWatchdogTimeout() {
+  void rejectsMsgwaitBelowTwiceWatchdogTimeout() {
     assertRejected("msgwait (9 s)", ONE, List.of(disk("a", 9)), daemon(Map.of("a", 0)));
   }
 }

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the feeder with the real state file and device class; a file records the writes. */
+/**
+ * Tests the feeder with the real state file and device class. A regular file stands in for the
+ * device and records the writes.
+ */
 class WatchdogFeederTest {
   private static final String FED = "\0";
   private static final String DISARMED = "V";
@@ -37,7 +40,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void promisesTheTimeoutOfTheDeviceAndNotTheRequestedOne() throws IOException {
+  void reportsDeviceTimeoutInsteadOfRequestedTimeout() throws IOException {
     WatchdogFeeder feeder = joined();
 
     assertEquals(60_000, feeder.confirmedMs());
@@ -45,14 +48,14 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void promisesNothingIfTheDeviceConfirmsNoTimeout() throws IOException {
+  void reportsZeroTimeoutIfDeviceConfirmsNone() throws IOException {
     Files.delete(directory.resolve("watchdog.timeout"));
 
     assertEquals(0, joined().confirmedMs());
   }
 
   @Test
-  void doesNotArmTheDeviceIfTheServiceFailsToStart() throws IOException {
+  void doesNotArmDeviceIfServiceFailsToStart() throws IOException {
     WatchdogFeeder feeder = newProcess();
 
     assertEquals("", tick(feeder, Standing.ALONE));
@@ -62,7 +65,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void disarmsTheDeviceAfterAnErrorOnlyIfNothingRuns() throws IOException {
+  void disarmsDeviceAfterErrorOnlyIfIdle() throws IOException {
     joined().stop(false);
     assertEquals("", written());
 
@@ -72,7 +75,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void aRestartedServiceDisarmsTheDeviceOfAnIdleNodeUntilItHasJoined() throws IOException {
+  void disarmsDeviceOfIdleNodeAfterRestartBeforeJoining() throws IOException {
     idle = true;
     joined();
 
@@ -80,7 +83,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void feedsWithoutALeaderOnlyDuringTheGracePeriodOrWhileIdle() throws IOException {
+  void feedsWithoutLeaderOnlyDuringGracePeriodOrWhileIdle() throws IOException {
     WatchdogFeeder feeder = joined();
 
     nowMs = 3_000;
@@ -94,7 +97,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void theDeadlineOutlivesTheProcessButNotTheBoot() throws IOException {
+  void keepsDeadlineAcrossProcessRestartButNotReboot() throws IOException {
     joined();
     nowMs = 4_000;
 
@@ -108,7 +111,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void reportsAMissingDevice() {
+  void reportsMissingDevice() {
     IOException error =
         assertThrows(IOException.class, () -> new LinuxWatchdog(directory.resolve("none")));
 

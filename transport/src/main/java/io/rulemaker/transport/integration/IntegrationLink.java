@@ -19,13 +19,13 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.support.PluginHelper;
 
 /**
- * Connects the cluster with one other system, as a Camel route of its own. The components that this
- * needs are loaded when the integration is opened. One thread sends at a time.
+ * Connects the cluster to one external system through a dedicated Camel route. The required
+ * components are loaded when the integration is opened. Only one thread may send at a time.
  */
 public final class IntegrationLink implements AutoCloseable {
   private static final String ENTRY = "direct:event";
 
-  /** A string, because options of Camel are text. */
+  /** The connect timeout in ms, as a string because Camel options are text. */
   private static final String CONNECT_MS = "5000";
 
   private static final String ANSWER_MS = "15000";
@@ -37,9 +37,9 @@ public final class IntegrationLink implements AutoCloseable {
   private ProducerTemplate producer;
 
   /**
-   * Prepares a link.
+   * Creates a link that is not open yet.
    *
-   * @param components loads Camel's components and this program's classes
+   * @param components the class loader for Camel's components and Rulemaker's classes
    */
   public IntegrationLink(Integration integration, ClassLoader components) {
     this.integration = integration;
@@ -49,8 +49,8 @@ public final class IntegrationLink implements AutoCloseable {
   /**
    * Opens the route for sending.
    *
-   * @throws IOException if the other system cannot be reached, or the settings cannot work; the
-   *     message is for operators
+   * @throws IOException if the external system is unreachable or the settings are invalid; the
+   *     message is intended for operators
    */
   public void open() throws IOException {
     start(
@@ -71,8 +71,8 @@ public final class IntegrationLink implements AutoCloseable {
   /**
    * Opens the route for receiving.
    *
-   * @param listener takes each message, on a thread of the route; if it throws, the message is
-   *     delivered again
+   * @param listener receives each message, on a thread of the route; if it throws, the message is
+   *     redelivered
    */
   public void open(Consumer<String> listener) throws IOException {
     start(
@@ -89,7 +89,7 @@ public final class IntegrationLink implements AutoCloseable {
   private void start(RouteBuilder routes) throws IOException {
     context.setApplicationContextClassLoader(components);
     PluginHelper.getPackageScanClassResolver(context).addClassLoader(components);
-    inside(context::build); // looks for type converters, also those of the components
+    inside(context::build); // Scans for type converters, including those of the components.
     context.setStartupSummaryLevel(StartupSummaryLevel.Off);
     context.getShutdownStrategy().setTimeUnit(TimeUnit.SECONDS);
     context.getShutdownStrategy().setTimeout(STOP_S);
@@ -102,11 +102,11 @@ public final class IntegrationLink implements AutoCloseable {
   }
 
   /**
-   * Sends an event and waits until the other system has accepted it.
+   * Sends an event and waits until the external system has accepted it.
    *
-   * @param subject a few words, such as the subject of a mail
+   * @param subject a short summary, used for example as the subject of an email
    * @param json the event
-   * @throws IOException if the other system refuses it; the message is for operators
+   * @throws IOException if the external system rejects it; the message is intended for operators
    */
   public void send(String subject, String json) throws IOException {
     inside(() -> producer.sendBodyAndHeaders(ENTRY, json, headers(subject)));
@@ -117,21 +117,25 @@ public final class IntegrationLink implements AutoCloseable {
   }
 
   /**
-   * Runs an action with the components' class loader as that of the thread, as libraries want it.
+   * Runs a task with the components' class loader as the thread's context class loader, which the
+   * libraries require.
    */
   private void inside(Work work) throws IOException {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(components);
     try {
       work.run();
-    } catch (Exception e) { // declared by Camel
+    } catch (Exception e) { // Camel declares the generic Exception.
       throw new IOException(reason(e), e);
     } finally {
       Thread.currentThread().setContextClassLoader(before);
     }
   }
 
-  /** Returns the innermost reason without passwords: all who may read the status see it. */
+  /**
+   * Returns the root cause's message with secrets redacted, because anyone who can read the status
+   * sees it.
+   */
   private String reason(Throwable thrown) {
     Throwable cause = thrown;
     while (cause.getCause() != null && cause.getCause() != cause) {
@@ -184,7 +188,7 @@ public final class IntegrationLink implements AutoCloseable {
     if (integration.receives()) {
       options.put("groupId", "rulemaker-" + integration.id());
       options.put("autoOffsetReset", "latest");
-      options.put("pollTimeoutMs", "500"); // or the consumer would not stop in time
+      options.put("pollTimeoutMs", "500"); // Otherwise the consumer would not stop in time.
     } else {
       options.put("lingerMs", "0");
       options.put("maxBlockMs", CONNECT_MS);
@@ -202,7 +206,10 @@ public final class IntegrationLink implements AutoCloseable {
     return "kafka:" + integration.get("topic", "");
   }
 
-  /** Each message is acknowledged, and may come twice (quality of service 1). */
+  /**
+   * Configures an MQTT endpoint with QoS 1: each message is acknowledged and may be delivered more
+   * than once.
+   */
   private String mqtt(Map<String, Object> options) {
     String server = integration.get("server", "");
     options.put("brokerUrl", server.contains("://") ? server : "tcp://" + server);

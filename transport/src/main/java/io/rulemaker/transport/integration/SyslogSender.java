@@ -17,7 +17,10 @@ record SyslogSender(String host, int port) implements Processor {
   /** Facility daemon, severity notice. */
   private static final int PRIORITY = 3 * 8 + 5;
 
-  /** Length that receivers should accept, in bytes; the rest of a message is cut off. */
+  /**
+   * The maximum message length that receivers should accept, in bytes; longer messages are
+   * truncated.
+   */
   private static final int LONGEST = 2_048;
 
   @Override

@@ -1,5 +1,5 @@
 /**
- * Sends events to other systems and receives theirs: webhooks, topics of Kafka and MQTT, mail and
- * syslog, on Camel's components.
+ * Exchanges events with external systems through Camel components: webhooks, Kafka and MQTT topics,
+ * email and syslog.
  */
 package io.rulemaker.transport.integration;

@@ -7,12 +7,12 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads addresses as operators write them. */
+/** Parses and formats node addresses as they appear in the configuration. */
 final class Addresses {
   private Addresses() {}
 
   /**
-   * Reads {@code host:port}; an IPv6 address stands in brackets.
+   * Parses {@code host:port}; an IPv6 address is enclosed in brackets.
    *
    * @param what names the owner of the address in the error message
    * @throws LinkException if the address is malformed, or its host name cannot be resolved
@@ -44,7 +44,7 @@ final class Addresses {
     }
   }
 
-  /** Reads the addresses of one node. */
+  /** Parses the addresses of one node. */
   static List<InetSocketAddress> parse(String what, List<String> texts) throws LinkException {
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String text : texts) {
@@ -54,8 +54,8 @@ final class Addresses {
   }
 
   /**
-   * Refuses a set of addresses that mixes loopback with others, as Debian's default /etc/hosts
-   * produces it: the two nodes would never reach each other.
+   * Rejects a link on which one node has a loopback address and the other does not, because the two
+   * could never connect. Debian's default /etc/hosts causes this.
    */
   static void requireOneNetwork(
       String node, List<InetSocketAddress> own, String peer, List<InetSocketAddress> theirs)

@@ -5,7 +5,7 @@ import org.jgroups.protocols.FD_ALL3;
 
 /** The heartbeat failure detector of JGroups, with a timeout that can change while it runs. */
 final class AdjustableFailureDetector extends FD_ALL3 {
-  /** Heartbeats per timeout: more of them cost processor time. */
+  /** Heartbeats per timeout; a higher number costs more CPU time. */
   private static final int BEATS = 4;
 
   AdjustableFailureDetector(long silenceMs) {
@@ -13,9 +13,10 @@ final class AdjustableFailureDetector extends FD_ALL3 {
     setSilence(silenceMs);
   }
 
-  /** Sets after how many ms of silence a member is suspected. */
+  /** Sets how long a member may be silent before it is suspected, in ms. */
   synchronized void setSilence(long silenceMs) {
-    // The detector counts missed intervals per member, so their number must stay the same.
+    // The detector counts missed intervals per member, so the number of intervals per timeout must
+    // stay constant.
     interval = silenceMs / BEATS;
     timeout = interval * BEATS;
     if (isHeartbeatSenderRunning()) {

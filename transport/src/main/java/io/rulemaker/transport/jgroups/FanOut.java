@@ -8,9 +8,9 @@ import org.jgroups.View;
 import org.jgroups.stack.Protocol;
 
 /**
- * Turns a broadcast into one message for each member. The transport has a queue and a thread for
- * each destination, and "all" would be one of them: a lost member that blocks a connection would
- * delay the heartbeats to all others, which would then look lost too.
+ * Splits a broadcast into one unicast message per member. The transport has a queue and a thread
+ * for each destination, and all broadcasts would share one of them. A failed member that blocks its
+ * connection would then delay heartbeats to all other members, causing false failure detections.
  */
 public final class FanOut extends Protocol {
   private volatile List<Address> members = List.of();

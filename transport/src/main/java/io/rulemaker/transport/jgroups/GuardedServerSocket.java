@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accepts only connections whose other end has proved that it has the cluster's key. Handshakes run
- * in parallel, so that a stranger that connects and sends nothing delays no other.
+ * A server socket that accepts only connections authenticated with the cluster key. Handshakes run
+ * in parallel, so that a client that connects and sends nothing delays no other.
  */
 final class GuardedServerSocket extends ServerSocket {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedServerSocket.class);
@@ -33,7 +33,7 @@ final class GuardedServerSocket extends ServerSocket {
   private final Handshakes handshakes;
   private final BlockingQueue<Socket> proven = new LinkedBlockingQueue<>();
 
-  /** Has a thread for each handshake; {@link Handshakes} limits their number. */
+  /** Runs each handshake on its own thread; {@link Handshakes} limits their number. */
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> new DaemonThread(task, "link-handshake"));
 
@@ -62,14 +62,17 @@ final class GuardedServerSocket extends ServerSocket {
         }
       } catch (IOException e) {
         if (!isClosed()) {
-          LOG.warn("A connection from another member failed: {}", e.getMessage());
+          LOG.warn("Failed to accept a connection on the cluster port: {}", e.getMessage());
           pause();
         }
       }
     }
   }
 
-  /** Waits before the next attempt: without free file descriptors each one fails at once. */
+  /**
+   * Backs off before the next accept, which would fail immediately while file descriptors are
+   * exhausted.
+   */
   private static void pause() {
     try {
       Thread.sleep(100);
@@ -95,17 +98,23 @@ final class GuardedServerSocket extends ServerSocket {
     }
   }
 
-  /** Logs a failed handshake, unless the connection broke off, as those to frozen members do. */
+  /**
+   * Logs a failed handshake as a rate-limited warning. A connection that was merely dropped, as
+   * happens with frozen members, is logged at debug level.
+   */
   private void complain(Socket raw, IOException why) {
     if (!(why instanceof SSLException) || why.getCause() instanceof IOException) {
-      LOG.debug("A connection from [{}] broke off: {}", raw.getInetAddress(), why.getMessage());
+      LOG.debug(
+          "Connection from [{}] was dropped during the handshake: {}",
+          raw.getInetAddress(),
+          why.getMessage());
       return;
     }
     long now = System.nanoTime();
     long last = complainedNs.get();
     if (now - last >= COMPLAINT_INTERVAL_NS && complainedNs.compareAndSet(last, now)) {
       LOG.warn(
-          "A connection from [{}] was refused, for it did not prove that it has the cluster's key"
+          "Rejected a connection from [{}]: it did not authenticate with the cluster key"
               + " ({}). If it is a member, copy the key file to it.",
           raw.getInetAddress().getHostAddress(),
           why.getMessage());

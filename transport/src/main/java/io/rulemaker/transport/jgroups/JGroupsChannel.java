@@ -35,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects members over JGroups. A broadcast is sent to each member separately: JGroups keeps no
- * order between broadcasts and messages to one member.
+ * Connects members over JGroups. A broadcast is sent to each member separately, because JGroups
+ * does not preserve order between broadcasts and unicast messages.
  */
 public final class JGroupsChannel implements MemberChannel, Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(JGroupsChannel.class);
 
   private static final long LEAVE_MS = 2_000;
 
-  /** How often missing members are looked for, in ms. */
+  /** The interval between checks for missing members, in ms. */
   private static final long LOOK_MS = 2_000;
 
   private final LinkSettings settings;
@@ -66,7 +66,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   private List<PeerLink> inTouch = List.of();
   private List<PeerLink> told = List.of();
 
-  /** Prepares a channel. */
+  /** Creates a channel that is not open yet. */
   public JGroupsChannel(LinkSettings settings) {
     this.settings = settings;
     this.peers = settings.peers();
@@ -106,7 +106,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       channel.connect(settings.cluster());
       TimeScheduler timer = channel.getProtocolStack().getTransport().getTimer();
       timer.scheduleWithFixedDelay(this::tellOfLinks, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
-    } catch (Exception e) { // declared by JGroups
+    } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw refused(e);
     }
@@ -138,7 +138,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
         firsts.add(theirs.get(0));
         theirs.forEach(address -> hosts.add(address.getAddress()));
       } catch (LinkException e) {
-        LOG.warn("A member cannot be called: {}", e.getMessage());
+        LOG.warn("Cannot connect to a member because its address is unusable: {}", e.getMessage());
       }
     }
     peers = Map.copyOf(others);
@@ -177,7 +177,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     tellOfLinks();
   }
 
-  /** Reports the links to members in touch, and the members that are missing, if that changed. */
+  /** Reports the state of the links to connected and missing members, if it has changed. */
   private synchronized void tellOfLinks() {
     Set<String> seen = members.addresses().keySet();
     awaitedSinceMs.keySet().removeAll(seen);
@@ -229,7 +229,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void viewAccepted(View view) {
     for (ViewTracker.Members seen : tracker.next(view.getMembers())) {
       members = seen;
-      LOG.info("In touch: {}", seen.view().members());
+      LOG.info("Connected nodes: {}", seen.view().members());
       arrivals.accept(new Arrival.View(seen.view()));
     }
   }
@@ -242,8 +242,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       arrivals.accept(new Arrival.Bytes(sender, body.get()));
     } else if (forged.add(sender)) {
       LOG.warn(
-          "Messages that name [{}] as their sender were not written by it, and are passed over: a"
-              + " node has the key of another one",
+          "Dropping messages that claim to come from [{}] but fail sender authentication:"
+              + " a node is using another node's key",
           sender);
     }
   }
@@ -273,8 +273,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     }
     try {
       channel.send(new BytesMessage(address, authentication.sign(name, body)));
-    } catch (Exception e) { // declared by JGroups; delivery is not guaranteed
-      LOG.warn("A message to member [{}] was not sent: {}", name, e.getMessage());
+    } catch (Exception e) { // JGroups declares the generic Exception; delivery is best effort.
+      LOG.warn("Failed to send a message to member [{}]: {}", name, e.getMessage());
     }
   }
 
@@ -283,11 +283,14 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     if (channel == null) {
       return;
     }
-    // JGroups says good-bye on each connection, which blocks if a frozen peer's buffers are full.
+    // JGroups sends a leave message on each connection, which blocks if a frozen peer's buffers are
+    // full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
     leaving.await(lossDetectionMs + LEAVE_MS);
     if (leaving.isAlive()) {
-      LOG.warn("The other members were left in haste: one of them does not take a farewell");
+      LOG.warn(
+          "Timed out leaving the cluster gracefully: a member is not accepting the leave"
+              + " message");
     }
   }
 }

@@ -19,40 +19,42 @@ import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.SocketFactory;
 
 /**
- * Builds the protocol stack, bottom to top, and sets its timing.
+ * Builds the JGroups protocol stack, bottom to top, and sets its timeouts.
  *
- * <p>A process that dies closes its connections, and the transport suspects it at once. A member
- * that is silent (frozen, without power, cut off) is suspected after seven tenths of the
- * loss-detection time. A suspected member is asked once more, and counts as lost if it does not
- * answer within one to two tenths of that time.
+ * <p>A process that dies closes its connections, and the transport suspects it immediately. A
+ * silent member (frozen, powered off or isolated) is suspected after 70% of the failure timeout. A
+ * suspected member is pinged once more, and is considered failed if it does not respond within 10%
+ * to 20% of that timeout.
  */
 final class JGroupsStack {
-  /** Time within which the kernel of a running host accepts a connection. */
+  /**
+   * The connect timeout, in ms; the kernel of a running host accepts a connection within this time.
+   */
   static final int CONNECT_MS = 1_000;
 
   private static final int MAX_FRAME_BYTES = 1 << 20;
   private static final int JOIN_MS = 500;
 
-  /** How often a member that misses another one looks for members with other views. */
+  /** The interval between searches for other partitions while a member is missing, in ms. */
   private static final int MERGE_MS = 1_000;
 
   private static final int MERGE_PATIENCE_MS = 1_000;
 
-  /** Time after which an unfinished merge is given up and tried again. */
+  /** The timeout after which an unfinished merge is abandoned and retried, in ms. */
   private static final int MERGE_TIMEOUT_MS = 2_000;
 
-  /** Messages under way to one member: beyond this number senders wait. */
+  /** The maximum number of in-flight messages to one member; beyond it, senders block. */
   private static final int WINDOW = 16_384;
 
   private JGroupsStack() {}
 
-  /** Returns after which silence a member is suspected, in ms. */
+  /** Returns how long a member may be silent before it is suspected, in ms. */
   static long silenceMs(int lossDetectionMs) {
     return lossDetectionMs * 7L / 10;
   }
 
   /**
-   * Makes a channel that is not connected yet.
+   * Creates a channel that is not connected yet.
    *
    * @param peers the first address of each member, which identifies it
    * @param members the names of all members
@@ -63,7 +65,7 @@ final class JGroupsStack {
       Set<String> members,
       SocketFactory sockets,
       int lossDetectionMs)
-      throws Exception { // declared by JGroups
+      throws Exception { // JGroups declares the generic Exception.
     prepare(transport, sockets);
     long silenceMs = silenceMs(lossDetectionMs);
     JChannel channel =
@@ -83,13 +85,16 @@ final class JGroupsStack {
                     .setMergeTimeout(MERGE_TIMEOUT_MS)
                     .printLocalAddress(false),
                 new FRAG4()));
-    // A thread for each destination: a silent member delays no other (see FanOut).
+    // Use one sender thread per destination, so that an unresponsive member delays no other (see
+    // FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);
     setFailureTimeout(channel, lossDetectionMs);
     return channel;
   }
 
-  /** Sets all times that depend on the failure timeout; the channel may be connected. */
+  /**
+   * Sets all timeouts that derive from the failure timeout. May be called on a connected channel.
+   */
   static void setFailureTimeout(JChannel channel, int lossDetectionMs) {
     ProtocolStack stack = channel.getProtocolStack();
     AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);
@@ -104,8 +109,8 @@ final class JGroupsStack {
   }
 
   /**
-   * Finds the members whose addresses are configured. They tell each other the addresses of
-   * executors, which are not configured.
+   * Returns the discovery protocol, which finds members at their configured addresses. Members
+   * share the addresses of executors, which are not configured, with each other.
    */
   private static TCPPING discovery(Collection<InetSocketAddress> peers) {
     return new TCPPING()
@@ -121,7 +126,7 @@ final class JGroupsStack {
     return transport;
   }
 
-  /** Makes the transport for several links. */
+  /** Creates the transport for multiple links. */
   static BasicTCP transport(
       List<InetSocketAddress> addresses,
       LinkDirectory directory,
@@ -130,7 +135,8 @@ final class JGroupsStack {
       Consumer<List<LinkWatch.Link>> told) {
     BasicTCP transport =
         new RedundantTransport(addresses, directory, failures, silenceMs(lossDetectionMs), told);
-    // LinkServers listens; JGroups requires an address that this host has in any case.
+    // LinkServers does the actual listening, but JGroups still requires a bind address that exists
+    // on this host.
     transport
         .setBindAddress(InetAddress.getLoopbackAddress())
         .setBindPort(addresses.get(0).getPort());

@@ -9,8 +9,8 @@ import org.jgroups.Address;
 import org.jgroups.stack.IpAddress;
 
 /**
- * Knows the addresses of each node. The first address of a node identifies it on all of its links,
- * even while it cannot be reached there.
+ * Maps nodes to their addresses. A node's first address identifies it on all links, even while it
+ * is unreachable at that address.
  */
 final class LinkDirectory {
   private final Map<Address, Entry> entries = new ConcurrentHashMap<>();
@@ -27,7 +27,7 @@ final class LinkDirectory {
     return new IpAddress(addresses.get(0));
   }
 
-  /** Adds a node unless it is known already: configured addresses are not overwritten. */
+  /** Adds a node unless it is already known, so that configured addresses are not overwritten. */
   void learn(String node, List<InetSocketAddress> addresses) {
     entries.putIfAbsent(identity(addresses), new Entry(node, addresses));
   }

@@ -10,22 +10,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 import org.jgroups.Address;
 
-/** Remembers, for operators, why the last attempt to reach a member on a link failed. */
+/** Records why the last attempt to reach a member on each link failed, for display to operators. */
 final class LinkFailures {
   private final Map<Way, String> latest = new ConcurrentHashMap<>();
 
   private record Way(Address member, int link) {}
 
-  /** An attempt to send something, which fails if the other host cannot be reached. */
+  /** A send attempt, which fails if the other host is unreachable. */
   interface Attempt {
-    void run() throws Exception; // declared by JGroups
+    void run() throws Exception; // JGroups declares the generic Exception.
   }
 
-  /** Runs an attempt and remembers its result. */
+  /** Runs an attempt and records its outcome. */
   void watch(Address member, int link, Attempt attempt) throws Exception {
     try {
       attempt.run();
-    } catch (Exception e) { // declared by JGroups
+    } catch (Exception e) { // JGroups declares the generic Exception.
       latest.put(new Way(member, link), text(e));
       throw e;
     }
@@ -60,7 +60,10 @@ final class LinkFailures {
     return "the connection broke off: " + thrown.getMessage();
   }
 
-  /** A time-out that the kernel detects comes as a ConnectException. */
+  /**
+   * Returns whether an exception indicates a timeout. A timeout detected by the kernel surfaces as
+   * a ConnectException.
+   */
   private static boolean isTimeOut(Throwable cause) {
     return String.valueOf(cause.getMessage()).contains("timed out");
   }

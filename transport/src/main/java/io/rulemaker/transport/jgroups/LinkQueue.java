@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The packets for one node on one link, in order. A link that is blocked or dead does not delay
- * another one. Packets that cannot be sent are dropped: they also went on the other links, or are
- * sent again when the receiver misses them.
+ * The ordered send queue for one node on one link, so that a blocked or dead link does not delay
+ * the others. Packets that cannot be sent are dropped: they were also sent on the other links, or
+ * are retransmitted when the receiver detects the gap.
  */
 final class LinkQueue {
   private static final Logger LOG = LoggerFactory.getLogger(LinkQueue.class);
@@ -19,7 +19,7 @@ final class LinkQueue {
   /** Maximum number of packets, each up to 64 KB. */
   private static final int CAPACITY = 128;
 
-  /** Pause after a failure, in ns: many callers would otherwise retry at once. */
+  /** The backoff after a send failure, in ns; without it, many callers would retry immediately. */
   private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private static final long IDLE_S = 5;
@@ -31,7 +31,7 @@ final class LinkQueue {
 
   /** Sends a packet, and blocks until it is written. */
   interface Wire {
-    void send(byte[] packet) throws Exception; // declared by JGroups
+    void send(byte[] packet) throws Exception; // JGroups declares the generic Exception.
   }
 
   LinkQueue(ThreadFactory threads, Wire wire) {
@@ -65,8 +65,8 @@ final class LinkQueue {
     try {
       wire.send(packet);
       resting = false;
-    } catch (Exception e) { // declared by JGroups
-      LOG.debug("A link does not carry: {}", e.getMessage());
+    } catch (Exception e) { // JGroups declares the generic Exception.
+      LOG.debug("Failed to send a packet on a link: {}", e.getMessage());
       restsUntilNs = System.nanoTime() + REST_NS;
       resting = true;
       sender.getQueue().clear();

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the links several times within the time after which silence is suspicious. It closes
- * connections that carry nothing, which the kernel would keep retrying for many minutes at growing
- * intervals, and reports links that went down or up.
+ * Checks the links several times per suspicion timeout. Closes silent connections, which the kernel
+ * would otherwise keep retrying with growing backoff for many minutes, and reports links that go
+ * down or come up.
  */
 final class LinkRounds {
   private static final Logger LOG = LoggerFactory.getLogger(LinkRounds.class);
@@ -29,7 +29,10 @@ final class LinkRounds {
   private final Runnable before;
   private final Consumer<List<LinkWatch.Link>> told;
 
-  /** When a connection was first seen silent, in ms; it may be a new one. */
+  /**
+   * When each connection was first found silent, in ms. Tracked per connection because it may be
+   * newly opened.
+   */
   private final Map<Connection, Long> silentSince = new ConcurrentHashMap<>();
 
   private List<LinkWatch.Link> latest = List.of();
@@ -37,10 +40,10 @@ final class LinkRounds {
   private Future<?> rounds;
 
   /**
-   * Prepares the checks.
+   * Creates the checker without starting it.
    *
-   * @param before runs at the beginning of each check
-   * @param told receives the state of all links whenever it changed
+   * @param before runs at the start of each check
+   * @param told receives the state of all links whenever it changes
    */
   LinkRounds(
       LinkWatch watch,
@@ -94,7 +97,8 @@ final class LinkRounds {
       tell();
       servers.openMissing();
     } catch (RuntimeException e) {
-      LOG.error("The links cannot be looked after", e); // the next round runs nevertheless
+      LOG.error(
+          "Periodic link check failed", e); // Catching the exception keeps later checks scheduled.
     }
   }
 
@@ -105,7 +109,7 @@ final class LinkRounds {
       return;
     }
     Long since = silentSince.putIfAbsent(connection, nowMs);
-    // A new connection gets this time to deliver something.
+    // Give a new connection one full timeout to deliver data.
     if (since != null && nowMs - since >= silenceMs) {
       silentSince.remove(connection);
       servers.discard(member, link.number());

@@ -13,8 +13,8 @@ import org.jgroups.util.SocketFactory;
 import org.jgroups.util.ThreadFactory;
 
 /**
- * The connections of one link. Both ends use the address that identifies a node (see {@link
- * LinkDirectory}) on every link, not the address of that link.
+ * The connections of one link. On every link, both ends identify a node by its identity address
+ * (see {@link LinkDirectory}), not by its address on that link.
  */
 final class LinkServer extends TcpServer {
   private final int link;
@@ -22,11 +22,11 @@ final class LinkServer extends TcpServer {
   private final Consumer<Address> heard;
 
   /**
-   * Listens at an address, and accepts connections after {@link #start}.
+   * Binds to an address. Connections are accepted only after {@link #start}.
    *
    * @param identity the address that identifies this node
-   * @param heard receives what arrives, with its sender
-   * @throws Exception as JGroups declares it; a BindException if the address cannot be used
+   * @param heard is called with the sender of each received packet
+   * @throws Exception as declared by JGroups; a BindException if the address cannot be used
    */
   LinkServer(
       ThreadFactory threads,
@@ -42,11 +42,14 @@ final class LinkServer extends TcpServer {
     this.link = link;
     this.directory = directory;
     this.heard = heard;
-    // Packets of this link also leave from its own address.
+    // Send this link's outgoing packets from the link's own address too.
     clientBindAddress(address.getAddress());
   }
 
-  /** Returns whether this node can connect to the other one; if not, the other one has to. */
+  /**
+   * Returns whether this node is connected to a peer or knows its address on this link. If not, the
+   * peer must initiate the connection.
+   */
   boolean canReach(Address identity) {
     return connectionEstablishedTo(identity) || directory.address(identity, link).isPresent();
   }
@@ -71,7 +74,7 @@ final class LinkServer extends TcpServer {
     heard.accept(sender);
   }
 
-  /** Frees the address, even if {@link #start} was not called. */
+  /** Releases the listen address, even if {@link #start} was not called. */
   void release() throws IOException {
     srv_sock.close();
   }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The links of this node, each of which listens at its own address. If the host lacks an address,
- * because a network card is dead or unplugged, listening is retried.
+ * The links of this node, each listening on its own address. If an address is unavailable, because
+ * a network card has failed or is unplugged, binding is retried.
  */
 final class LinkServers {
   private static final Logger LOG = LoggerFactory.getLogger(LinkServers.class);
@@ -28,15 +28,15 @@ final class LinkServers {
   private Consumer<LinkServer> prepare;
   private boolean running;
 
-  /** Makes the server of a link, which listens but does not accept connections yet. */
+  /** Creates the server for a link, bound but not yet accepting connections. */
   interface Maker {
-    LinkServer make(int link) throws Exception; // declared by JGroups
+    LinkServer make(int link) throws Exception; // JGroups declares the generic Exception.
   }
 
   /**
-   * Prepares the links.
+   * Creates the links without opening them.
    *
-   * @param closed receives the link and the connection whenever a connection ends
+   * @param closed receives the link number and the connection whenever a connection closes
    */
   LinkServers(List<InetSocketAddress> own, BiConsumer<Integer, Connection> closed) {
     this.own = List.copyOf(own);
@@ -46,9 +46,9 @@ final class LinkServers {
   }
 
   /**
-   * Listens on all links.
+   * Binds the addresses of all links.
    *
-   * @throws Exception what JGroups declares; a BindException if no address can be used
+   * @throws Exception as declared by JGroups; a BindException if no address can be used
    */
   synchronized void open(Maker maker, Consumer<LinkServer> prepare) throws Exception {
     this.maker = maker;
@@ -103,8 +103,8 @@ final class LinkServers {
     return Addresses.text(own.get(link));
   }
 
-  /** Begins to accept connections. */
-  synchronized void start() throws Exception { // declared by JGroups
+  /** Starts accepting connections. */
+  synchronized void start() throws Exception { // JGroups declares the generic Exception.
     running = true;
     for (int link = 0; link < own.size(); link++) {
       if (servers.get(link) != null) {
@@ -113,7 +113,7 @@ final class LinkServers {
     }
   }
 
-  /** Tries again to listen at the addresses that failed. */
+  /** Retries binding the addresses that failed earlier. */
   synchronized void openMissing() {
     for (int link = 0; running && link < own.size(); link++) {
       if (servers.get(link) == null) {
@@ -121,8 +121,8 @@ final class LinkServers {
           open(link);
           servers.get(link).start();
           complained[link] = false;
-          LOG.info("Link {}: listens on [{}] now", link, text(link));
-        } catch (Exception e) { // declared by JGroups
+          LOG.info("Link {}: now listening on [{}]", link, text(link));
+        } catch (Exception e) { // JGroups declares the generic Exception.
           complain(link, e);
         }
       }
@@ -140,12 +140,12 @@ final class LinkServers {
     }
   }
 
-  /** Frees the address, also of a server that was not started. */
+  /** Releases a server's listen address, even if the server was never started. */
   private static void close(LinkServer server) {
     try {
       server.release();
     } catch (IOException e) {
-      LOG.debug("A link did not close: {}", e.getMessage());
+      LOG.debug("Failed to close the listening socket of a link: {}", e.getMessage());
     }
   }
 
@@ -161,7 +161,8 @@ final class LinkServers {
   }
 
   /** Sends a packet on one link; blocks until it is written. */
-  void send(int link, Address peer, byte[] packet) throws Exception { // declared by JGroups
+  void send(int link, Address peer, byte[] packet)
+      throws Exception { // JGroups declares the generic Exception.
     LinkServer server = servers.get(link);
     if (server != null && server.canReach(peer)) {
       server.send(peer, packet, 0, packet.length);
@@ -184,12 +185,12 @@ final class LinkServers {
     try {
       connection.close(/* graceful= */ false);
     } catch (IOException e) {
-      LOG.debug("A connection did not close: {}", e.getMessage());
+      LOG.debug("Failed to close a connection: {}", e.getMessage());
     }
     server.removeConnectionIfPresent(peer, connection);
   }
 
-  /** Closes all connections with a lost node. */
+  /** Closes all connections to a failed node. */
   void discard(Address peer) {
     for (int link = 0; link < own.size(); link++) {
       discard(peer, link);

@@ -11,9 +11,9 @@ import org.jgroups.blocks.cs.Connection;
 import org.jgroups.protocols.TCP;
 
 /**
- * TCP transport that never waits for a lost member. It closes that member's connection without a
- * good-bye, on another thread than the one that installs the view: the full buffers of a frozen
- * member would block both.
+ * A TCP transport that never blocks on a failed member. It closes that member's connection
+ * abruptly, and not on the thread that installs the view, because the full buffers of a frozen
+ * member would block both a graceful close and that thread.
  */
 final class LinkTransport extends TCP {
   private final LinkFailures failures;
@@ -29,8 +29,9 @@ final class LinkTransport extends TCP {
   }
 
   /**
-   * Suspects the member whose connection ended. When both ends open a connection at the same time,
-   * one of the two is closed, perhaps without a good-bye: that is no loss.
+   * Suspects the member whose connection closed, unless another connection to it exists. When both
+   * ends connect at the same time, one of the two connections is closed, possibly abruptly, and
+   * that is not a failure.
    */
   @Override
   public void connectionClosed(Connection connection) {
@@ -74,7 +75,7 @@ final class LinkTransport extends TCP {
     try {
       connection.close(/* graceful= */ false);
     } catch (IOException e) {
-      log.debug("the connection to %s did not close: %s", address, e.getMessage());
+      log.debug("Failed to close the connection to %s: %s", address, e.getMessage());
     }
     srv.removeConnectionIfPresent(address, connection);
   }

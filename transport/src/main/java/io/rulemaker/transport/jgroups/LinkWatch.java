@@ -8,9 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.Address;
 
 /**
- * Detects links that carry nothing. A link is down when nothing came on it for a time in which
- * another link of the same member delivered something. A member that is silent on all links is not
- * judged here: failure detection does that. All times are in ms of a monotonic clock.
+ * Detects failed links. A link is down when it has been silent for the timeout while another link
+ * to the same member has delivered data. A member that is silent on all links is left to the
+ * failure detector. All times are in ms on a monotonic clock.
  */
 final class LinkWatch {
   private volatile long silenceMs;
@@ -36,15 +36,16 @@ final class LinkWatch {
   }
 
   /**
-   * Begins with no members.
+   * Creates a monitor with no members.
    *
-   * @param silenceMs after which silence a link is down if another link of the member is not silent
+   * @param silenceMs how long a link may be silent, while another link to the member is active,
+   *     before it is considered down
    */
   LinkWatch(long silenceMs) {
     this.silenceMs = silenceMs;
   }
 
-  /** Notes that a packet arrived, or a connection was made. Called by many threads. */
+  /** Records that a packet arrived or a connection was established. Thread-safe. */
   void heard(Address member, int link, long nowMs) {
     State[] links = members.get(member);
     if (links != null && link < links.length) {
@@ -71,14 +72,14 @@ final class LinkWatch {
   }
 
   /**
-   * Judges the links; to be called several times within {@code silenceMs}.
+   * Updates the state of all links. Must be called several times per {@code silenceMs}.
    *
-   * @return the links that are down, whether that is news or not
+   * @return all links that are down, including those that already were
    */
   List<Link> look(long nowMs) {
     if (lookedMs != Long.MIN_VALUE && nowMs - lookedMs > silenceMs / 2) {
-      // This process was paused. Packets that came meanwhile on one link may be read before those
-      // on another one, so silence proves nothing yet.
+      // This process was paused. Packets that arrived meanwhile may be read from one link before
+      // another, so silence does not indicate a link failure yet.
       members.values().forEach(links -> List.of(links).forEach(state -> state.heardMs = nowMs));
     }
     lookedMs = nowMs;
@@ -105,7 +106,7 @@ final class LinkWatch {
     }
   }
 
-  /** Returns whether a link was up when it was last judged; false if the member is not watched. */
+  /** Returns whether a link was up at the last check; false if the member is not watched. */
   boolean isUp(Address member, int link) {
     State[] links = members.get(member);
     return links != null && link < links.length && links[link].up;

@@ -13,12 +13,15 @@ import org.jgroups.util.ExtendedUUID;
 final class NodeAddress {
   private static final String NAME = "node";
 
-  /** Key of a node's addresses, which other nodes need for executors: those are not configured. */
+  /**
+   * The key under which a node's addresses are stored. Other nodes need them to reach executors,
+   * whose addresses are not configured.
+   */
   private static final String LINKS = "links";
 
   private NodeAddress() {}
 
-  /** Makes the address of a new instance of this node. */
+  /** Creates the address for a new instance of this node. */
   static Address of(String node, List<InetSocketAddress> addresses) {
     ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, bytes(node));
     if (addresses.size() > 1) {
@@ -60,7 +63,7 @@ final class NodeAddress {
                 InetAddress.getByName(each.substring(0, slash)),
                 Integer.parseInt(each.substring(slash + 1))));
       } catch (UnknownHostException | RuntimeException e) {
-        return List.of(); // a format of another version
+        return List.of(); // The format is from a different version.
       }
     }
     return addresses;

@@ -12,21 +12,23 @@ import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.MERGE3;
 
 /**
- * Looks for members with other views often, but waits long for their answers. The original protocol
- * waits for a tenth of the interval: on a busy host no answer ever comes in that time, and a member
- * that was excluded while it was frozen would keep its outdated view.
+ * A merge protocol that checks for other views frequently but waits a long time for responses. The
+ * standard protocol waits only a tenth of the check interval, which is too short for a busy host,
+ * so a member that was excluded while frozen would keep its outdated view.
  *
  * <p>A member that sees all expected members announces itself rarely, since each announcement costs
- * half a dozen messages and as many answers. A member apart from the others misses some, and
- * announces itself often. Its different view alerts the others, which then do the same.
+ * half a dozen messages and as many responses. A partitioned member is missing some members and
+ * announces itself frequently. Its differing view alerts the others, which then do the same.
  */
 final class PatientMerge extends MERGE3 {
   private static final int WAITS_PER_CHECK_INTERVAL = 10;
 
-  /** How long members announce themselves often after a change, or a sign of another view. */
+  /**
+   * How long announcements stay frequent after a view change or after another view was detected.
+   */
   private static final long ALERT_NS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The time between two announcements of a member that misses no other. */
+  /** The interval between announcements while all expected members are in the view. */
   private static final long REST_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final int pauseMs;
@@ -37,16 +39,18 @@ final class PatientMerge extends MERGE3 {
   private long knownNs = System.nanoTime() - REST_NS;
 
   /**
-   * Sets the timing.
+   * Creates the protocol with the given timing.
    *
-   * @param pauseMs between two checks, in ms
-   * @param patienceMs how long to wait for answers, in ms
+   * @param pauseMs the interval between checks, in ms
+   * @param patienceMs how long to wait for responses, in ms
    * @param expected the names of all members; may include this one
    */
   PatientMerge(int pauseMs, int patienceMs, Set<String> expected) {
     this.pauseMs = pauseMs;
     this.expected = Set.copyOf(expected);
-    setId(ClassConfigurator.getProtocolId(MERGE3.class)); // the id of the protocol's headers
+    setId(
+        ClassConfigurator.getProtocolId(
+            MERGE3.class)); // Reuse MERGE3's protocol ID for the message headers.
     setMinInterval(pauseMs / 4);
     setMaxInterval(pauseMs / 2);
     setCheckInterval((long) WAITS_PER_CHECK_INTERVAL * patienceMs);
@@ -79,7 +83,9 @@ final class PatientMerge extends MERGE3 {
       boolean rested = !isAlert();
       beAlert();
       if (rested) {
-        timer.execute(new Call(), false); // a member apart from this one waits for the announcement
+        timer.execute(
+            new Call(),
+            false); // Announce immediately: a member in another partition is waiting for it.
       }
     }
     super.addInfo(sender, id, name, where);

@@ -21,10 +21,11 @@ import org.jgroups.protocols.BasicTCP;
 import org.jgroups.stack.IpAddress;
 
 /**
- * A transport over several links. It sends each packet on all of them, and hands up every copy that
- * arrives. The protocols above deliver each message once and in order, because they are made for
- * transports that lose, repeat and reorder; they also form the same views whatever the number of
- * links. A node counts as silent only if all of its links are silent.
+ * A transport over multiple redundant links. It sends each packet on all links and passes every
+ * received copy up the stack. The protocols above it deliver each message once and in order,
+ * because they are designed for transports that lose, duplicate and reorder packets; they also form
+ * the same views regardless of the number of links. A node is considered silent only if all its
+ * links are silent.
  */
 class RedundantTransport extends BasicTCP {
   private static final Log CONNECTIONS = LogFactory.getLog(LinkServer.class);
@@ -40,11 +41,12 @@ class RedundantTransport extends BasicTCP {
   private volatile Set<Address> latest = Set.of();
 
   /**
-   * Prepares a transport.
+   * Creates a transport.
    *
    * @param own the addresses of this node, two or more
-   * @param silenceMs after which silence a link is down if another one is not silent, in ms
-   * @param told receives the state of the links whenever it changed
+   * @param silenceMs how long a link may be silent, while another link is active, before it is
+   *     considered down, in ms
+   * @param told receives the state of the links whenever it changes
    */
   RedundantTransport(
       List<InetSocketAddress> own,
@@ -61,7 +63,7 @@ class RedundantTransport extends BasicTCP {
     this.rounds = new LinkRounds(watch, servers, silenceMs, this::watchMembers, told);
   }
 
-  /** Changes after how many ms of silence a link is down. */
+  /** Sets how long a link may be silent before it is considered down, in ms. */
   void setSilence(long ms) {
     silenceMs = ms;
     watch.setSilence(ms);
@@ -165,7 +167,7 @@ class RedundantTransport extends BasicTCP {
         taken |= links[link].offer(packet) && isUp;
       }
     }
-    // A sender that is faster than the network has to wait, as with one link.
+    // Apply backpressure to a sender that outpaces the network, as a single link would.
     if (!taken && well >= 0 && latest.contains(to)) {
       links[well].offer(packet, silenceMs);
     }
@@ -184,16 +186,17 @@ class RedundantTransport extends BasicTCP {
   }
 
   /** Sends a packet on one link; blocks until it is written. */
-  void transmit(int link, Address to, byte[] packet) throws Exception { // declared by JGroups
+  void transmit(int link, Address to, byte[] packet)
+      throws Exception { // JGroups declares the generic Exception.
     failures.watch(to, link, () -> servers.send(link, to, packet));
   }
 
-  /** Suspects the node whose connection ended, if no other link has a connection with it. */
+  /** Suspects the node whose connection closed, unless it is still connected on another link. */
   private void closed(int link, Connection connection) {
     Address peer = connection.peerAddress();
     Connection instead = peer == null ? null : servers.connection(peer, link);
     if (instead != null && instead != connection && instead.isConnected()) {
-      return; // both ends had opened one at the same time
+      return; // Both ends connected at the same time, and the duplicate was closed.
     }
     for (int other = 0; other < own.size(); other++) {
       if (other != link && watch.isUp(peer, other) && servers.isConnected(peer, other)) {
@@ -214,13 +217,16 @@ class RedundantTransport extends BasicTCP {
       if (links != null) {
         List.of(links).forEach(LinkQueue::close);
       }
-      // The good-bye would block on a frozen node's full buffers.
+      // Close on another thread, because closing could block on a frozen node's full buffers.
       getThreadFactory().newThread(() -> servers.discard(each), "link-closing").start();
     }
     rounds.tell();
   }
 
-  /** The addresses of a member may become known only some time after it joined. */
+  /**
+   * Updates the set of watched members. Called repeatedly, because a member's addresses may become
+   * known only some time after it joins.
+   */
   private void watchMembers() {
     Map<Address, Integer> counts = new HashMap<>();
     for (Address member : members()) {

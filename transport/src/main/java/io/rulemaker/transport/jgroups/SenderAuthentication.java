@@ -15,8 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Authenticates the sender of each message. TLS keeps out hosts without a key; this class keeps the
- * holder of an executor's key from speaking for another node. Thread-safe.
+ * Authenticates the sender of each message. TLS keeps out hosts without a key; this class prevents
+ * the holder of an executor's key from impersonating another node. Thread-safe.
  */
 final class SenderAuthentication {
   private static final String PURPOSE = "rulemaker messages";
@@ -27,13 +27,15 @@ final class SenderAuthentication {
   private final String self;
   private volatile Set<String> members;
 
-  /** The secrets of executors by name; the members' secret has an empty name. */
+  /**
+   * The executors' secrets by name; the members' shared secret is stored under the empty string.
+   */
   private final Map<String, SecretKeySpec> secrets = new ConcurrentHashMap<>();
 
   /**
    * Derives the secrets.
    *
-   * @param members the names for which only members may speak
+   * @param members the member names, which only holders of the members' key may use as sender
    * @throws LinkException if the key cannot be used
    */
   SenderAuthentication(ClusterKey key, String self, Set<String> members) throws LinkException {
@@ -46,12 +48,12 @@ final class SenderAuthentication {
     }
   }
 
-  /** Replaces the names for which only members may speak. */
+  /** Replaces the set of member names. */
   void expect(Set<String> others) {
     members = Set.copyOf(others);
   }
 
-  /** Returns a message of this node with its proof of origin. */
+  /** Returns a message body with this node's MAC appended. */
   byte[] sign(String to, byte[] body) {
     String by = !key.isOfMember() ? self : members.contains(to) ? "" : to;
     byte[] signed = Arrays.copyOf(body, body.length + BYTES);
@@ -59,16 +61,18 @@ final class SenderAuthentication {
     return signed;
   }
 
-  /** Returns the message without its proof; empty if the proof does not fit the sender. */
+  /**
+   * Verifies a message and returns it without its MAC; empty if the MAC does not match the sender.
+   */
   Optional<byte[]> check(String from, byte[] signed) {
     int length = signed.length - BYTES;
     if (length < 0) {
       return Optional.empty();
     }
     byte[] proof = Arrays.copyOfRange(signed, length, signed.length);
-    // While the members list changes, some nodes know a new member and others do not yet. So a
-    // proof with the members' secret is good for any name, and what members send to an executor is
-    // proved with that executor's secret.
+    // During a membership change, some nodes already know a new member and others do not. A MAC
+    // made with the members' secret is therefore valid for any sender name, and messages from
+    // members to an executor use that executor's secret.
     List<String> possible =
         !key.isOfMember()
             ? List.of(self)

@@ -11,21 +11,21 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jgroups.util.DefaultSocketFactory;
 
-/** Makes the transport's sockets: both ends of a connection prove the cluster's key. */
+/** Creates the transport's sockets, on which both ends authenticate with the cluster key. */
 final class TlsSockets extends DefaultSocketFactory {
-  /** Time for a TLS handshake on a LAN, in ms; longer than the default loss detection. */
+  /** The TLS handshake timeout on a LAN, in ms; longer than the default failure timeout. */
   private static final int HANDSHAKE_MS = 2_000;
 
-  /** Time to connect and to complete the handshake, in ms. */
+  /** The timeout for connecting and completing the handshake, in ms. */
   private static final int CALL_MS = JGroupsStack.CONNECT_MS + HANDSHAKE_MS;
 
   private final SSLContext context;
   private final Handshakes handshakes;
 
   /**
-   * Makes a factory.
+   * Creates a factory.
    *
-   * @param members the hosts of the members, whose places strangers cannot take
+   * @param members the members' hosts, which have reserved handshake slots
    */
   TlsSockets(SSLContext context, Set<InetAddress> members) {
     super(context);
@@ -39,9 +39,9 @@ final class TlsSockets extends DefaultSocketFactory {
   }
 
   /**
-   * Makes a socket for a connection to another member, with a time limit. JGroups sets no limit on
-   * a handshake: a peer that froze or lost power after its kernel accepted the connection, or that
-   * sends one byte a second, would block the thread for ever.
+   * Creates a socket for an outgoing connection, with a handshake timeout. JGroups has no such
+   * timeout, so a peer that froze or lost power after its kernel accepted the connection, or that
+   * sends one byte per second, would block the thread forever.
    */
   @Override
   public Socket createSocket(String service) throws IOException {

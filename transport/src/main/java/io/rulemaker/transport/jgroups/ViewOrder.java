@@ -10,8 +10,9 @@ import org.jgroups.Address;
 import org.jgroups.stack.MembershipChangePolicy;
 
 /**
- * Orders the members of a view. A member that joins comes last. When two partitions merge, the
- * members of the larger one come first: a node that was cut off and returns does not take the lead.
+ * Orders the members of a view. A joining member comes last. When two partitions merge, the members
+ * of the larger one come first, so that a previously isolated node does not become leader on its
+ * return.
  */
 final class ViewOrder implements MembershipChangePolicy {
 

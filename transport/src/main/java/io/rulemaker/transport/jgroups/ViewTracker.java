@@ -9,9 +9,9 @@ import java.util.stream.Collectors;
 import org.jgroups.Address;
 
 /**
- * Turns lists of JGroups addresses into views of member names. Each instance of a member has an
- * address of its own. If a member restarts so quickly that no view without it was seen, the tracker
- * adds such a view.
+ * Converts lists of JGroups addresses into views of member names. Each instance of a member has its
+ * own address. If a member restarts so quickly that no view without it was seen, the tracker
+ * inserts such a view.
  */
 final class ViewTracker {
   /** The view before the first one arrives. */
@@ -44,7 +44,7 @@ final class ViewTracker {
     return before != null && !before.equals(entry.getValue());
   }
 
-  /** Maps names to addresses. Of two instances of a member the one that joined later counts. */
+  /** Maps names to addresses. If a member has two instances, the one that joined later wins. */
   private static Map<String, Address> byName(List<Address> list) {
     Map<String, Address> names = new LinkedHashMap<>();
     for (Address address : list) {

@@ -15,13 +15,17 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 
 /**
- * Turns an error of the brokers into one line for the operator with the remedy. If the remedy is at
- * the brokers, the service waits for it; if it is in this node's own file, the service ends.
+ * Converts a broker error into a one-line message with a remedy for the operator. If the problem
+ * must be fixed on the brokers, the service keeps retrying; if it is in this node's configuration
+ * file, the service exits.
  */
 final class BrokerErrors {
   private BrokerErrors() {}
 
-  /** Waiting may help: no broker answers, or they refuse what their operators can allow. */
+  /**
+   * A retriable error: no broker responds, or the brokers deny something that their operators can
+   * permit.
+   */
   static final class NotYetException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -31,10 +35,10 @@ final class BrokerErrors {
   }
 
   /**
-   * Returns an error that waiting does not mend.
+   * Converts an error into a fatal exception, or throws if it is retriable.
    *
-   * @param doing the operation that failed, as the brokers' permissions call it
-   * @throws NotYetException with the same kind of text, if waiting may mend it
+   * @param doing the operation that failed, as named in Kafka ACLs
+   * @throws NotYetException with the same kind of message, if a retry may succeed
    */
   static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation doing)
       throws NotYetException {
@@ -50,7 +54,10 @@ final class BrokerErrors {
     return "Brokers [" + settings.brokers() + "] " + describe(settings, root(thrown), doing);
   }
 
-  /** Returns whether the brokers refuse this node; its clients must then be made anew. */
+  /**
+   * Returns whether an error is an authentication or authorization failure, after which the Kafka
+   * clients must be recreated.
+   */
   static boolean isRefusal(Throwable thrown) {
     Throwable cause = root(thrown);
     return cause instanceof AuthenticationException || cause instanceof AuthorizationException;

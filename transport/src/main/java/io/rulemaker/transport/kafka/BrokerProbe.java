@@ -7,9 +7,9 @@ import java.net.Socket;
 import java.util.Optional;
 
 /**
- * Finds out what the Kafka client cannot tell: whether a server listens at the brokers' addresses,
- * and whether it expects TLS. It sends the first request of every Kafka client (ApiVersions), which
- * needs no login.
+ * Diagnoses what the Kafka client does not report: whether a server listens at the brokers'
+ * addresses, and whether it expects TLS. Sends an ApiVersions request, the first request of every
+ * Kafka client, which needs no authentication.
  */
 final class BrokerProbe {
   private static final int PATIENCE_MS = 2_000;
@@ -17,10 +17,13 @@ final class BrokerProbe {
   /** An ApiVersions request: length, API key, version 0, correlation id, no client id. */
   private static final byte[] QUESTION = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
 
-  /** The first byte of a TLS alert, with which a TLS server refuses a plain request. */
+  /** The first byte of a TLS alert, with which a TLS server rejects a plaintext request. */
   private static final int TLS_ALERT = 0x15;
 
-  /** The first byte of the length of a Kafka response, which is small. */
+  /**
+   * The first byte of a Kafka response's length prefix, which is zero because the response is
+   * small.
+   */
   private static final int ANSWER = 0;
 
   private final KafkaSettings settings;
@@ -36,11 +39,11 @@ final class BrokerProbe {
   }
 
   /**
-   * Checks this before the Kafka client connects. A client without TLS takes a TLS broker's refusal
-   * for the length of a response, allocates 352 MB at once, and may lose its thread for lack of
-   * memory.
+   * Checks for a TLS mismatch before the Kafka client connects. A plaintext client would misread a
+   * TLS broker's alert as a response length, allocate 352 MB at once, and possibly lose its thread
+   * to an out-of-memory error.
    *
-   * @throws NotYetException if this node is set up without TLS, but the brokers expect it
+   * @throws NotYetException if this node is configured without TLS but the brokers expect it
    */
   void checkTls() throws NotYetException {
     if (usesTls) {
@@ -51,11 +54,13 @@ final class BrokerProbe {
         throw new NotYetException("brokers [" + settings.brokers() + "] " + expectTls(), null);
       }
     } catch (IOException e) {
-      return; // no broker listens: the client waits for one
+      return; // No broker is listening; the Kafka client will keep retrying.
     }
   }
 
-  /** Returns why brokers do not answer, and what to do; empty if this node cannot see a reason. */
+  /**
+   * Returns why the brokers do not respond and how to fix it; empty if no cause can be determined.
+   */
   Optional<String> trouble() {
     int first;
     try {
@@ -119,7 +124,7 @@ final class BrokerProbe {
       socket.getOutputStream().write(QUESTION);
       return socket.getInputStream().read();
     } catch (IOException e) {
-      return -1; // it listens; nothing else is known
+      return -1; // The server is listening, but nothing more is known.
     }
   }
 }

@@ -69,7 +69,8 @@ public record BrokerSettings(String address, Map<String, String> properties, Lis
     properties.put("listeners", "PLAINTEXT://" + address + ",CONTROLLER://" + controller);
     properties.put("advertised.listeners", "PLAINTEXT://" + address);
     properties.put("controller.listener.names", "CONTROLLER");
-    // A broker that was killed and restarts has to wait until its former session has timed out.
+    // Use a short session timeout: a killed broker cannot rejoin until its previous session has
+    // expired.
     properties.put("broker.session.timeout.ms", "2000");
     properties.put("broker.heartbeat.interval.ms", "500");
     properties.put("offsets.topic.replication.factor", String.valueOf(count));
@@ -79,7 +80,7 @@ public record BrokerSettings(String address, Map<String, String> properties, Lis
     return new BrokerSettings(address, properties, List.of());
   }
 
-  /** Returns these settings with other properties. */
+  /** Returns a copy of these settings with the given properties added or overridden. */
   public BrokerSettings with(Map<String, String> further) {
     Map<String, String> all = new LinkedHashMap<>(properties);
     all.putAll(further);

@@ -28,9 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects members through Kafka brokers. One thread reads presence and messages, writes heartbeats
- * and reports views. A member that reads nothing any more is cut off. One that was silent for so
- * long that the others count it as lost leads no more, and joins again as the most junior.
+ * Connects members through Kafka brokers. A single thread reads presence records and messages,
+ * writes heartbeats and reports views. A member that stops receiving records considers itself
+ * isolated. A member that was silent for so long that the others consider it failed loses any
+ * leadership and rejoins as the newest member.
  */
 public final class KafkaChannel implements MemberChannel {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
@@ -59,14 +60,15 @@ public final class KafkaChannel implements MemberChannel {
   private long pauseMs;
 
   /**
-   * Whether this node was connected before, and brokers then refused it, perhaps with all others.
+   * Whether this node was connected before and the brokers then rejected it, possibly along with
+   * all other nodes.
    */
   private boolean begunBefore;
 
-  /** Whether the topics are used without a check of their settings, see {@link #partitions}. */
+  /** Whether the topics are used without validating their settings; see {@link #partitions}. */
   private boolean trusting;
 
-  /** Prepares a channel. */
+  /** Creates a channel that is not open yet. */
   public KafkaChannel(KafkaSettings settings) {
     this.settings = settings;
     this.presences = new Presences(settings.lossDetectionMs());
@@ -106,11 +108,12 @@ public final class KafkaChannel implements MemberChannel {
       }
       consumer.assign(read);
       consumer.seekToEnd(read);
-      // Positions are taken now, not at the first poll, so that no later record is missed.
+      // Resolve the positions now rather than at the first poll, so that no later record is missed.
       read.forEach(part -> records.begin(part.topic(), consumer.position(part)));
       ownPresence = new OwnPresence(settings, instance, records, presences, executors, warnings);
       ownPresence.saw(consumer.position(presence));
-      // Executors are many and their messages small: one producer writes all that they send.
+      // Executors are numerous and their messages small, so each uses a single producer for
+      // everything.
       ordinary =
           settings.executor() ? ownPresence.producer() : MessageSender.producer(settings, Map.of());
       sender = new MessageSender(settings, this::outranked, records, ordinary, warnings);
@@ -129,8 +132,9 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Checks the topics, and returns the number of partitions of the message topic. Executors, which
-   * may be hundreds, leave the close check to members unless the brokers refused them something.
+   * Checks the topics and returns the partition count of the message topic. Executors, of which
+   * there may be hundreds, leave the full validation to members unless the brokers have rejected
+   * one of their requests.
    */
   private int partitions() throws LinkException, NotYetException {
     int found = 0;
@@ -169,7 +173,7 @@ public final class KafkaChannel implements MemberChannel {
     properties.put("isolation.level", "read_committed");
     properties.put("enable.auto.commit", "false");
     properties.put("auto.offset.reset", "latest");
-    // brokers would create them with their own defaults
+    // Auto-created topics would get the brokers' default settings.
     properties.put("allow.auto.create.topics", "false");
     properties.put("default.api.timeout.ms", String.valueOf(CONNECT_PATIENCE_MS));
     return new KafkaConsumer<>(
@@ -204,17 +208,18 @@ public final class KafkaChannel implements MemberChannel {
         if (!BrokerErrors.isRefusal(e) || !beginAnew()) {
           pause();
         }
-      } catch (RuntimeException e) { // without this thread the node would receive nothing any more
-        LOG.error("Internal error between this node and the brokers", e);
+      } catch (
+          RuntimeException e) { // Keep the thread alive: without it the node would stop receiving.
+        LOG.error("Unexpected error in the Kafka connection loop", e);
         pause();
       }
     }
   }
 
   /**
-   * Starts again from the beginning once this node is cut off because the brokers refuse it: a
-   * refused client may never recover, and a new start reports what is missing. Returns whether it
-   * did.
+   * Disconnects, so that the clients are recreated, if this node is isolated because the brokers
+   * reject it. A rejected client may never recover, and reconnecting reports what is missing.
+   * Returns whether it disconnected.
    */
   private boolean beginAnew() {
     if (view.cutOff()) {
@@ -278,7 +283,7 @@ public final class KafkaChannel implements MemberChannel {
     }
   }
 
-  /** Logs why the brokers cannot be used yet, and reports this node as cut off. */
+  /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
   private void notYet(NotYetException e) {
     warnings.say(e.getMessage() + "; trying again");
     tell(List.of(settings.node()), true);
@@ -290,8 +295,9 @@ public final class KafkaChannel implements MemberChannel {
 
   /** Reports the view if it changed. */
   private void look(long now) {
-    // After the start all others get time to appear, or each member would see only itself. If the
-    // brokers had refused all nodes, the others try again within one loss-detection time, too.
+    // After connecting, give the other members time to appear; otherwise each would see only
+    // itself. If the brokers had rejected all nodes, also allow one failure timeout for the others
+    // to retry.
     int graceMs = begunBefore ? 2 * settings.lossDetectionMs() : 3 * settings.heartbeatMs();
     if (now - openedNs < nanos(graceMs)) {
       return;
@@ -306,7 +312,10 @@ public final class KafkaChannel implements MemberChannel {
     }
   }
 
-  /** Returns the members by seniority, then executors by name; an executor knows only itself. */
+  /**
+   * Returns the members in join order, followed by the executors sorted by name. An executor sees
+   * no other executors.
+   */
   private List<String> present() {
     List<String> all = new ArrayList<>(presences.members());
     List<String> others = settings.executor() ? List.of(settings.node()) : executors.members();
@@ -326,7 +335,7 @@ public final class KafkaChannel implements MemberChannel {
     return voting != null ? voting : executors.instance(member);
   }
 
-  /** Reports a view. If a node restarted, a view without it comes first. */
+  /** Reports a view. If a node has restarted, a view without it is reported first. */
   private void tell(List<String> members, boolean cutOff) {
     List<String> unchanged =
         members.stream()
@@ -366,7 +375,7 @@ public final class KafkaChannel implements MemberChannel {
           settings.brokers(),
           2L * settings.lossDetectionMs());
     } else {
-      LOG.info("Brokers [{}] answer again", settings.brokers());
+      LOG.info("Connection to brokers [{}] restored", settings.brokers());
     }
   }
 
@@ -406,7 +415,10 @@ public final class KafkaChannel implements MemberChannel {
     }
   }
 
-  /** Waits longer each time, up to 30 s; less if other members may be waiting for this one. */
+  /**
+   * Sleeps with exponential backoff, up to 30 s, or up to the failure timeout if other members may
+   * be waiting for this one.
+   */
   private void pause() {
     long longestMs = begunBefore ? settings.lossDetectionMs() : LONGEST_PAUSE_MS;
     pauseMs = Math.min(longestMs, Math.max(settings.heartbeatMs(), 2 * pauseMs));

@@ -12,17 +12,17 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * How one member reaches the others through brokers.
+ * The settings with which a member connects to the others through Kafka brokers.
  *
  * @param node the name of this member, unique in the cluster
- * @param cluster the name of the cluster, a part of the topics' names
- * @param brokers where brokers listen, {@code host:port,…}
- * @param client further properties of the Kafka client, such as those of TLS and SASL
- * @param replication number of copies of each topic that is created
- * @param key the file with the key that all members share, see {@link
- *     io.rulemaker.transport.ClusterKey}
- * @param lossDetectionMs how long a member may be silent before the others count it as lost, in ms
- * @param executor whether this node has no vote
+ * @param cluster the name of the cluster, used in the topic names
+ * @param brokers the bootstrap servers, {@code host:port,…}
+ * @param client additional Kafka client properties, such as those for TLS and SASL
+ * @param replication the replication factor of newly created topics
+ * @param key the key file that all members share; see {@link io.rulemaker.transport.ClusterKey}
+ * @param lossDetectionMs the failure timeout: how long a member may be unresponsive before the
+ *     others consider it failed, in ms
+ * @param executor whether this node is an executor, which has no vote
  */
 public record KafkaSettings(
     String node,
@@ -37,13 +37,19 @@ public record KafkaSettings(
   /** Default of {@link #lossDetectionMs}, in ms. */
   public static final int LOSS_DETECTION_MS = 3_000;
 
-  /** Lowest {@link #lossDetectionMs}, in ms: below it a pause of a broker looks like a loss. */
+  /**
+   * The minimum {@link #lossDetectionMs}, in ms. With a lower value, a broker pause would look like
+   * a member failure.
+   */
   public static final int LEAST_LOSS_DETECTION_MS = 1_000;
 
-  /** Default number of copies of each topic. */
+  /** The default replication factor of the topics. */
   public static final int REPLICATION = 3;
 
-  /** Settings on which the safety of the cluster depends: operators cannot change them. */
+  /**
+   * The client properties that operators cannot override, because the safety of the cluster depends
+   * on them.
+   */
   private static final Set<String> OURS =
       Set.of(
           "bootstrap.servers",
@@ -73,7 +79,7 @@ public record KafkaSettings(
     client = Map.copyOf(client);
   }
 
-  /** Returns why operators cannot set a property of the client; empty if they can. */
+  /** Returns the reason why operators may not set a client property; empty if they may. */
   public static Optional<String> whyNot(String property) {
     if (OURS.contains(property)) {
       return Optional.of("is set by Rulemaker itself; take it out");
@@ -81,7 +87,8 @@ public record KafkaSettings(
     Set<String> known = new HashSet<>(AdminClientConfig.configNames());
     known.addAll(ProducerConfig.configNames());
     known.addAll(ConsumerConfig.configNames());
-    // Options of logins are not listed by Kafka: each listener may have a prefix of its own.
+    // Kafka does not list all authentication options, because each listener may have its own
+    // prefix.
     if (known.contains(property) || property.startsWith("sasl.") || property.startsWith("ssl.")) {
       return Optional.empty();
     }
@@ -107,8 +114,9 @@ public record KafkaSettings(
   }
 
   /**
-   * Returns the time between two heartbeats, in ms; longer for executors, which are many. It does
-   * not grow beyond its default: other nodes may not know yet that the timeout was raised.
+   * Returns the heartbeat interval in ms, which is longer for executors because they are numerous.
+   * It never exceeds its default, because other nodes may not have learned yet that the timeout was
+   * raised.
    */
   int heartbeatMs() {
     return Math.min(lossDetectionMs, LOSS_DETECTION_MS) / (executor ? 4 : 8);
@@ -146,7 +154,10 @@ public record KafkaSettings(
     return prefix() + "member." + node;
   }
 
-  /** Returns the leader's transactional id: only the member that took it last can write with it. */
+  /**
+   * Returns the leader's transactional id. Only the member that initialized it most recently can
+   * write with it.
+   */
   String leaderId() {
     return prefix() + "leader";
   }

@@ -27,26 +27,31 @@ import org.slf4j.LoggerFactory;
 final class KafkaTopics {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaTopics.class);
 
-  /** Largest record, in bytes: more than any message of Rulemaker, less than brokers refuse. */
+  /**
+   * The maximum record size in bytes: larger than any Rulemaker message, and below the size that
+   * brokers reject.
+   */
   static final int LARGEST_RECORD = 64 << 20;
 
   private static final int LETTER_PARTITIONS = 16;
   private static final int NEW_TOPIC_TRIES = 50;
   private static final int NEW_TOPIC_WAIT_MS = 200;
 
-  /** Records are of no use later: the members keep the configuration. */
+  /**
+   * Retention is short because old records are not needed: the members persist the configuration.
+   */
   private static final String RETENTION_MS = "3600000";
 
   private final KafkaSettings settings;
   private final int patienceMs;
 
-  /** The operation that is under way, as the brokers' permissions call it. */
+  /** The operation in progress, as named in Kafka ACLs. */
   private AclOperation doing = AclOperation.DESCRIBE;
 
   /**
-   * Prepares the check.
+   * Creates the checker.
    *
-   * @param patienceMs how long brokers may take to answer, in ms
+   * @param patienceMs the timeout for broker requests, in ms
    */
   KafkaTopics(KafkaSettings settings, int patienceMs) {
     this.settings = settings;
@@ -54,11 +59,12 @@ final class KafkaTopics {
   }
 
   /**
-   * Creates and checks the topics.
+   * Creates any missing topics and validates all of them.
    *
-   * @return the number of partitions of the message topic, and of the leader's topic
-   * @throws LinkException if the settings in node.yaml can never work
-   * @throws NotYetException if no broker answers, the brokers refuse, or a topic has wrong settings
+   * @return the partition count of the message topic, which equals that of the leader's topic
+   * @throws LinkException if the settings in node.yaml are unusable
+   * @throws NotYetException if no broker responds, the brokers reject a request, or a topic is
+   *     misconfigured
    */
   int ensure() throws LinkException, NotYetException {
     Map<String, Object> properties = settings.common();
@@ -92,10 +98,11 @@ final class KafkaTopics {
   }
 
   /**
-   * Looks for the topics with an existing client. Executors, of which there are hundreds, use this
-   * and leave the check of settings to members.
+   * Looks up the topics with an existing client. Executors, of which there may be hundreds, use
+   * this and leave validation of the settings to members.
    *
-   * @return the number of partitions of the message topic; 0 if a topic is missing or differs
+   * @return the partition count of the message topic; 0 if a topic is missing or has the wrong
+   *     partition count
    */
   static int find(KafkaSettings settings, Consumer<byte[], byte[]> client) {
     int partitions = client.partitionsFor(settings.messagesTopic()).size();
@@ -110,7 +117,7 @@ final class KafkaTopics {
   private static Map<String, String> required() {
     Map<String, String> required = new TreeMap<>();
     required.put("cleanup.policy", "delete");
-    // The brokers' time: times that are compared come from one clock.
+    // Use broker timestamps, so that the times being compared come from one clock.
     required.put("message.timestamp.type", "LogAppendTime");
     return required;
   }
@@ -137,7 +144,9 @@ final class KafkaTopics {
       try {
         admin.createTopics(List.of(topic.configs(settingsOfNew()))).all().get();
       } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof TopicExistsException)) { // another member created it first
+        if (!(e.getCause()
+            instanceof
+            TopicExistsException)) { // Ignore this error: another member created the topic first.
           throw e;
         }
       }
@@ -147,13 +156,16 @@ final class KafkaTopics {
   private Map<String, String> settingsOfNew() {
     Map<String, String> configs = required();
     configs.put("retention.ms", RETENTION_MS);
-    configs.put("segment.ms", RETENTION_MS); // only whole segments are ever removed
+    configs.put("segment.ms", RETENTION_MS); // Retention deletes only whole segments.
     configs.put("max.message.bytes", String.valueOf(LARGEST_RECORD));
     configs.put("min.insync.replicas", String.valueOf(settings.replication() / 2 + 1));
     return configs;
   }
 
-  /** Describes the existing topics. Brokers learn of a new topic one after the other. */
+  /**
+   * Describes the existing topics, retrying up to {@code tries} times because a new topic takes
+   * time to propagate to all brokers.
+   */
   private Map<String, TopicDescription> describe(Admin admin, int tries)
       throws ExecutionException, InterruptedException {
     doing = AclOperation.DESCRIBE;
@@ -216,7 +228,7 @@ final class KafkaTopics {
     int copies = copies(topic);
     int inSync = Integer.parseInt(value(config, "min.insync.replicas"));
     if (copies > 2 && inSync < 2) {
-      // or acknowledged records could be lost
+      // Otherwise acknowledged records could be lost.
       throw wrongSetting(name, config, "min.insync.replicas", "2");
     }
     if (inSync > copies) {
@@ -232,7 +244,10 @@ final class KafkaTopics {
     return topic.partitions().stream().mapToInt(each -> each.replicas().size()).min().orElse(0);
   }
 
-  /** Warns of topics with too few copies: the cluster runs, but less safely than expected. */
+  /**
+   * Warns about topics whose replication factor is lower than configured: the cluster works, but is
+   * less fault-tolerant than expected.
+   */
   private void warnOfFewCopies(Collection<TopicDescription> topics) {
     int fewest = topics.stream().mapToInt(KafkaTopics::copies).min().orElse(0);
     if (fewest < settings.replication()) {

@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a broker as a separate process on this machine, from Kafka's server jars, for tests and
- * trials only.
+ * Runs a Kafka broker as a separate process on this machine, from Kafka's server jars. For tests
+ * and benchmarks only.
  */
 public final class LocalBroker implements AutoCloseable {
   private static final long PATIENCE_MS = 120_000;
   private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
 
   /**
-   * With logback among the jars the broker would log each request, which costs most of the time.
+   * A logback configuration that limits logging. Without it the broker would log every request,
+   * which dominates the run time.
    */
   private static final String LOGGING =
       """
@@ -37,12 +38,12 @@ public final class LocalBroker implements AutoCloseable {
   private Process process;
 
   /**
-   * Prepares a broker and begins to start it; {@link #awaitStart} waits until it listens.
+   * Formats a broker's storage and launches it; {@link #awaitStart} waits until it listens.
    *
    * @param dir an empty directory
-   * @param classPath contains Kafka's server jars
-   * @param inside a command that runs the broker elsewhere, such as in a network namespace; may be
-   *     empty
+   * @param classPath a class path that contains Kafka's server jars
+   * @param inside a command prefix that runs the broker elsewhere, such as in a network namespace;
+   *     may be empty
    * @param settings the broker's settings
    */
   public LocalBroker(Path dir, String classPath, List<String> inside, BrokerSettings settings)
@@ -98,7 +99,10 @@ public final class LocalBroker implements AutoCloseable {
     awaitStart();
   }
 
-  /** Starts the broker without waiting: one of several listens only when most of them run. */
+  /**
+   * Starts the broker without waiting. In a multi-broker cluster, a broker listens only once a
+   * majority is running.
+   */
   public void begin() throws IOException {
     process = java(List.of("kafka.Kafka", properties.toString()));
   }
@@ -115,7 +119,10 @@ public final class LocalBroker implements AutoCloseable {
     }
   }
 
-  /** Returns whether the broker listens, asked in its network, which may not be this one. */
+  /**
+   * Returns whether the broker is listening. Probes from the broker's network namespace, which may
+   * differ from this process's.
+   */
   private boolean listens() throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(inside);
     command.addAll(List.of("bash", "-c", "exec 3<>/dev/tcp/" + address.replace(':', '/')));
@@ -137,7 +144,7 @@ public final class LocalBroker implements AutoCloseable {
     return address;
   }
 
-  /** Kills the broker, as a loss of power would. */
+  /** Kills the broker, as a power loss would. */
   @Override
   public void close() {
     process.destroyForcibly();

@@ -20,32 +20,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes messages, in order, on a thread of its own. The leader writes in transactions under an id
- * that exists once in the cluster: when a member takes the id, the brokers refuse what its former
- * holder still writes. So a leader that was paused, and does not know yet that another one took
- * over, reaches no node; and what it is about to do on its own node waits for such a transaction.
+ * Sends messages in order on a dedicated thread. The leader writes in Kafka transactions under a
+ * single cluster-wide transactional id: when a member takes over the id, the brokers reject further
+ * writes by its previous holder. A paused leader that has not yet noticed its replacement therefore
+ * reaches no node, and its local actions also wait for such a transaction to commit.
  *
- * <p>The leader has a topic of its own for that. Readers see nothing in a partition after the
- * beginning of an open transaction. If a leader or a broker was lost during one, and all messages
- * shared a topic, the members could not read each other's messages, and elect no leader, until the
- * brokers abort the transaction after many seconds. With two topics only the leader's messages
- * wait, and the next leader aborts the open transaction when it takes the id.
+ * <p>The leader writes to a separate topic, because consumers cannot read a partition past the
+ * start of an open transaction. If all messages shared one topic and a leader or broker failed
+ * during a transaction, the members could not read each other's messages or elect a leader until
+ * the brokers aborted the transaction many seconds later. With two topics only the leader's
+ * messages are blocked, and the next leader aborts the open transaction when it takes over the id.
  */
 final class MessageSender implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
 
-  /** A task of the thread; tasks are done in order. */
+  /** A task for the sender thread. Tasks are executed in order. */
   private sealed interface Task {
     /** Writes a message to each of several receivers. */
     record Write(Map<String, String> receivers, byte[] body, long atNs) implements Task {}
 
-    /** Runs an action on this node if this member may still lead. */
+    /** Runs a local action, unless this member has lost its leadership. */
     record Confirm(Runnable act, long atNs) implements Task {}
 
-    /** Says whether this member leads from now on. */
+    /** Sets whether this member is the leader. */
     record Lead(boolean leads) implements Task {}
 
-    /** Ends the thread. */
+    /** Stops the thread. */
     record Stop() implements Task {}
   }
 
@@ -60,12 +60,12 @@ final class MessageSender implements AutoCloseable {
   private boolean leads;
 
   /**
-   * Starts the thread.
+   * Creates the sender and starts its thread.
    *
-   * @param outranked called if the brokers did not confirm what was written as leader
-   * @param records seals what is written
-   * @param ordinary writes what is not written as leader; not closed here
-   * @param warnings logs what the brokers refuse
+   * @param outranked called if the brokers did not confirm a write made as leader
+   * @param records seals the outgoing records
+   * @param ordinary the producer for writes not made as leader; not closed by this class
+   * @param warnings logs requests that the brokers reject
    */
   MessageSender(
       KafkaSettings settings,
@@ -81,7 +81,10 @@ final class MessageSender implements AutoCloseable {
     thread.start();
   }
 
-  /** Makes a producer that delivers each record once and in order, or soon drops it. */
+  /**
+   * Creates a producer that delivers each record once and in order, or drops it after the failure
+   * timeout.
+   */
   static Producer<byte[], byte[]> producer(KafkaSettings settings, Map<String, String> further) {
     Map<String, Object> properties = settings.common();
     properties.put("acks", "all");
@@ -96,7 +99,7 @@ final class MessageSender implements AutoCloseable {
   }
 
   /**
-   * Sends a message; if this member leads, to all receivers in one transaction.
+   * Sends a message. If this member is the leader, all receivers get it in one transaction.
    *
    * @param receivers the instance of each receiver, by name
    */
@@ -104,12 +107,15 @@ final class MessageSender implements AutoCloseable {
     tasks.add(new Task.Write(receivers, body, System.nanoTime()));
   }
 
-  /** Says whether this member leads from now on. */
+  /** Sets whether this member is the leader. */
   void lead(boolean isLeader) {
     tasks.add(new Task.Lead(isLeader));
   }
 
-  /** Runs an action; if this member leads, once the brokers have confirmed that. */
+  /**
+   * Runs an action. If this member is the leader, waits until the brokers have confirmed its
+   * leadership.
+   */
   void confirm(Runnable act) {
     tasks.add(new Task.Confirm(act, System.nanoTime()));
   }
@@ -131,7 +137,10 @@ final class MessageSender implements AutoCloseable {
     }
   }
 
-  /** Writes the tasks between two changes of leadership in one transaction. */
+  /**
+   * Executes a batch, with one transaction for the tasks between two leadership changes. Returns
+   * false after a stop task.
+   */
   private boolean perform(List<Task> batch) {
     List<Task.Write> writes = new ArrayList<>();
     List<Runnable> acts = new ArrayList<>();
@@ -159,8 +168,8 @@ final class MessageSender implements AutoCloseable {
   }
 
   /**
-   * Returns whether a task waited too long for lost brokers and is of no use any more. A leader
-   * whose orders are dropped has to resign, since no other member would tell it.
+   * Returns whether a task has expired while waiting for unavailable brokers. A leader whose
+   * messages expire must step down on its own, since no other member would notify it.
    */
   private boolean isTooLate(long atNs) {
     boolean late = isStale(atNs);
@@ -202,7 +211,7 @@ final class MessageSender implements AutoCloseable {
     }
     try {
       if (leads && leader == null) {
-        return; // a former leader that does not know yet that it was replaced
+        return; // This member has lost its leadership but has not stepped down yet.
       }
       if (!leads) {
         forEach(
@@ -226,7 +235,7 @@ final class MessageSender implements AutoCloseable {
     } catch (KafkaException e) {
       lost(e);
     } catch (RuntimeException e) {
-      LOG.error("Internal error while messages were sent", e);
+      LOG.error("Unexpected error while sending messages", e);
       lost(new KafkaException("an internal error occurred", e));
     }
   }
@@ -250,14 +259,17 @@ final class MessageSender implements AutoCloseable {
     if (BrokerErrors.isRefusal(failure)) {
       warnings.say(BrokerErrors.text(settings, failure, AclOperation.WRITE));
     } else {
-      LOG.debug("A message was not delivered: {}", failure.getMessage());
+      LOG.debug("Failed to deliver a message: {}", failure.getMessage());
     }
   }
 
-  /** Handles a failed write: messages may be lost, but a leader without confirmation resigns. */
+  /**
+   * Handles a failed write. Losing messages is acceptable, but a leader whose write is unconfirmed
+   * steps down.
+   */
   private void lost(KafkaException e) {
     if (leader == null) {
-      LOG.debug("Messages were not delivered: {}", e.getMessage());
+      LOG.debug("Failed to deliver messages: {}", e.getMessage());
       return;
     }
     discardLeader();
@@ -283,7 +295,9 @@ final class MessageSender implements AutoCloseable {
     thread.interrupt();
   }
 
-  /** Takes settings with another failure timeout. Open producers keep their request timeouts. */
+  /**
+   * Applies settings with a different failure timeout. Open producers keep their request timeouts.
+   */
   void use(KafkaSettings changed) {
     settings = changed;
   }

@@ -13,10 +13,10 @@ import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /**
- * Writes this node's heartbeats, and detects that the others count it as lost: then it joins again.
- * A member reads the presence topic, as all others do. An executor, of which there are many, does
- * not read the heartbeats of other executors: it compares the times that the brokers gave to its
- * own records, and so notices its loss no later than the members do.
+ * Writes this node's heartbeats, and rejoins when it detects that the others consider it failed. A
+ * member detects this by reading the presence topic, like all others. Executors are numerous and do
+ * not read each other's heartbeats: an executor compares the broker timestamps of its own records,
+ * and so detects its failure no later than the members do.
  */
 final class OwnPresence implements AutoCloseable {
   private volatile KafkaSettings settings;
@@ -66,12 +66,12 @@ final class OwnPresence implements AutoCloseable {
     return producer;
   }
 
-  /** Notes the offset up to which the presence topic was read. */
+  /** Records the offset up to which the presence topic has been read. */
   void saw(long offset) {
     seen = offset;
   }
 
-  /** Joins as the most junior member. */
+  /** Joins the cluster as the newest member. */
   void join() {
     joining = true;
     joinedNs = System.nanoTime();
@@ -80,12 +80,15 @@ final class OwnPresence implements AutoCloseable {
     write(-1, false);
   }
 
-  /** Returns whether the others may not have read the record yet with which this node joins. */
+  /**
+   * Returns whether this node is still joining, so that the others may not have read its join
+   * record yet.
+   */
   boolean isJoining() {
     return joining;
   }
 
-  /** Returns whether the others count this node as present, as far as it knows. */
+  /** Returns whether the others consider this node present, as far as it can determine. */
   boolean isPresent() {
     if (settings.executor()) {
       return rank >= 0;
@@ -94,12 +97,12 @@ final class OwnPresence implements AutoCloseable {
         && members.members().contains(settings.node());
   }
 
-  /** Returns when the brokers last confirmed a heartbeat, by {@link System#nanoTime}. */
+  /** Returns when the brokers last acknowledged a heartbeat, as a {@link System#nanoTime} value. */
   long answeredNs() {
     return answeredNs;
   }
 
-  /** Writes a heartbeat when it is due, and joins again if the others count this node as lost. */
+  /** Writes a heartbeat when one is due, and rejoins if the others consider this node failed. */
   void stay(long now) {
     if (now - beatNs < TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMs())) {
       return;
@@ -125,7 +128,8 @@ final class OwnPresence implements AutoCloseable {
     }
     write(records.presence(presence), false);
     if (executors.knowsAny()) {
-      // shows that the brokers work while executors are silent
+      // Shows readers of the executors' topic that the brokers are working while executors are
+      // silent.
       write(records.attendance(presence), false);
     }
   }
@@ -149,21 +153,22 @@ final class OwnPresence implements AutoCloseable {
     }
   }
 
-  /** Handles a confirmed record; called in the order of records. */
+  /** Handles an acknowledged record; called in record order. */
   private void written(RecordMetadata metadata, boolean joins) {
     answeredNs = System.nanoTime();
     wrote = metadata.hasOffset() ? metadata.offset() : wrote;
     if (joins) {
       rank = metadata.hasOffset() ? metadata.offset() : -1;
     } else if (metadata.timestamp() - answeredBrokerMs >= settings.lossDetectionMs()) {
-      rank = -1; // the members ignore this heartbeat, because it came too late
+      rank = -1; // The members ignore this heartbeat because it arrived too late.
     }
     answeredBrokerMs = metadata.timestamp();
   }
 
-  /** Logs a refused record. {@link KafkaChannel} reports brokers that do not answer. */
+  /** Logs a rejected record. Unresponsive brokers are reported by {@link KafkaChannel} instead. */
   private void notWritten(Exception failure) {
-    // After the loss of a broker, records may be out of order: the producer recovers by itself.
+    // After a broker failure, records may be out of sequence; the producer recovers from that by
+    // itself.
     boolean passes =
         failure instanceof RetriableException || failure instanceof OutOfOrderSequenceException;
     if (!passes && !closed) {
@@ -174,12 +179,15 @@ final class OwnPresence implements AutoCloseable {
     }
   }
 
-  /** Returns whether the brokers refused a heartbeat; the producer may have to be made anew. */
+  /**
+   * Returns whether the brokers rejected a heartbeat, in which case the producer may need to be
+   * recreated.
+   */
   boolean isRefused() {
     return refused;
   }
 
-  /** Writes that this node leaves. */
+  /** Writes a leave record for this node and closes the producer. */
   void leave() {
     write(settings.executor() ? Math.max(0, rank) : members.rank(settings.node()), true);
     producer.close(Duration.ofSeconds(1));
@@ -191,7 +199,9 @@ final class OwnPresence implements AutoCloseable {
     producer.close(Duration.ZERO);
   }
 
-  /** Takes settings with another failure timeout. Open producers keep their request timeouts. */
+  /**
+   * Applies settings with a different failure timeout. Open producers keep their request timeouts.
+   */
   void use(KafkaSettings changed) {
     settings = changed;
   }

@@ -15,11 +15,11 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.acl.AclOperation;
 
 /**
- * Checks which permissions the brokers give to this node, and tells the operator which are missing.
- * It checks at the start, so that a missing permission does not first show in an emergency.
+ * Checks this node's Kafka ACLs and reports the missing ones to the operator. The check runs at
+ * startup, so that a missing permission is not first discovered during an emergency.
  */
 record Permissions(KafkaSettings settings) {
-  /** Needed on all topics of the cluster; Read and Write imply Describe. */
+  /** The operations required on all topics of the cluster; Read and Write imply Describe. */
   private static final Set<AclOperation> ALL =
       EnumSet.of(
           AclOperation.CREATE,
@@ -39,7 +39,7 @@ record Permissions(KafkaSettings settings) {
     for (TopicDescription topic : topics) {
       Set<AclOperation> allowed = topic.authorizedOperations();
       if (allowed == null) {
-        continue; // these brokers do not tell: a missing permission shows when it is needed
+        continue; // These brokers do not report permissions, so a missing one shows only on use.
       }
       for (AclOperation needed : needed(topic.name())) {
         if (!allowed.contains(needed)) {
@@ -55,7 +55,10 @@ record Permissions(KafkaSettings settings) {
     }
   }
 
-  /** An executor reads what members write, and writes only to the topics for executors. */
+  /**
+   * Returns the operations that this node needs on a topic. An executor reads what members write,
+   * and writes only to the executors' and message topics.
+   */
   private Set<AclOperation> needed(String topic) {
     Set<AclOperation> needed = EnumSet.of(AclOperation.DESCRIBE_CONFIGS);
     boolean forMembers =
@@ -69,14 +72,14 @@ record Permissions(KafkaSettings settings) {
     return needed;
   }
 
-  /** Names the permissions that are missing on topics, and the command that adds them. */
+  /** Describes the permissions missing on topics, and the command that grants them. */
   String onTopics(Set<AclOperation> missing, Set<String> topics) {
     // Without Describe no other permission can be checked, so all are listed.
     Set<AclOperation> add = missing.contains(AclOperation.DESCRIBE) ? ALL : missing;
     return text(missing, topics.size() == 1 ? "topic" : "topics", topics, add, "--topic");
   }
 
-  /** Names the permissions missing on transactional ids, and the command that adds them. */
+  /** Describes the permission missing on a transactional id, and the command that grants it. */
   String onTransactions(String id) {
     Set<AclOperation> write = Set.of(AclOperation.WRITE);
     return text(write, "transactional id", Set.of(id), write, "--transactional-id");
@@ -109,7 +112,7 @@ record Permissions(KafkaSettings settings) {
         + " --resource-pattern-type prefixed";
   }
 
-  /** Returns the name that Kafka's tools use: {@code DescribeConfigs}. */
+  /** Returns an operation's name as Kafka's tools spell it, such as {@code DescribeConfigs}. */
   private static String word(AclOperation operation) {
     StringBuilder word = new StringBuilder();
     for (String part : operation.name().split("_")) {
@@ -118,7 +121,10 @@ record Permissions(KafkaSettings settings) {
     return word.toString();
   }
 
-  /** Returns the user name of this node at the brokers, if its properties tell. */
+  /**
+   * Returns this node's Kafka principal, or a placeholder if the client properties contain no user
+   * name.
+   */
   private String principal() {
     Matcher user = USER.matcher(settings.client().getOrDefault("sasl.jaas.config", ""));
     return user.find() ? "User:" + user.group(1) : "User:NAME-OF-THIS-NODE-AT-THE-BROKERS";

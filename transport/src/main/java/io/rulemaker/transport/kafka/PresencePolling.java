@@ -7,10 +7,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Makes an executor read the presence topic only at intervals. Each heartbeat of each member would
- * otherwise wake all executors at once, perhaps hundreds, and each would fetch from the brokers
- * again. A later read returns all records since the last one with the brokers' times, so the result
- * is the same as with continuous reading, only later.
+ * Makes an executor read the presence topic only at intervals. Otherwise every member heartbeat
+ * would wake all executors, possibly hundreds, and each would fetch from the brokers again. A later
+ * read returns all records since the previous one with their broker timestamps, so the result is
+ * the same as with continuous reading, only delayed.
  */
 final class PresencePolling {
   private final Consumer<byte[], byte[]> consumer;
@@ -20,9 +20,9 @@ final class PresencePolling {
   private long lookedNs;
 
   /**
-   * Begins with reading.
+   * Creates the poller in the reading state.
    *
-   * @param presence the topic of the members' heartbeats
+   * @param presence the topic partition with the members' heartbeats
    * @param intervalMs the time between two reads, in ms
    */
   PresencePolling(Consumer<byte[], byte[]> consumer, TopicPartition presence, int intervalMs) {
@@ -32,10 +32,10 @@ final class PresencePolling {
   }
 
   /**
-   * Pauses reading after records arrived, and resumes it after the interval.
+   * Pauses reading once records have arrived, and resumes it after the interval.
    *
    * @param arrived the records of the last poll
-   * @param now by {@link System#nanoTime}
+   * @param now the current {@link System#nanoTime} value
    */
   void after(ConsumerRecords<byte[], byte[]> arrived, long now) {
     if (looksAway && now - lookedNs >= intervalNs) {

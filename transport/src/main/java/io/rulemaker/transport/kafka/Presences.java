@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Determines which nodes are present, from the heartbeats in the presence topic and the brokers'
- * clock: a member that was paused reads them later and judges them as the others did. Time in which
- * no node could write, because brokers were away, does not count as silence, nor does the time that
- * one member then needs longer than another to find the brokers again.
+ * Determines which nodes are present from their heartbeats and the broker timestamps, so that a
+ * paused member that reads them later reaches the same result as the others. Broker outages, during
+ * which no node could write, do not count as silence; nor does the extra time that one member may
+ * need to reconnect afterwards.
  */
 final class Presences {
 
@@ -17,14 +17,14 @@ final class Presences {
    * A heartbeat.
    *
    * @param node name of the sender
-   * @param instance tells this instance of the node from others
-   * @param rank its seniority, lower is more senior: the offset of the record with which it joined,
-   *     so that all agree; negative in that record itself
-   * @param leaving whether the node leaves
-   * @param executor whether the node has no vote
-   * @param after the newest offset that the node knew when it wrote this; shows others whether the
-   *     record is a copy from before their own start. It belongs to the presence topic, or to the
-   *     executors' topic for an executor that has joined.
+   * @param instance distinguishes this instance of the node from others
+   * @param rank its position in the join order, lowest first: the offset of its join record, so
+   *     that all nodes agree; negative in the join record itself
+   * @param leaving whether the node is leaving
+   * @param executor whether the node is an executor, which has no vote
+   * @param after the latest offset that the node had seen when it wrote this, which lets readers
+   *     detect a replay of a record from before they started. It refers to the presence topic, or
+   *     to the executors' topic for an executor that has joined.
    */
   record Presence(
       String node, String instance, long rank, boolean leaving, boolean executor, long after) {}
@@ -41,7 +41,10 @@ final class Presences {
     this.lossDetectionMs = lossDetectionMs;
   }
 
-  /** Changes the failure timeout. A longer one does not bring back nodes that are already lost. */
+  /**
+   * Changes the failure timeout. Raising it does not revive nodes that are already considered
+   * failed.
+   */
   void setLossDetection(int ms) {
     if (ms > lossDetectionMs) {
       long lostAtMs = newestMs - lossDetectionMs;
@@ -55,9 +58,9 @@ final class Presences {
   }
 
   /**
-   * Takes a heartbeat.
+   * Processes a heartbeat.
    *
-   * @param brokerMs when the broker received it, ms since 1970
+   * @param brokerMs when the broker received it, in ms since the epoch
    */
   void heard(Presence presence, long offset, long brokerMs) {
     long atMs = count(brokerMs);
@@ -69,8 +72,9 @@ final class Presences {
       return;
     }
     long rank = presence.rank() < 0 ? offset : presence.rank();
-    // Two heartbeats are too late and do not restore the old rank: one that was under way while its
-    // member joined again, and the first one of a paused member that does not know of its loss yet.
+    // Two kinds of late heartbeat must not restore the old rank: one that was in flight while its
+    // member rejoined, and the first one from a paused member that has not yet noticed that it is
+    // considered failed.
     boolean late =
         before != null && before.rank() == rank && atMs - before.atMs() >= lossDetectionMs;
     if (!late && (before == null || before.rank() <= rank)) {
@@ -79,22 +83,22 @@ final class Presences {
   }
 
   /**
-   * Notes the time of a record whose sender is not counted here.
+   * Advances the clock with the timestamp of a record whose sender is not tracked here.
    *
-   * @param brokerMs when the broker received it, ms since 1970
+   * @param brokerMs when the broker received it, in ms since the epoch
    */
   void tick(long brokerMs) {
     count(brokerMs);
   }
 
-  /** Returns whether any node was ever present and did not leave in order. */
+  /** Returns whether any node has been seen that has not left gracefully. */
   boolean knowsAny() {
     return !seen.isEmpty();
   }
 
   /**
-   * Returns the time of a record without the periods in which no node wrote, and without the first
-   * {@code lossDetectionMs} after each.
+   * Converts a broker timestamp to a clock that stands still while no node writes, and for the
+   * first {@code lossDetectionMs} after each such period.
    */
   private long count(long brokerMs) {
     long atMs = brokerMs - uncountedMs;
@@ -110,7 +114,7 @@ final class Presences {
     return atMs;
   }
 
-  /** Returns the nodes that are present, the most senior first. */
+  /** Returns the nodes that are present, in join order. */
   List<String> members() {
     return seen.entrySet().stream()
         .filter(entry -> entry.getValue().atMs() > newestMs - lossDetectionMs)
@@ -119,7 +123,7 @@ final class Presences {
         .toList();
   }
 
-  /** Returns the seniority of a node; negative if it was never seen. */
+  /** Returns a node's rank in the join order; negative if it was never seen. */
   long rank(String node) {
     Seen known = seen.get(node);
     return known == null ? -1 : known.rank();

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 
-/** Logs problems, but the same text only once in a while. */
+/** Logs warnings, suppressing repeats of the same text for 30 seconds. */
 final class RepeatedWarnings {
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
   private static final int MOST = 100;

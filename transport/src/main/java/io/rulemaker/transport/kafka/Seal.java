@@ -15,13 +15,13 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Encrypts and authenticates records with the cluster's key (AES-256-GCM): brokers may be shared,
- * and a program that can write to a topic is not a member. The {@link Label}, which is readable in
- * the record's headers, is authenticated, too.
+ * Encrypts and authenticates records with the cluster key (AES-256-GCM), because brokers may be
+ * shared and write access to a topic must not imply membership. The {@link Label}, which is in
+ * clear text in the record's headers, is authenticated too.
  *
- * <p>Each instance of a node derives a key of its own from the cluster's key and counts its
- * records, so that no nonce is used twice with one key. Records from or to an executor are sealed
- * with a secret that only the members and that executor have.
+ * <p>Each instance of a node derives its own key from the cluster key and numbers its records, so
+ * that no nonce is used twice with one key. Records from or to an executor are sealed with a secret
+ * that only the members and that executor have.
  */
 final class Seal {
   private static final String PURPOSE = "rulemaker messages through brokers";
@@ -29,10 +29,10 @@ final class Seal {
   private static final int NONCE_BYTES = 12;
   private static final int KNOWN_SENDERS = 4_096;
 
-  /** The secret of all members. */
+  /** Identifies the secret that all members share. */
   static final String MEMBERS = "";
 
-  /** The secret of all nodes. */
+  /** Identifies the secret that all nodes share, including executors. */
   static final String ALL = "*";
 
   private final Secrets secrets;
@@ -49,19 +49,19 @@ final class Seal {
       };
 
   /**
-   * The readable part of a record.
+   * The unencrypted, authenticated part of a record.
    *
-   * @param kind the kind of record: one kind cannot pass for another
+   * @param kind the record type, which prevents one type from being passed off as another
    * @param from name of the sender
    * @param fromInstance instance of the sender
    * @param to name of the receiver; empty for all
-   * @param toInstance instance of the receiver: later ones ignore the record
-   * @param number rises with each record of the sender's instance
+   * @param toInstance instance of the receiver; later instances ignore the record
+   * @param number the sequence number, which increases with each record of the sender's instance
    */
   record Label(
       String kind, String from, String fromInstance, String to, String toInstance, long number) {
     private byte[] bytes(String cluster) {
-      // No name contains this separator, so the text of one field cannot pass for the next one's.
+      // No name contains this separator, so field boundaries are unambiguous.
       return String.join(
               "\n", cluster, kind, from, fromInstance, to, toInstance, String.valueOf(number))
           .getBytes(StandardCharsets.UTF_8);
@@ -78,8 +78,8 @@ final class Seal {
     /**
      * Returns a secret.
      *
-     * @param by {@link #MEMBERS}, {@link #ALL}, or the name of the executor that has it
-     * @throws GeneralSecurityException if this node does not have it
+     * @param by {@link #MEMBERS}, {@link #ALL}, or the name of the executor that shares the secret
+     * @throws GeneralSecurityException if this node does not have the secret
      */
     byte[] of(String by) throws GeneralSecurityException;
   }
@@ -109,7 +109,7 @@ final class Seal {
     return sealed.incrementAndGet();
   }
 
-  /** Seals a record of this node; its label has a number from {@link #next}. */
+  /** Encrypts a record of this node. Its label must have a number from {@link #next}. */
   byte[] close(String by, Label label, byte[] plain) {
     try {
       return cipher(Cipher.ENCRYPT_MODE, by, label).doFinal(plain);
@@ -118,7 +118,7 @@ final class Seal {
     }
   }
 
-  /** Opens a record; empty if it was not sealed with that secret under this label. */
+  /** Decrypts a record; empty if it was not sealed with the given secret and label. */
   Optional<byte[]> open(String by, Label label, byte[] bytes) {
     if (!label.isPlain()) {
       return Optional.empty();
@@ -126,11 +126,14 @@ final class Seal {
     try {
       return Optional.of(cipher(Cipher.DECRYPT_MODE, by, label).doFinal(bytes));
     } catch (GeneralSecurityException e) {
-      return Optional.empty(); // the cipher does not tell why
+      return Optional.empty(); // The cipher does not report a reason.
     }
   }
 
-  /** Makes the proof that a member wrote a record which all nodes can read and write. */
+  /**
+   * Computes a MAC that proves that a member wrote a record, for record types that all nodes can
+   * read and write.
+   */
   byte[] proof(Label label, byte[] plain) throws GeneralSecurityException {
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(key(MEMBERS, label.fromInstance()));

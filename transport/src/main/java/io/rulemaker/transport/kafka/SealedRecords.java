@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and reads the records of the topics: sealed, with the label in headers. It ignores records
- * that no node of the cluster sealed, that are for another node or an earlier instance of this one,
- * or that were read before.
+ * Encodes and decodes the records of the topics, which are encrypted and carry their label in
+ * headers. Ignores records that were not sealed by a node of the cluster, are addressed to another
+ * node or an earlier instance of this one, or were already read.
  */
 final class SealedRecords {
   private static final Logger LOG = LoggerFactory.getLogger(SealedRecords.class);
@@ -44,7 +44,7 @@ final class SealedRecords {
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
 
-  /** The highest number read so far, by kind and instance of the sender. */
+  /** The highest sequence number read so far, by record type and sender instance. */
   private final Map<String, Long> taken = new HashMap<>();
 
   /** The offset at which reading began, by topic. */
@@ -52,7 +52,7 @@ final class SealedRecords {
 
   private volatile int partitions = 1;
 
-  /** The executors in touch, for a member. */
+  /** The connected executors; used only on members. */
   private volatile Set<String> executors = Set.of();
 
   SealedRecords(KafkaSettings settings, String instance, Seal seal) {
@@ -68,9 +68,9 @@ final class SealedRecords {
   }
 
   /**
-   * Notes the offset from which a topic is read. A program without the key can copy older records,
-   * which are refused by their offset; copies of later ones are known by their numbers, also after
-   * reading began again. A topic with lower offsets was created anew.
+   * Records the offset at which reading of a topic starts. An attacker without the key can replay
+   * records: older ones are rejected by their offset, and later ones by their sequence numbers,
+   * even after reading restarts. Lower offsets mean that the topic was recreated.
    */
   void begin(String topic, long offset) {
     begun.merge(topic, offset, Math::min);
@@ -80,17 +80,20 @@ final class SealedRecords {
     this.executors = Set.copyOf(names);
   }
 
-  /** Returns the partition of a node. Several may share one; each takes only its own records. */
+  /**
+   * Returns the topic partition of a node. Nodes may share a partition; each processes only its own
+   * records.
+   */
   int partition(String node) {
     return Math.floorMod(node.hashCode(), partitions);
   }
 
-  /** Makes a record for the members' topic. */
+  /** Creates a heartbeat record for the presence topic. */
   ProducerRecord<byte[], byte[]> presence(Presence presence) {
     return record(settings.presenceTopic(), PRESENCE, presence);
   }
 
-  /** Makes a record for the executors' topic. */
+  /** Creates a heartbeat record for the executors' topic. */
   ProducerRecord<byte[], byte[]> attendance(Presence presence) {
     return record(settings.executorsTopic(), ATTENDANCE, presence);
   }
@@ -103,17 +106,23 @@ final class SealedRecords {
     }
   }
 
-  /** Makes a message. Called by one thread, so that numbers rise in the order of sending. */
+  /**
+   * Creates a message record. Must be called from one thread, so that sequence numbers increase in
+   * send order.
+   */
   ProducerRecord<byte[], byte[]> message(String to, String toInstance, byte[] body) {
     return record(settings.messagesTopic(), partition(to), MESSAGE, to, toInstance, body);
   }
 
-  /** Makes a message that the leader writes in a transaction. */
+  /** Creates a message record for the leader to write in a transaction. */
   ProducerRecord<byte[], byte[]> order(String to, String toInstance, byte[] body) {
     return record(settings.ordersTopic(), partition(to), ORDER, to, toInstance, body);
   }
 
-  /** Makes a record that readers ignore; writing it shows that this member still leads. */
+  /**
+   * Creates an empty record that readers ignore. Committing it confirms that this member is still
+   * the leader.
+   */
   ProducerRecord<byte[], byte[]> proof() {
     return new ProducerRecord<>(
         settings.ordersTopic(), partition(settings.node()), null, new byte[0]);
@@ -140,7 +149,10 @@ final class SealedRecords {
     return record;
   }
 
-  /** Adds a proof that a member wrote the record: executors can read and write this kind, too. */
+  /**
+   * Appends a MAC that proves that a member wrote the record, because executors can also read and
+   * write this record type.
+   */
   private byte[] proven(Label label, byte[] body) {
     try {
       byte[] proof = seal.proof(label, body);
@@ -169,7 +181,10 @@ final class SealedRecords {
     }
   }
 
-  /** Opens a record with the secret that its sender must have. */
+  /**
+   * Decrypts a record, provided that it was sealed with a secret that is valid for its sender and
+   * receiver.
+   */
   private Optional<byte[]> unsealed(ConsumerRecord<byte[], byte[]> record, Label label) {
     String by = header(record, "by");
     if (label.kind().equals(PRESENCE)) {
@@ -185,12 +200,12 @@ final class SealedRecords {
     record.headers().add(name, value.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns the presence in a record of the members' topic, if a member wrote it. */
+  /** Returns the heartbeat in a record of the presence topic, if a member wrote it. */
   Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record) {
     return presence(record, label(record, PRESENCE));
   }
 
-  /** Returns the presence in a record of the executors' topic, if a cluster node wrote it. */
+  /** Returns the heartbeat in a record of the executors' topic, if a cluster node wrote it. */
   Optional<Presence> attendance(ConsumerRecord<byte[], byte[]> record) {
     return presence(record, label(record, ATTENDANCE));
   }
@@ -218,7 +233,9 @@ final class SealedRecords {
     return presence.after() >= begun.getOrDefault(topic, 0L);
   }
 
-  /** Returns the message in a record, if a node of the cluster wrote it to this one. */
+  /**
+   * Returns the message in a record, if a cluster node wrote it and it is addressed to this node.
+   */
   Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record) {
     return message(record, MESSAGE);
   }
@@ -236,7 +253,10 @@ final class SealedRecords {
     return open(record, label).map(body -> new Arrival.Bytes(label.from(), body));
   }
 
-  /** Checked first: most records in a partition that hundreds of nodes share are for others. */
+  /**
+   * Returns whether a record is addressed to this node's instance. Checked before decryption,
+   * because most records in a partition shared by hundreds of nodes are for other nodes.
+   */
   private boolean isForThis(ConsumerRecord<byte[], byte[]> record) {
     return has(record, "to", node) && has(record, "to-instance", start);
   }
@@ -266,7 +286,7 @@ final class SealedRecords {
     }
     String sender = label.kind() + " " + label.fromInstance();
     if (label.number() <= taken.getOrDefault(sender, 0L)) {
-      return Optional.empty(); // a copy of a record that was read before
+      return Optional.empty(); // A duplicate or replay of a record that was already read.
     }
     taken.put(sender, label.number());
     return body;
@@ -290,7 +310,7 @@ final class SealedRecords {
         : new String(header.value(), StandardCharsets.UTF_8);
   }
 
-  /** Makes a name from the headers safe to log: a program without the key may have written it. */
+  /** Sanitizes a header value for logging, because an unauthenticated writer may have set it. */
   private static String printable(String text) {
     String safe = text.replaceAll("[^A-Za-z0-9._-]", "?");
     return safe.substring(0, Math.min(safe.length(), 63));

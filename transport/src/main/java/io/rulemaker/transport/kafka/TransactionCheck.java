@@ -11,9 +11,10 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 
 /**
- * Checks at the start whether this node could lead. Taking the leader's transactional id would
- * depose the leader, so the check uses another id that the same permission allows. It also makes
- * the brokers create what transactions need, which should not happen first in an emergency.
+ * Checks at startup that this node could use transactions as leader. Taking the leader's
+ * transactional id would depose the leader, so the check uses another id covered by the same ACL.
+ * It also makes the brokers create their transaction state in advance, rather than during an
+ * emergency.
  */
 record TransactionCheck(KafkaSettings settings, int patienceMs) {
   /**

@@ -13,15 +13,15 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Stores the ballot of each cluster, which a witness must not forget, in a file of its own. Without
- * a file the witness begins a new ballot with a new identity.
+ * Persists the witness's ballot for each cluster in a separate file, because a witness must never
+ * forget one. If the file is missing, the witness starts a new ballot with a new identity.
  */
 public final class BallotFiles {
   private final ObjectMapper json = new ObjectMapper();
   private final Path folder;
 
   /**
-   * Uses a folder, and creates it if necessary.
+   * Opens the ballot directory, creating it if necessary.
    *
    * @throws IOException if that fails; the message is one line for the operator
    */
@@ -41,7 +41,7 @@ public final class BallotFiles {
     }
   }
 
-  /** Writes a ballot; when this returns, it survives a loss of power. */
+  /** Writes a ballot. It is durable when this method returns. */
   void write(String cluster, Ballot ballot) {
     Path file = file(cluster);
     try (DurableFile durable = DurableFile.begin(file, cluster + ".part", Access.PRIVATE)) {

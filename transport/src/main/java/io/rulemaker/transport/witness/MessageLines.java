@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 
-/** Sends and receives messages, each an envelope in {@link WireFormat} and a line break. */
+/** Sends and receives newline-delimited messages, each an envelope in {@link WireFormat}. */
 final class MessageLines {
   private static final int LIMIT_BYTES = 1 << 14;
 
@@ -20,14 +20,16 @@ final class MessageLines {
   private final OutputStream out;
   private final Sign signs;
 
-  /** Called for each sign of life of the other side. */
+  /** Called for each keepalive received from the peer. */
   interface Sign {
     void heard(MessageLines on) throws IOException;
   }
 
   /**
-   * @param name of this side
-   * @param signs called for each sign of life of the other side
+   * Wraps a connected socket.
+   *
+   * @param name the sender name of this side
+   * @param signs called for each keepalive received from the peer
    */
   MessageLines(WireFormat wire, String name, Socket socket, Sign signs) throws IOException {
     this.signs = signs;
@@ -37,7 +39,7 @@ final class MessageLines {
     this.out = socket.getOutputStream();
   }
 
-  /** Sends a sign of life: an empty line. */
+  /** Sends a keepalive: an empty line. */
   void sign() throws IOException {
     out.write('\n');
     out.flush();
@@ -52,9 +54,9 @@ final class MessageLines {
   }
 
   /**
-   * Waits for a message of one kind, and skips others.
+   * Waits for a message of the given type, skipping all others.
    *
-   * @return null at the end of the connection
+   * @return the message; null if the connection was closed
    */
   <T extends WitnessMessage> T next(Class<T> kind) throws IOException {
     for (byte[] line = line(); line != null; line = line()) {

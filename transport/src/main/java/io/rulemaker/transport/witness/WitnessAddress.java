@@ -22,11 +22,11 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 
 /**
- * The address of a witness and the fingerprint of its certificate, as in the cluster's option
+ * The address of a witness and the fingerprint of its certificate, as set in the cluster property
  * {@code witness}: {@code HOST:PORT/FINGERPRINT}.
  *
- * @param fingerprint the first half of the SHA-256 of the certificate in hexadecimal digits; null
- *     if it is not known yet
+ * @param fingerprint the first half of the certificate's SHA-256 digest, in hexadecimal; null if it
+ *     is not known yet
  */
 public record WitnessAddress(String host, int port, String fingerprint) {
   /** Default port of a witness. */
@@ -37,9 +37,10 @@ public record WitnessAddress(String host, int port, String fingerprint) {
       Pattern.compile("(\\[[^\\]]+]|[^:/\\s]+)(?::(\\d{1,5}))?(?:/([0-9a-f]{32}))?");
 
   /**
-   * Reads an address; port and fingerprint may be missing.
+   * Parses an address. The port and fingerprint are optional.
    *
-   * @throws IllegalArgumentException if the text is no address; one line for the operator
+   * @throws IllegalArgumentException if the text is not a valid address; the message is one line
+   *     for the operator
    */
   public static WitnessAddress parse(String text) {
     Matcher parts = FORM.matcher(text);
@@ -65,11 +66,11 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   }
 
   /**
-   * Connects, and proves the cluster's key.
+   * Connects to the witness and authenticates with the cluster key.
    *
-   * @param key of the cluster
-   * @param limitMs for the connection, and again for each answer until it is complete, in ms
-   * @throws IOException if that fails; {@link #obstacle} says why
+   * @param key the cluster key
+   * @param limitMs the timeout for connecting, and for each read during the handshake, in ms
+   * @throws IOException if that fails; {@link #obstacle} describes the cause
    */
   SSLSocket connect(ClusterKey key, int limitMs) throws IOException {
     try {
@@ -80,11 +81,11 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   }
 
   /**
-   * Asks a witness for its certificate.
+   * Fetches the certificate of a witness.
    *
-   * @param limitMs for the connection, and again for each answer, in ms
+   * @param limitMs the timeout for connecting, and for each read during the handshake, in ms
    * @return this address with the fingerprint of that certificate
-   * @throws IOException if the witness does not send it; {@link #obstacle} says why
+   * @throws IOException if the certificate cannot be fetched; {@link #obstacle} describes the cause
    */
   public WitnessAddress lookUp(int limitMs) throws IOException {
     try {
@@ -116,7 +117,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     return (X509Certificate) socket.getSession().getPeerCertificates()[0];
   }
 
-  /** Returns why a witness cannot be reached, and what to do. */
+  /** Describes why a witness is unreachable and how to fix it. */
   public static String obstacle(IOException e) {
     if (e instanceof ConnectException) {
       return "connection refused: no witness listens there; start 'rulemaker witness run'";
@@ -141,7 +142,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     }
   }
 
-  /** Returns the text for the cluster's option {@code witness}. */
+  /** Returns the value for the cluster property {@code witness}. */
   @Override
   public String toString() {
     return where() + (fingerprint == null ? "" : "/" + fingerprint);

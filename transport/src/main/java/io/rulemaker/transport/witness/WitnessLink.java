@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member's connection to the witness of its cluster. Followers keep it open, too: a member that
- * needs the vote needs it soon. A question that cannot be sent is dropped, and the member asks
- * again. Thread-safe.
+ * A member's connection to the witness of its cluster. Followers keep it open too, so that they can
+ * request the vote without delay. A request that cannot be sent is dropped, and the member retries.
+ * Thread-safe.
  */
 public final class WitnessLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessLink.class);
@@ -44,17 +44,17 @@ public final class WitnessLink implements AutoCloseable {
   private volatile PeerLink state;
   private volatile boolean closing;
 
-  /** A question, or null if only a connection is wanted. */
+  /** A queued vote request; {@code question} is null for a keepalive. */
   private record Wish(String address, AskVote question) {}
 
-  /** One connection; it is closed at the first error. */
+  /** A single connection, which is closed on the first error. */
   private final class Connection {
     private final String address;
     private final SSLSocket socket;
     private final MessageLines lines;
     private volatile boolean over;
 
-    /** When the oldest unanswered question was sent, in ms; 0 if there is none. */
+    /** When the oldest unanswered request was sent, in ms; 0 if there is none. */
     private volatile long openMs;
 
     Connection(String address) throws IOException {
@@ -69,7 +69,7 @@ public final class WitnessLink implements AutoCloseable {
       DaemonThread.begin(this::read, "witness-answers");
     }
 
-    /** Sends a question, or a sign of life if there is none. */
+    /** Sends a vote request, or a keepalive if {@code question} is null. */
     void ask(AskVote question) throws IOException {
       if (openMs == 0) {
         openMs = nowMs();
@@ -81,7 +81,10 @@ public final class WitnessLink implements AutoCloseable {
       }
     }
 
-    /** Returns whether an answer is overdue: a host without power does not close connections. */
+    /**
+     * Returns whether a response is overdue. This is needed because a host that loses power does
+     * not close its connections.
+     */
     boolean isSilent() {
       long since = openMs;
       return since > 0 && nowMs() - since > silenceMs;
@@ -96,7 +99,7 @@ public final class WitnessLink implements AutoCloseable {
           answers.accept(answer);
         }
       } catch (IOException e) {
-        LOG.debug("The connection to the witness broke off: {}", e.getMessage());
+        LOG.debug("Lost the connection to the witness: {}", e.getMessage());
       }
       end();
     }
@@ -108,11 +111,11 @@ public final class WitnessLink implements AutoCloseable {
   }
 
   /**
-   * Prepares a link; it connects when the cluster has a witness.
+   * Creates a link that connects on first use.
    *
-   * @param keyFile of the cluster
-   * @param silenceMs after which time without an answer the member connects again, in ms
-   * @param answers takes the answers of the witness
+   * @param keyFile the cluster key file
+   * @param silenceMs how long to wait for a response before reconnecting, in ms
+   * @param answers receives the witness's responses
    */
   public WitnessLink(Path keyFile, String node, long silenceMs, Consumer<VoteAnswer> answers) {
     this.keyFile = keyFile;
@@ -122,25 +125,25 @@ public final class WitnessLink implements AutoCloseable {
   }
 
   /**
-   * Asks a witness; does not block.
+   * Sends a vote request to a witness without blocking.
    *
-   * @param address in the form of {@link WitnessAddress}
+   * @param address in the format of {@link WitnessAddress}
    */
   public void ask(String address, AskVote question) {
     wish(new Wish(address, question));
   }
 
-  /** Connects if there is no connection. */
+  /** Connects if necessary and sends a keepalive, without blocking. */
   public void keep(String address) {
     wish(new Wish(address, null));
   }
 
-  /** Returns the state of the link for operators; null if the cluster had no witness so far. */
+  /** Returns the state of the link for operators; null if no witness is in use. */
   public PeerLink state() {
     return state;
   }
 
-  /** Disconnects: the cluster has no witness any more. */
+  /** Clears the reported link state because the cluster no longer has a witness. */
   public void forget() {
     state = null;
   }
@@ -150,7 +153,7 @@ public final class WitnessLink implements AutoCloseable {
       writer = DaemonThread.begin(this::work, "witness");
     }
     if (!wishes.offer(wish)) {
-      LOG.debug("A question to the witness is dropped: {} wait", WAITING);
+      LOG.debug("Dropped a request to the witness: {} requests are already queued", WAITING);
     }
   }
 
@@ -163,7 +166,7 @@ public final class WitnessLink implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      LOG.debug("The connection to the witness is given up");
+      LOG.debug("Interrupted; closing the connection to the witness");
     }
     if (connection != null) {
       connection.end();
@@ -182,7 +185,10 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  /** Connects if necessary and returns whether it is connected; waits a while after a failure. */
+  /**
+   * Connects if necessary and returns whether a connection exists. After a failure, does not retry
+   * until a short delay has passed.
+   */
   private boolean connect(String address) throws IOException {
     if (connection != null && connection.isSilent()) {
       failed(address, "no answer: switch the host on, or open the port in its firewall");
@@ -196,7 +202,7 @@ public final class WitnessLink implements AutoCloseable {
         return false;
       }
       connection = new Connection(address);
-      wishes.clear(); // questions that came during the attempt are outdated
+      wishes.clear(); // Requests queued during the connection attempt are outdated.
       is(address, null);
     }
     return true;
@@ -218,9 +224,9 @@ public final class WitnessLink implements AutoCloseable {
     long sinceMs = same ? before.sinceMs() : System.currentTimeMillis();
     state = new PeerLink(PeerLink.WITNESS, 0, where, obstacle == null, sinceMs, obstacle);
     if (!same && obstacle == null) {
-      LOG.info("The witness at {} is in touch", where);
+      LOG.info("Connected to the witness at {}", where);
     } else if (!same) {
-      LOG.warn("The witness at {} is not in touch: {}", where, obstacle);
+      LOG.warn("The witness at {} is unreachable: {}", where, obstacle);
     }
   }
 
@@ -228,7 +234,7 @@ public final class WitnessLink implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** Sends the waiting questions, and ends. */
+  /** Briefly waits for queued requests to be sent, then closes the link. */
   @Override
   public void close() {
     closing = true;
@@ -242,7 +248,7 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  /** Changes after how many ms without an answer the member connects again. */
+  /** Sets how long to wait for a response before reconnecting, in ms. */
   public void setSilence(long ms) {
     silenceMs = ms;
   }

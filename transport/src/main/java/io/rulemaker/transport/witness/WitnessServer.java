@@ -28,18 +28,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a vote for each cluster that asks. A cluster is identified by its certificate, whose key
- * only its members have, so clusters need not be registered.
+ * The witness service, which holds one vote for each cluster that uses it. A cluster is identified
+ * by its certificate, whose private key only its members have, so clusters need not be registered.
  */
 public final class WitnessServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessServer.class);
 
   private static final int HANDSHAKE_MS = 10_000;
 
-  /** Maximum number of connected members: each has a thread of its own. */
+  /** The maximum number of connections, each of which has its own thread. */
   private static final int CONNECTIONS = 1_000;
 
-  /** Time without any message after which a connection is closed, in ms. */
+  /** The idle timeout after which a connection is closed, in ms. */
   private static final int SILENCE_MS = 60_000;
 
   private final SSLContext context;
@@ -52,10 +52,10 @@ public final class WitnessServer implements AutoCloseable {
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
   /**
-   * Listens.
+   * Creates a server and binds it to an address.
    *
-   * @param key of the witness itself
-   * @throws IOException if it cannot listen; one line for the operator
+   * @param key the witness's own key
+   * @throws IOException if it cannot listen; the message is one line for the operator
    */
   public WitnessServer(InetSocketAddress listen, ClusterKey key, BallotFiles files)
       throws IOException {
@@ -90,11 +90,14 @@ public final class WitnessServer implements AutoCloseable {
           Handshakes.Place place = handshakes.take(raw);
           DaemonThread.begin(() -> serve(raw, place), "cluster");
         } else {
-          LOG.warn("{} members are connected: [{}] has to wait", CONNECTIONS, raw.getInetAddress());
+          LOG.warn(
+              "Reached the limit of {} connections; rejecting a connection from [{}]",
+              CONNECTIONS,
+              raw.getInetAddress());
           Handshakes.close(raw);
         }
       } catch (IOException e) {
-        LOG.debug("A connection failed: {}", e.getMessage());
+        LOG.debug("Failed to accept a connection: {}", e.getMessage());
       }
     }
   }
@@ -116,14 +119,17 @@ public final class WitnessServer implements AutoCloseable {
         lines.send(answer(cluster, ask));
       }
     } catch (IOException | UncheckedIOException e) {
-      LOG.debug("The connection from [{}] broke off: {}", raw.getInetAddress(), e.getMessage());
+      LOG.debug("Lost the connection from [{}]: {}", raw.getInetAddress(), e.getMessage());
     } finally {
       open.remove(raw);
       places.release();
     }
   }
 
-  /** Answers one question at a time: the disk, the slowest part, is rarely needed. */
+  /**
+   * Handles a vote request. Serializing all requests is acceptable because disk writes, the slowest
+   * part, are rare.
+   */
   private synchronized VoteAnswer answer(String cluster, AskVote ask) throws IOException {
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     Witness witness = witnesses.get(cluster);
@@ -135,11 +141,11 @@ public final class WitnessServer implements AutoCloseable {
     try {
       return witness.answer(ask, nowMs, ballot -> files.write(cluster, ballot));
     } catch (UncheckedIOException e) {
-      LOG.error("No vote is given to cluster {}: {}", cluster, e.getCause().getMessage());
+      LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getCause().getMessage());
       throw e;
     } finally {
       if (!Objects.equals(before, witness.ballot().holder())) {
-        LOG.info("Cluster {}: {} has the vote", cluster, witness.ballot().holder());
+        LOG.info("Cluster {}: the vote is now held by {}", cluster, witness.ballot().holder());
       }
     }
   }
@@ -150,7 +156,10 @@ public final class WitnessServer implements AutoCloseable {
     open.forEach(Handshakes::close);
   }
 
-  /** Accepts any certificate with its key: it names the cluster, which gets only its own vote. */
+  /**
+   * Rejects executors' certificate chains. Any single certificate is accepted, because it
+   * identifies a cluster, which has access only to its own vote.
+   */
   private static void requireMember(X509Certificate[] chain) throws CertificateException {
     if (chain.length != 1) {
       throw new CertificateException("executors have no vote, and need no witness");

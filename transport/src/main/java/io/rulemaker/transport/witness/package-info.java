@@ -1,5 +1,5 @@
 /**
- * The witness that gives a third vote to clusters of two members: its service, and a member's
+ * The witness, which provides a third vote to two-member clusters: the server, and a member's
  * connection to it.
  */
 package io.rulemaker.transport.witness;

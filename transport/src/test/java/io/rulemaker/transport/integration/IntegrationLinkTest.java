@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Events reach real receivers of each kind. */
+/** Verifies that events are delivered to a real receiver of each kind. */
 @Timeout(60)
 class IntegrationLinkTest {
   private static final String JSON = "{\"text\":\"n1 was lost\"}";
@@ -79,7 +79,7 @@ class IntegrationLinkTest {
   }
 
   @Test
-  void aWebhookIsCalled() throws Exception {
+  void postsEventToWebhook() throws Exception {
     HttpServer server = web(204);
     try {
       send(Kind.WEBHOOK, Map.of("url", url(server), "token", "t0p"));
@@ -92,7 +92,7 @@ class IntegrationLinkTest {
   }
 
   @Test
-  void aWebhookThatRefusesIsAFailureThatTellsNoSecret() throws Exception {
+  void reportsWebhookErrorWithoutLeakingSecrets() throws Exception {
     HttpServer server = web(500);
     try {
       String url = url(server);
@@ -106,7 +106,7 @@ class IntegrationLinkTest {
   }
 
   @Test
-  void aMailIsSent() throws Exception {
+  void sendsEventByEmail() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread postOffice = new Thread(() -> takeMail(server), "mail");
       postOffice.start();
@@ -126,7 +126,7 @@ class IntegrationLinkTest {
     }
   }
 
-  /** Speaks as much of SMTP as a client needs for one mail. */
+  /** Implements just enough of an SMTP server to accept one email. */
   private void takeMail(ServerSocket server) {
     StringBuilder said = new StringBuilder();
     try (Socket client = server.accept()) {
@@ -153,7 +153,7 @@ class IntegrationLinkTest {
   }
 
   @Test
-  void syslogIsTold() throws Exception {
+  void sendsEventToSyslog() throws Exception {
     try (DatagramSocket server = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       send(Kind.SYSLOG, Map.of("server", "127.0.0.1:" + server.getLocalPort()));
       DatagramPacket packet = new DatagramPacket(new byte[4096], 4096);
@@ -176,12 +176,12 @@ class IntegrationLinkTest {
   }
 
   @Test
-  void aKafkaTopicTakesAndGives() throws Exception {
+  void sendsAndReceivesThroughKafkaTopic() throws Exception {
     takesAndGives(Kind.KAFKA, Map.of("brokers", SharedBroker.get().address(), "topic", "events"));
   }
 
   @Test
-  void anMqttTopicTakesAndGives() throws Exception {
+  void sendsAndReceivesThroughMqttTopic() throws Exception {
     assumeTrue(Files.isExecutable(MOSQUITTO), MOSQUITTO + " is not installed");
     int port = FreePorts.one();
     Process broker =
@@ -204,7 +204,7 @@ class IntegrationLinkTest {
         assertTrue(socket.isConnected());
         return;
       } catch (IOException e) {
-        Thread.sleep(50); // the receiver does not listen yet
+        Thread.sleep(50); // The broker is not listening yet.
       }
     }
   }

@@ -9,7 +9,10 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Debian writes {@code 127.0.1.1 web1} into /etc/hosts: no other host reaches web1 there. */
+/**
+ * Tests the check for loopback addresses. Debian writes {@code 127.0.1.1 web1} into /etc/hosts, and
+ * no other host can reach web1 at that address.
+ */
 class AddressesTest {
   private static void check(String own, String peer) throws LinkException {
     List<InetSocketAddress> ours = Addresses.parse("address", List.of(own));
@@ -17,7 +20,7 @@ class AddressesTest {
   }
 
   @Test
-  void anAddressForThisHostOnlyIsRefusedWithTheRemedy() {
+  void rejectsMixOfLoopbackAndRemoteAddressesAndSuggestsFix() {
     LinkException refused =
         assertThrows(LinkException.class, () -> check("127.0.1.1:7800", "10.0.0.2:7800"));
     assertTrue(refused.getMessage().contains("[web1] is [127.0.1.1"), refused.getMessage());
@@ -26,7 +29,7 @@ class AddressesTest {
   }
 
   @Test
-  void addressesOfOneNetworkAreNot() {
+  void acceptsAddressesInSameNetwork() {
     assertDoesNotThrow(() -> check("10.0.0.1:7800", "10.0.0.2:7800"));
     assertDoesNotThrow(() -> check("127.0.0.1:7800", "127.0.0.1:7801"));
   }

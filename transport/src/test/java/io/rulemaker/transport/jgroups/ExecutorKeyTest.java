@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The key of an executor lets its holder speak for that executor, and for no other node. */
+/** Verifies that an executor's key authenticates that executor and no other node. */
 class ExecutorKeyTest {
   private static final byte[] TEXT = "an order".getBytes(StandardCharsets.UTF_8);
   private static final Set<String> MEMBERS = Set.of("a", "b");
@@ -47,14 +47,14 @@ class ExecutorKeyTest {
   }
 
   @Test
-  void eachIsHeardUnderItsOwnName() throws LinkException {
+  void acceptsMessagesUnderSendersOwnName() throws LinkException {
     assertTrue(isHeard(member, "a", "a", "b"));
     assertTrue(isHeard(member, "a", "a", "x"));
     assertTrue(isHeard(executor, "x", "x", "a"));
   }
 
   @Test
-  void anExecutorSpeaksForNobodyElse() throws LinkException {
+  void executorCannotImpersonateOtherNodes() throws LinkException {
     for (String other : Set.of("b", "y")) {
       assertFalse(isHeard(executor, "x", other, "a"), other);
       assertFalse(isHeard(executor, other, other, "a"), other);
@@ -62,7 +62,7 @@ class ExecutorKeyTest {
   }
 
   @Test
-  void aMessageThatWasChangedOrWasForAnotherNodeIsNotHeard() throws LinkException {
+  void rejectsTamperedOrMisaddressedMessage() throws LinkException {
     SenderAuthentication reader = new SenderAuthentication(member, "b", MEMBERS);
     byte[] signed = new SenderAuthentication(member, "a", MEMBERS).sign("b", TEXT);
     signed[0]++;
@@ -74,9 +74,9 @@ class ExecutorKeyTest {
     assertTrue(reader.check("a", new byte[3]).isEmpty());
   }
 
-  /** During a change of the members list some members know a new member, and others do not yet. */
+  /** During a membership change, some members already know a new member and others do not. */
   @Test
-  void aMemberIsHeardByWhoDoesNotKnowItYetAndTheOtherWayRound() throws LinkException {
+  void authenticatesBothDirectionsWhileMemberListsDiffer() throws LinkException {
     SenderAuthentication old = new SenderAuthentication(member, "a", Set.of("a"));
     SenderAuthentication added = new SenderAuthentication(member, "b", MEMBERS);
     assertTrue(old.check("b", added.sign("a", TEXT)).isPresent());
@@ -84,7 +84,7 @@ class ExecutorKeyTest {
   }
 
   @Test
-  void anExecutorHasNoSecretOfMembersAndMakesNoKeys() {
+  void executorKeyCannotDeriveMemberSecretsOrIssueKeys() {
     assertThrows(LinkException.class, () -> executor.secret("anything"));
     assertThrows(LinkException.class, () -> executor.issue("y", folder.resolve("y.key")));
   }
@@ -121,7 +121,7 @@ class ExecutorKeyTest {
   }
 
   @Test
-  void nodesOfOneClusterConnectAndNobodyElse() throws Exception {
+  void acceptsTlsConnectionsOnlyWithinSameCluster() throws Exception {
     ClusterKey.generate(folder.resolve("other.key"));
     ClusterKey other = ClusterKey.read(folder.resolve("other.key"));
     other.issue("x", folder.resolve("other-x.key"));

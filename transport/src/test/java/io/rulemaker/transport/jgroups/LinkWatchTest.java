@@ -21,7 +21,7 @@ class LinkWatchTest {
     watch.watch(Map.of(s2, 2), nowMs);
   }
 
-  /** Lets time pass in which packets arrive on these links only. */
+  /** Advances time while packets arrive on the given links only. */
   private List<LinkWatch.Link> pass(long ms, int... links) {
     List<LinkWatch.Link> silent = List.of();
     for (long end = nowMs + ms; nowMs < end; ) {
@@ -35,7 +35,7 @@ class LinkWatchTest {
   }
 
   @Test
-  void aLinkIsDownWhileOnlyOthersBringSomething() {
+  void marksLinkDownWhileOnlyOtherLinksDeliverPackets() {
     assertEquals(List.of(), pass(700, 0));
     assertTrue(watch.isUp(s2, 1));
     long downMs = nowMs + 100;
@@ -50,23 +50,23 @@ class LinkWatchTest {
   }
 
   @Test
-  void aMemberThatIsSilentOnAllLinksIsNoLossOfLinks() {
+  void keepsLinksUpWhenMemberIsSilentOnAllOfThem() {
     pass(500, 0, 1);
     assertEquals(List.of(), pass(5_000));
     assertTrue(watch.isUp(s2, 0) && watch.isUp(s2, 1));
   }
 
   @Test
-  void aPauseOfThisProcessSaysNothing() {
+  void ignoresSilenceCausedByLocalProcessPause() {
     pass(500, 0, 1);
     nowMs += 5_000;
-    watch.heard(s2, 0, nowMs); // packets of the other link are not read yet
+    watch.heard(s2, 0, nowMs); // Packets on the other link have not been read yet.
     assertEquals(List.of(), watch.look(nowMs));
     assertEquals(List.of(), pass(500, 0));
   }
 
   @Test
-  void whoIsNotWatchedHasNoLinks() {
+  void reportsNoLinksForUnwatchedMember() {
     watch.watch(Map.of(), nowMs);
     watch.heard(s2, 0, nowMs);
     assertEquals(List.of(), watch.look(nowMs));

@@ -30,13 +30,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three members over two lossy links: each message arrives once and in the order of sending, and no
- * member looks lost.
+ * Tests three nodes over two lossy links: each message is delivered once and in order, and no node
+ * is falsely considered failed.
  */
 class LossyLinksTest {
   private static final int NODES = 3;
 
-  /** The node that is an executor: only its own configuration names it. */
+  /** The index of the executor node, which appears only in its own configuration. */
   private static final int EXECUTOR = 2;
 
   private static final int LOSS_DETECTION_MS = 1_000;
@@ -46,7 +46,7 @@ class LossyLinksTest {
 
   private final List<Node> nodes = new ArrayList<>();
 
-  /** A member whose links to other members can be cut one way, or drop packets. */
+  /** A node whose outgoing links can be cut or made to drop packets. */
   private static final class Node implements Receiver {
     final List<String> got = new CopyOnWriteArrayList<>();
     final List<View> views = new CopyOnWriteArrayList<>();
@@ -155,7 +155,7 @@ class LossyLinksTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void eachMessageArrivesOnceAndInOrder(long seed) throws Exception {
+  void deliversEachMessageOnceAndInOrder(long seed) throws Exception {
     start(seed);
     List<Integer> views = nodes.stream().map(node -> node.views.size()).toList();
     Random chance = new Random(seed);
@@ -164,7 +164,7 @@ class LossyLinksTest {
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       if (i % 50 == 0) {
-        // At times one link of each node is dead in one direction, and the other one works.
+        // Periodically cut at most one outgoing link of each node; the other link keeps working.
         for (Node node : nodes) {
           int dead = chance.nextInt(3);
           node.cut(0, dead == 0);
@@ -193,7 +193,7 @@ class LossyLinksTest {
   }
 
   @Test
-  void aDeadLinkIsNamedUntilItIsBackAndNobodyLooksLost() throws Exception {
+  void reportsDeadLinkUntilItRecoversWithoutChangingView() throws Exception {
     start(7);
     List<Integer> views = nodes.stream().map(node -> node.views.size()).toList();
     nodes.get(0).cut(0, true);
@@ -210,7 +210,10 @@ class LossyLinksTest {
     assertEquals(views, nodes.stream().map(node -> node.views.size()).toList());
   }
 
-  /** Returns whether a node receives from another one on a link: 1, 0, or -1 if it is unknown. */
+  /**
+   * Returns 1 if a node receives traffic from another node on a link, 0 if it does not, and -1 if
+   * that is unknown.
+   */
   private int isUp(int node, int other, int link) {
     Address peer = new IpAddress(nodes.get(other).address);
     return nodes.get(node).links.stream()

@@ -24,12 +24,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two members that know each other, and an executor that they do not know. */
+/**
+ * Tests merge announcements with two configured members and an executor that is not in their
+ * configuration.
+ */
 class PatientMergeTest {
   private static final int LOSS_DETECTION_MS = 1_000;
   private static final long PATIENCE_MS = 60_000;
 
-  /** Longer than members stay alert after a change, in ms. */
+  /** Longer than the period of frequent announcements after a view change, in ms. */
   private static final long CALM_MS = 6_000;
 
   private static final long WATCH_MS = 3_000;
@@ -40,7 +43,7 @@ class PatientMergeTest {
   private final AtomicInteger calls = new AtomicInteger();
   private final Gate executor = new Gate();
 
-  /** Counts the messages that look for other members, and can cut a node off. */
+  /** A protocol layer that counts discovery and merge messages and can isolate its node. */
   private final class Gate extends Protocol {
     private final short discovery = ClassConfigurator.getProtocolId(TCPPING.class);
     private final short merge = ClassConfigurator.getProtocolId(MERGE3.class);
@@ -73,19 +76,20 @@ class PatientMergeTest {
   }
 
   @Test
-  void whoMissesNobodyKeepsStillUntilSomebodyApartIsHeard() throws Exception {
+  void suppressesMergeProbesUntilAnotherPartitionIsSeen() throws Exception {
     start();
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
     Thread.sleep(CALM_MS);
     int before = calls.get();
     Thread.sleep(WATCH_MS);
     int made = calls.get() - before;
-    // Each member may announce itself once; one that misses others would do so six times.
+    // Each member may announce itself once; a member that is missing others would do so six times.
     assertTrue(made <= 30, () -> made + " messages to look for others though none is missing");
 
     executor.shut = true;
     await("views apart", () -> sizes().equals(List.of(2, 2, 1)));
-    Thread.sleep(CALM_MS); // the members miss no member that they know
+    Thread.sleep(
+        CALM_MS); // The members calm down, because none of their configured peers is missing.
     executor.shut = false;
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
   }

@@ -15,7 +15,7 @@ class ViewOrderTest {
   private final ViewOrder order = new ViewOrder();
 
   @Test
-  void whoJoinsComesLast() {
+  void placesJoiningMemberLast() {
     assertEquals(
         List.of(b, c), order.getNewMembership(List.of(a, b), List.of(c), List.of(), List.of(a)));
     assertEquals(
@@ -23,7 +23,7 @@ class ViewOrderTest {
   }
 
   @Test
-  void theLargerPartLeadsAfterAMerge() {
+  void placesLargerPartitionFirstAfterMerge() {
     assertEquals(List.of(b, c, a), order.getNewMembership(List.of(List.of(a), List.of(b, c))));
     assertEquals(
         List.of(c, d, b, a), order.getNewMembership(List.of(List.of(a, b), List.of(c, d, b))));

@@ -21,14 +21,14 @@ class ViewTrackerTest {
   }
 
   @Test
-  void countsViewsOfNames() {
+  void numbersViewsAndMapsAddressesToNames() {
     Address a = started("a");
     assertEquals(List.of(new ClusterView(1, List.of("a"))), next(a));
     assertEquals(List.of(new ClusterView(2, List.of("a", "b"))), next(a, started("b")));
   }
 
   @Test
-  void whoWasRestartedIsGoneFirst() {
+  void insertsViewWithoutRestartedMember() {
     Address a = started("a");
     next(a, started("b"));
     assertEquals(
@@ -37,7 +37,7 @@ class ViewTrackerTest {
   }
 
   @Test
-  void theLaterStartCountsWhileTheFormerIsNotYetFoundDead() {
+  void prefersNewInstanceWhileOldOneIsStillInView() {
     Address a = started("a");
     Address b = started("b");
     Address again = started("a");

@@ -15,14 +15,14 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Does what {@code kafka-acls.sh --add} does with the arguments that operators are shown. */
+/** Emulates {@code kafka-acls.sh --add} for the command lines that are shown to operators. */
 final class AclCommand {
   private static final Pattern COMMAND =
       Pattern.compile("(?m)^(kafka-acls\\.sh --bootstrap-server (?:.*\\\\\n)*.*)$");
 
   private AclCommand() {}
 
-  /** Returns the permissions that the documentation tells operators to give. */
+  /** Returns the ACLs that the documentation instructs operators to grant. */
   static List<AclBinding> documented(String user, String cluster) throws Exception {
     String text = Files.readString(Path.of("..", "docs", "reference", "kafka.md"));
     List<AclBinding> all = new ArrayList<>();
@@ -35,7 +35,7 @@ final class AclCommand {
     return all;
   }
 
-  /** Returns the permissions that a command gives. */
+  /** Returns the ACLs that a command grants. */
   static List<AclBinding> bindings(String command) {
     List<String> words = new ArrayList<>(Arrays.asList(command.strip().split("\\s+")));
     if (!words.remove("kafka-acls.sh") || !words.remove("--add")) {

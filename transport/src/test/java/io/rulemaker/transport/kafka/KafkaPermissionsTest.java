@@ -33,7 +33,7 @@ class KafkaPermissionsTest {
     broker = SecureBroker.shared();
   }
 
-  /** Returns a member whose Kafka user has the name of the cluster. */
+  /** Returns a member whose Kafka user name equals the cluster name. */
   private static WatchedMember member(String cluster) throws Exception {
     broker.setPassword(cluster, "secret");
     return new WatchedMember(
@@ -49,14 +49,14 @@ class KafkaPermissionsTest {
         .orElseThrow();
   }
 
-  /** Runs the command that the log line shows. */
+  /** Runs the command suggested in a log line. */
   private static void obey(String line) throws Exception {
     String command = line.replaceFirst("^.*; run: ", "").replaceFirst("; trying again$", "");
     broker.allow(AclCommand.bindings(command));
   }
 
   @Test
-  void whatIsDocumentedIsEnough() throws Exception {
+  void worksWithDocumentedPermissions() throws Exception {
     List<AclBinding> all = AclCommand.documented("enough", "enough");
     assertEquals(5, all.size(), "the permissions in docs/reference/kafka.md");
     broker.allow(all);
@@ -66,7 +66,7 @@ class KafkaPermissionsTest {
     }
   }
 
-  /** Checks that the member can lead, and that its messages arrive. */
+  /** Checks that the member can take the leadership and have an action confirmed by the brokers. */
   private static void lead(WatchedMember member) throws Exception {
     int mark = member.mark();
     member.channel().lead(true);
@@ -83,7 +83,7 @@ class KafkaPermissionsTest {
     "TOPIC, WRITE, 'Write on topics [rulemaker.NAME.executors, rulemaker.NAME.messages, '",
     "TRANSACTIONAL_ID, WRITE, 'Write on transactional id [rulemaker.NAME.leader]'",
   })
-  void whatIsMissingIsNamedWithACommandAfterWhichTheMemberGoesOn(
+  void reportsMissingPermissionWithCommandThatFixesIt(
       ResourceType kind, AclOperation operation, String missing) throws Exception {
     String cluster = (kind + "-" + operation).toLowerCase(Locale.ROOT);
     List<AclBinding> all = new ArrayList<>(AclCommand.documented(cluster, cluster));
@@ -101,7 +101,7 @@ class KafkaPermissionsTest {
   }
 
   @Test
-  void anExecutorNeedsLess() throws Exception {
+  void executorNeedsFewerPermissions() throws Exception {
     broker.allow(AclCommand.documented("maker", "less"));
     broker.setPassword("maker", "secret");
     new WatchedMember("a", "less", broker.sasl(), SecureBroker.as("maker", "secret"), key, 1)
@@ -132,7 +132,7 @@ class KafkaPermissionsTest {
   }
 
   @Test
-  void whoMayNothingIsToldOfEverythingInTwoSteps() throws Exception {
+  void reportsAllMissingPermissionsInTwoSteps() throws Exception {
     try (WatchedMember member = member("nothing")) {
       String line = member.awaitTrouble(0);
       obey(line);
@@ -146,7 +146,7 @@ class KafkaPermissionsTest {
 
   @ParameterizedTest
   @CsvSource({"READ", "WRITE"})
-  void whatIsTakenAwayLaterCutsOffUntilItIsGivenBack(AclOperation operation) throws Exception {
+  void isolatesMemberUntilRevokedPermissionIsRestored(AclOperation operation) throws Exception {
     String cluster = "taken-" + operation.name().toLowerCase();
     List<AclBinding> all = AclCommand.documented(cluster, cluster);
     broker.allow(all);
@@ -165,7 +165,7 @@ class KafkaPermissionsTest {
   }
 
   @Test
-  void aLeaderWhoseTransactionsAreForbiddenIsToldWhy() throws Exception {
+  void reportsReasonWhenLeaderLosesTransactionPermission() throws Exception {
     List<AclBinding> all = AclCommand.documented("deposed", "deposed");
     broker.allow(all);
     try (WatchedMember member = member("deposed")) {

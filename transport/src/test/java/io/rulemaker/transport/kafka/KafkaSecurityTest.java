@@ -18,7 +18,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TLS and passwords on a real broker: what works, and what the operator is told otherwise. */
+/**
+ * Tests TLS and SASL against a real broker: working setups, and the error messages for broken ones.
+ */
 class KafkaSecurityTest {
   private static SecureBroker broker;
   private static Path key;
@@ -44,14 +46,14 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void tlsIsPassedThrough() throws Exception {
+  void connectsWithConfiguredTlsProperties() throws Exception {
     try (WatchedMember member = member("tls", broker.tls(), broker.trusting("broker"))) {
       member.awaitView(0);
     }
   }
 
   @Test
-  void aPlainClientAtATlsPort() throws Exception {
+  void reportsPlaintextClientOnTlsPort() throws Exception {
     assertTrouble(
         "expect TLS at this port; check bootstrap in node.yaml, or set security.protocol of the bus"
             + " to [SSL]; trying again",
@@ -61,7 +63,7 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void aTlsClientAtAPlainPort() throws Exception {
+  void reportsTlsClientOnPlaintextPort() throws Exception {
     assertTrouble(
         "do not speak TLS at this port; check bootstrap in node.yaml, or set security.protocol of"
             + " the bus to [PLAINTEXT]; trying again",
@@ -71,7 +73,7 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void anUntrustedCertificate() throws Exception {
+  void reportsUntrustedBrokerCertificate() throws Exception {
     try (WatchedMember member = member("strange", broker.tls(), broker.trusting("stranger"))) {
       String line = member.awaitTrouble(0);
       String start =
@@ -86,7 +88,7 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void aTruststoreThatCannotBeReadEndsTheService() {
+  void failsToStartWithUnreadableTruststore() {
     Map<String, String> client = new HashMap<>(broker.trusting("broker"));
     client.put("ssl.truststore.location", "/no/such/file");
     String line =
@@ -96,7 +98,7 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void aWrongPasswordIsToldOnceTriedSeldomAndMendedAtTheBrokers() throws Exception {
+  void logsWrongPasswordOnceAndRetriesWithBackoffUntilFixed() throws Exception {
     broker.setPassword("alice", "right");
     broker.allow(AclCommand.documented("alice", "password"));
     Map<String, String> client = new HashMap<>(broker.trusting("broker"));
@@ -112,10 +114,10 @@ class KafkaSecurityTest {
               + " sasl.jaas.config of the bus in node.yaml, and the user at the brokers; trying"
               + " again",
           line);
-      Thread.sleep(3_000); // the test counts what does not happen meanwhile
+      Thread.sleep(3_000); // Leave time to count the retries and log lines.
       long attempts = member.since(0).stream().filter(one -> one.startsWith("REFUSED")).count();
       long told = member.since(0).stream().filter(("LOG " + line)::equals).count();
-      // Attempts come after 0.25 s, 0.5 s, 1 s, 2 s and 4 s; on a busy machine fewer.
+      // Retries follow after 0.25 s, 0.5 s, 1 s, 2 s and 4 s; there are fewer on a busy machine.
       assertTrue(attempts >= 2 && attempts <= 7, attempts + " attempts");
       assertEquals(1, told);
       int mark = member.mark();
@@ -125,7 +127,7 @@ class KafkaSecurityTest {
   }
 
   @Test
-  void whoClosesTheDoorIsNotHammered() throws Exception {
+  void backsOffWhenServerClosesConnections() throws Exception {
     AtomicInteger knocks = new AtomicInteger();
     try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       Thread doorman =
@@ -146,7 +148,7 @@ class KafkaSecurityTest {
       try (WatchedMember member = member("closed", address, Map.of())) {
         String line = member.awaitTrouble(0);
         assertTrue(line.startsWith("brokers [" + address + "] do not answer; check "), line);
-        Thread.sleep(2_000); // the test counts what does not happen meanwhile
+        Thread.sleep(2_000); // Leave time to count the connection attempts.
       }
       double seconds = (System.nanoTime() - begunNs) / 1e9;
       // The client waits 50 ms, 100 ms … 500 ms between two attempts.

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The settings of topics on a real broker, and what the operator is told of failures. */
+/**
+ * Tests topic creation and validation against a real broker, including the error messages for
+ * operators.
+ */
 class KafkaTopicsTest {
   private static final int PATIENCE_MS = 30_000;
 
@@ -56,7 +59,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void theFirstMemberMakesThemAndTheNextOneFindsThem() throws Exception {
+  void createsTopicsOnceAndReusesThem() throws Exception {
     KafkaSettings settings = settings("first", 1);
     int partitions = new KafkaTopics(settings, PATIENCE_MS).ensure();
     assertEquals(16, partitions);
@@ -67,7 +70,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void anExecutorFindsThemWithTheClientThatItHasAndMakesNone() throws Exception {
+  void executorFindsTopicsWithExistingClientAndCreatesNone() throws Exception {
     KafkaSettings settings = settings("found", 1);
     try (Consumer<byte[], byte[]> client = KafkaChannel.consumer(settings);
         Admin admin = admin()) {
@@ -85,8 +88,8 @@ class KafkaTopicsTest {
     "orders, min.insync.replicas, 2, 1",
     "executors, max.message.bytes, 1000000, 67108864",
   })
-  void whatIsWrongWithATopicIsToldWithTheRemedy(
-      String topic, String name, String wrong, String right) throws Exception {
+  void reportsWrongTopicSettingWithRemedy(String topic, String name, String wrong, String right)
+      throws Exception {
     String cluster = "wrong-" + topic;
     KafkaSettings settings = settings(cluster, 1);
     new KafkaTopics(settings, PATIENCE_MS).ensure();
@@ -125,7 +128,7 @@ class KafkaTopicsTest {
     }
   }
 
-  /** Waits for a setting, which the brokers take over from the controller with a delay. */
+  /** Waits until a setting has propagated from the Kafka controller to the brokers. */
   private static void awaitSetting(Admin admin, String topic, String name, String value)
       throws Exception {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
@@ -140,7 +143,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void aMemberGoesOnByItselfWhenTheTopicIsMended(@TempDir Path dir) throws Exception {
+  void recoversAutomaticallyOnceTopicIsFixed(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
     new KafkaTopics(settings("mended", 1), PATIENCE_MS).ensure();
@@ -155,7 +158,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void fewerCopiesThanAskedForAreAWarning(@TempDir Path dir) throws Exception {
+  void warnsIfReplicationFactorIsLowerThanConfigured(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
     new KafkaTopics(settings("copies", 1), PATIENCE_MS).ensure();
@@ -173,7 +176,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void brokersThatCannotKeepAccountOfTransactionsAreToldOf(@TempDir Path dir) throws Exception {
+  void reportsMissingTransactionCoordinator(@TempDir Path dir) throws Exception {
     BrokerSettings asInstalled =
         BrokerSettings.alone().with(Map.of("transaction.state.log.replication.factor", "3"));
     String jars = System.getProperty("java.class.path");
@@ -195,7 +198,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void aPresenceTopicInPartsIsRefused() throws Exception {
+  void rejectsPresenceTopicWithMultiplePartitions() throws Exception {
     KafkaSettings settings = settings("third", 1);
     try (Admin admin = admin()) {
       admin.createTopics(List.of(new NewTopic(settings.presenceTopic(), 3, (short) 1))).all().get();
@@ -207,14 +210,14 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void tooFewBrokersForTheCopiesAreToldOf() {
+  void reportsTooFewBrokersForReplicationFactor() {
     String text = refusal(settings("fourth", 3));
     assertTrue(text.contains("cannot keep [3] copies of a topic"), text);
     assertTrue(text.endsWith("start more brokers, or lower replication in node.yaml"), text);
   }
 
   @Test
-  void brokersThatDoNotAnswerAreNamed() {
+  void reportsAddressOfUnreachableBrokers() {
     KafkaSettings nowhere =
         new KafkaSettings("a", "x", "127.0.0.1:1", Map.of(), 1, Path.of("key"), 3_000, false);
     assertEquals(
@@ -225,7 +228,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void anUnknownHostAndAWrongValueAreToldInOneLine() {
+  void reportsUnknownHostAndInvalidPropertyInOneLine() {
     KafkaSettings unknown =
         new KafkaSettings(
             "a", "x", "no-such-host.invalid:9092", Map.of(), 1, Path.of("k"), 3_000, false);

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.MockConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** When an executor reads the presence topic. */
+/** Tests when an executor pauses and resumes reading the presence topic. */
 class PresencePollingTest {
   private static final TopicPartition PRESENCE = new TopicPartition("presence", 0);
   private static final TopicPartition ORDERS = new TopicPartition("orders", 3);
@@ -38,7 +38,7 @@ class PresencePollingTest {
   }
 
   @Test
-  void looksUntilSomethingIsSeenThenNowAndThen() {
+  void pausesAfterHeartbeatAndResumesAfterInterval() {
     read(0);
     assertEquals(Set.of(), consumer.paused(), "no member was seen yet");
     write(PRESENCE);
@@ -56,7 +56,7 @@ class PresencePollingTest {
   }
 
   @Test
-  void ordersAreReadAsTheyCome() {
+  void doesNotPauseAfterLeaderMessage() {
     write(ORDERS);
     read(0);
     assertEquals(Set.of(), consumer.paused());

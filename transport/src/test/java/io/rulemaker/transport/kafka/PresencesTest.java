@@ -18,15 +18,15 @@ class PresencesTest {
   }
 
   @Test
-  void whoJoinedFirstIsMostSenior() {
-    presences.heard(beats("b", 12), 40, 0); // joined before this member read
+  void listsMembersInJoinOrder() {
+    presences.heard(beats("b", 12), 40, 0); // b joined before this member started reading.
     presences.heard(joins("a"), 41, 100);
     presences.heard(beats("c", 7), 42, 200);
     assertEquals(List.of("c", "b", "a"), presences.members());
   }
 
   @Test
-  void whoWasSilentByTheBrokersClockIsGone() {
+  void dropsMemberSilentForTimeoutByBrokerClock() {
     presences.heard(joins("a"), 1, 10);
     presences.heard(joins("b"), 2, 500);
     presences.heard(beats("b", 2), 3, 1_000);
@@ -36,7 +36,7 @@ class PresencesTest {
   }
 
   @Test
-  void aLongerTimeoutAppliesOnlyToNodesThatAreStillPresent() {
+  void appliesLongerTimeoutOnlyToNodesStillPresent() {
     presences.heard(joins("a"), 1, 10);
     presences.heard(joins("b"), 2, 500);
     presences.heard(joins("c"), 3, 1_000);
@@ -49,25 +49,26 @@ class PresencesTest {
   }
 
   @Test
-  void whileNobodyCouldWriteNobodyWasSilent() {
+  void doesNotCountBrokerOutageAsSilence() {
     presences.heard(joins("a"), 1, 10);
     presences.heard(joins("b"), 2, 400);
-    presences.heard(beats("b", 2), 3, 60_000); // brokers were away for a minute
+    presences.heard(beats("b", 2), 3, 60_000); // The brokers were down for a minute.
     assertEquals(List.of("a", "b"), presences.members());
-    // One member finds the brokers sooner than the other.
+    // One member reconnects to the brokers sooner than the other.
     presences.heard(beats("b", 2), 4, 60_400);
     presences.heard(beats("b", 2), 5, 60_800);
     assertEquals(List.of("a", "b"), presences.members());
     presences.heard(beats("b", 2), 6, 61_200);
     presences.heard(beats("b", 2), 7, 61_300);
     assertEquals(List.of("a", "b"), presences.members());
-    // Silent for 390 ms before, and for 700 ms from a second after the return on.
+    // Counted silence of a: 390 ms before the outage, plus 700 ms after the grace period that
+    // follows it.
     presences.heard(beats("b", 2), 8, 61_500);
     assertEquals(List.of("b"), presences.members());
   }
 
   @Test
-  void whoComesBackLaterThanTheOthersWasNeverGone() {
+  void keepsMemberThatReconnectsLaterThanOthers() {
     presences.heard(joins("a"), 1, 10);
     presences.heard(joins("b"), 2, 10);
     presences.heard(beats("b", 2), 3, 60_000);
@@ -79,7 +80,7 @@ class PresencesTest {
   }
 
   @Test
-  void whoJoinsAnewIsMostJuniorWhateverIsStillOnTheWay() {
+  void ranksRejoinedMemberLastDespiteInFlightHeartbeat() {
     presences.heard(joins("a"), 1, 0);
     presences.heard(joins("b"), 2, 0);
     presences.heard(joins("a"), 3, 10);
@@ -88,7 +89,7 @@ class PresencesTest {
   }
 
   @Test
-  void whoWasHeldLostHasToJoinAnew() {
+  void requiresRejoinAfterMemberIsConsideredFailed() {
     presences.heard(joins("a"), 1, 10);
     presences.heard(joins("b"), 2, 500);
     presences.heard(beats("b", 2), 3, 800);
@@ -99,7 +100,7 @@ class PresencesTest {
   }
 
   @Test
-  void whoLeavesIsGoneButNotItsNextStart() {
+  void removesMemberOnlyOnLeaveOfCurrentInstance() {
     presences.heard(joins("a"), 1, 0);
     presences.heard(new Presence("a", "a0", 0, true, false, 0), 2, 0);
     assertEquals(List.of("a"), presences.members());

@@ -19,7 +19,10 @@ import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
 
-/** A program without the key cannot give orders by writing to the topics or copying records. */
+/**
+ * Verifies that an attacker without the key cannot inject messages by writing to the topics or
+ * replaying records.
+ */
 class SealedRecordsTest {
   private static final byte[] ORDER = "an order".getBytes(StandardCharsets.UTF_8);
 
@@ -34,7 +37,10 @@ class SealedRecordsTest {
     return new SealedRecords(settings, instance, new Seal(by -> secret, "demo"));
   }
 
-  /** An executor knows the secret of all nodes and its own, but not that of the members. */
+  /**
+   * Returns the records of an executor, which has its own secret and the one shared by all nodes,
+   * but not the members' secret.
+   */
   private static SealedRecords executor(String node, String claimed) {
     KafkaSettings settings =
         new KafkaSettings(claimed, "demo", "k:1", Map.of(), 1, Path.of("x.key"), 3_000, true);
@@ -53,7 +59,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void anExecutorSpeaksForItselfOnly() {
+  void executorCannotImpersonateOtherNodes() {
     SealedRecords reader = member("a");
     reader.setExecutors(Set.of("x"));
     SealedRecords x = executor("x", "x");
@@ -92,7 +98,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void aLetterArrivesOnceAndOnlyWhereItBelongs() {
+  void deliversMessageOnceAndOnlyToAddressedInstance() {
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ORDER);
     assertFalse(new String(message.value(), StandardCharsets.ISO_8859_1).contains("order"));
     Arrival.Bytes arrival = (Arrival.Bytes) b.message(read(message)).orElseThrow();
@@ -104,7 +110,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void anOlderLetterIsNotTakenAfterANewerOne() {
+  void rejectsOlderMessageAfterNewerOne() {
     ProducerRecord<byte[], byte[]> first = a.message("b", "b1", ORDER);
     ProducerRecord<byte[], byte[]> second = a.message("b", "b1", ORDER);
     assertTrue(b.message(read(second)).isPresent());
@@ -112,7 +118,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void withoutTheKeyNothingIsTaken() {
+  void rejectsRecordsSealedWithDifferentKey() {
     SealedRecords stranger = records("a", "a1", 2);
     assertTrue(b.message(read(stranger.message("b", "b1", ORDER))).isEmpty());
     assertTrue(
@@ -121,7 +127,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void whatWasChangedOnTheOutsideOrInsideIsNotTaken() {
+  void rejectsRecordWithTamperedHeaderOrBody() {
     for (String header : new String[] {"from", "from-instance", "number", "to-instance", "to"}) {
       ProducerRecord<byte[], byte[]> message = a.message("c", "c1", ORDER);
       message.headers().remove("to").add("to", new byte[] {'b'});
@@ -135,7 +141,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void aPresenceIsNoLetterAndSpeaksForItsSenderOnly() {
+  void rejectsPresenceForOtherNodeOrOfWrongRecordType() {
     ProducerRecord<byte[], byte[]> presence =
         a.presence(new Presence("a", "a1", 3, false, false, 20));
     assertEquals(3, b.presence(read(presence)).orElseThrow().rank());
@@ -144,9 +150,12 @@ class SealedRecordsTest {
     assertTrue(b.presence(read(a.message("b", "b1", ORDER))).isEmpty());
   }
 
-  /** A program without the key copies a record of a dead member for a member that started since. */
+  /**
+   * An attacker without the key replays a failed member's record to a member that has started
+   * since.
+   */
   @Test
-  void aCopyOfAnOlderPresenceBringsNobodyBack() {
+  void rejectsReplayedPresenceFromBeforeReadingBegan() {
     ProducerRecord<byte[], byte[]> joined =
         a.presence(new Presence("a", "a1", -1, false, false, 7));
     ProducerRecord<byte[], byte[]> beat = a.presence(new Presence("a", "a1", 8, false, false, 9));
@@ -158,7 +167,7 @@ class SealedRecordsTest {
   }
 
   @Test
-  void aNewerFormatAndGarbageDoNoHarm() {
+  void ignoresUnsupportedFormatAndGarbage() {
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ORDER);
     message.headers().remove("format").add("format", new byte[] {'1'});
     assertTrue(b.message(read(message)).isEmpty());

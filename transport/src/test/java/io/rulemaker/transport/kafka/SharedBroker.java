@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The broker for all tests of this run, since it starts slowly. Each test has its own cluster. */
+/**
+ * The broker shared by all tests of this run, because startup is slow. Each test uses its own
+ * cluster name.
+ */
 public final class SharedBroker {
   private static LocalBroker broker;
 

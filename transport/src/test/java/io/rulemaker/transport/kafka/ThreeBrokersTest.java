@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two members on three brokers that replicate topics. Without one broker all goes on. Without two
- * all members wait, and continue when the brokers return.
+ * Tests two members on three brokers with replicated topics. The members keep working if one broker
+ * fails. If two fail, the members wait, and resume when a majority of the brokers is back.
  */
 @Tag("long")
 class ThreeBrokersTest {
@@ -43,7 +43,7 @@ class ThreeBrokersTest {
             name, "three", addresses(), Map.of(), 3, key, KafkaSettings.LOSS_DETECTION_MS, false));
   }
 
-  /** Starts a member after another one, so that it is the junior. */
+  /** Starts a member after {@code senior} has joined, so that it ranks second. */
   private WatchedMember afterwards(WatchedMember senior, String name, Path key) throws Exception {
     senior.await(0, line -> line.startsWith("VIEW"), "itself");
     return member(name, key);
@@ -58,7 +58,7 @@ class ThreeBrokersTest {
     return brokers.stream().map(LocalBroker::address).collect(Collectors.joining(","));
   }
 
-  /** Returns the broker that leads the only partition of a topic: its loss is the worst case. */
+  /** Returns the broker that leads a topic's only partition, whose failure is the worst case. */
   private LocalBroker leaderOf(String topic) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", addresses()))) {
       int id =
@@ -76,7 +76,7 @@ class ThreeBrokersTest {
   }
 
   @Test
-  void oneMayBeLostAndWithoutTwoAllWait() throws Exception {
+  void toleratesOneBrokerFailureAndWaitsOutTwo() throws Exception {
     start();
     Path key = folder.resolve("key");
     ClusterKey.generate(key);
@@ -104,7 +104,9 @@ class ThreeBrokersTest {
       a.await(markA, "CUT OFF [a]"::equals, "that it is cut off");
       b.await(markB, "CUT OFF [b]"::equals, "that it is cut off");
       a.await(markA, line -> line.endsWith("Waiting for the brokers"), "what it waits for");
-      a.channel().confirm(() -> a.hear("DID late")); // outdated when the brokers return
+      a.channel()
+          .confirm(
+              () -> a.hear("DID late")); // This action will have expired when the brokers return.
 
       markA = a.mark();
       markB = b.mark();
@@ -113,7 +115,8 @@ class ThreeBrokersTest {
       a.await(markA, "VIEW [a, b]"::equals, "both, as senior as before");
       b.await(markB, "VIEW [a, b]"::equals, "both, as senior as before");
       assertNobodyHeldLost(a.since(markA));
-      a.channel().lead(false); // the member lost the lead, because its orders were not confirmed
+      a.channel()
+          .lead(false); // The member lost its leadership because its writes were not confirmed.
       message(a, b, markB, "two of three again");
       act(a, "third");
       assertEquals(
@@ -122,7 +125,10 @@ class ThreeBrokersTest {
     }
   }
 
-  /** Waits until members see each other: they may be cut off until another broker takes over. */
+  /**
+   * Waits until the members see each other again; they may be isolated until another broker takes
+   * over.
+   */
   private static void awaitTogether(WatchedMember member) throws InterruptedException {
     for (int i = 0; i < 600 && !isTogether(member); i++) {
       Thread.sleep(100);
@@ -144,7 +150,9 @@ class ThreeBrokersTest {
     assertTrue(lines.stream().noneMatch(line -> line.contains("hold it lost")), lines::toString);
   }
 
-  /** Sends a message until it arrives, as members do: a lost broker may lose messages. */
+  /**
+   * Resends a message until it arrives, as members do, because a broker failure can lose messages.
+   */
   private static void message(WatchedMember from, WatchedMember to, int mark, String text)
       throws Exception {
     for (int i = 0; i < 100 && !to.since(mark).contains("GOT " + text); i++) {
@@ -154,7 +162,7 @@ class ThreeBrokersTest {
     to.await(mark, ("GOT " + text)::equals, text);
   }
 
-  /** Leads for a moment, and runs an action that requires a confirmed leader. */
+  /** Briefly takes the leadership and runs an action that requires confirmed leadership. */
   private static void act(WatchedMember member, String what) throws Exception {
     for (int i = 0; i < 100; i++) {
       int mark = member.mark();

@@ -15,15 +15,17 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
-/** A member in this process that records its log lines and what it reports to its service. */
+/**
+ * An in-process member that records its log lines and the events that it reports to its service.
+ */
 final class WatchedMember implements AutoCloseable {
-  /** Short, because the tests wait for it most of the time. */
+  /** Short, because the tests spend most of their time waiting for it. */
   static final int LOSS_DETECTION_MS = 1_000;
 
   private static final long PATIENCE_MS = 60_000;
   private static final String PACKAGE = "io.rulemaker.transport.kafka";
 
-  /** The class of the Kafka client that logs each refused attempt. */
+  /** The Kafka client class that logs each rejected connection attempt. */
   private static final String REFUSED_CLIENT = "org.apache.kafka.clients.NetworkClient";
 
   private final Logger logger = (Logger) LoggerFactory.getLogger(PACKAGE);
@@ -46,7 +48,7 @@ final class WatchedMember implements AutoCloseable {
     this(new KafkaSettings(node, cluster, brokers, client, copies, key, LOSS_DETECTION_MS, false));
   }
 
-  /** A member, or an executor. */
+  /** Starts a member or an executor with the given settings. */
   WatchedMember(KafkaSettings settings) throws LinkException {
     logger.setLevel(Level.INFO);
     ear.start();
@@ -98,7 +100,7 @@ final class WatchedMember implements AutoCloseable {
     }
   }
 
-  /** The first line after a mark that fits. */
+  /** Waits for the first matching line after a mark and returns it. */
   String await(int mark, Predicate<String> fits, String what) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE_MS * 1_000_000;
     synchronized (said) {
@@ -120,7 +122,7 @@ final class WatchedMember implements AutoCloseable {
     await(mark, line -> line.startsWith("VIEW"), "a view");
   }
 
-  /** Waits for the line that says what is wrong. */
+  /** Waits for the log line that reports a broker problem and returns it. */
   String awaitTrouble(int mark) throws InterruptedException {
     String line = await(mark, text -> text.startsWith("LOG brokers"), "what is wrong");
     return line.substring("LOG ".length());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A witness and members of two clusters, over real connections. */
+/** Tests a witness with members of two clusters over real connections. */
 @Timeout(60)
 class WitnessServerTest {
   private static final long LEASE_MS = 60_000;
@@ -65,7 +65,7 @@ class WitnessServerTest {
     server.close();
   }
 
-  /** A member with the key of its cluster. */
+  /** A member that requests votes with its cluster's key. */
   private final class Asker implements AutoCloseable {
     private final BlockingQueue<VoteAnswer> answers = new LinkedBlockingQueue<>();
     private final String node;
@@ -79,7 +79,8 @@ class WitnessServerTest {
     VoteAnswer ask(long epoch) throws InterruptedException {
       DocumentOrder order = new DocumentOrder(0, 0, 1, 0);
       VoteAnswer answer = null;
-      while (answer == null) { // a question that cannot be sent at once is dropped
+      while (answer
+          == null) { // Retry, because a request that cannot be sent immediately is dropped.
         link.ask(address, new AskVote(node, epoch, LEASE_MS, order, null, epoch));
         answer = answers.poll(700, TimeUnit.MILLISECONDS);
       }
@@ -99,7 +100,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void eachClusterHasAVoteOfItsOwnThatOutlivesARestart() throws Exception {
+  void keepsSeparateVotePerClusterAcrossRestart() throws Exception {
     try (Asker a = new Asker("one", "a");
         Asker b = new Asker("one", "b");
         Asker other = new Asker("two", "b")) {
@@ -121,7 +122,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void whatIsNotOnDiskIsNotGiven() throws Exception {
+  void doesNotGrantVoteThatCannotBePersisted() throws Exception {
     try (Asker a = new Asker("one", "a")) {
       assertNull(a.ask(64).refusal());
       Path files = folder.resolve("b");
@@ -133,7 +134,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void anotherCertificateIsNotTrusted() throws Exception {
+  void rejectsWitnessWithDifferentCertificate() throws Exception {
     int port = server.port();
     server.close();
     String before = address;
@@ -148,7 +149,7 @@ class WitnessServerTest {
   }
 
   @Test
-  void addressesAreRead() {
+  void parsesValidAndRejectsInvalidAddresses() {
     assertEquals("w1:7820", WitnessAddress.parse("w1").where());
     assertEquals("[fd00::1]:99", WitnessAddress.parse("[fd00::1]:99").toString());
     for (String wrong : new String[] {"", "a b", "w1:", "w1:70000", "w1/xyz"}) {
