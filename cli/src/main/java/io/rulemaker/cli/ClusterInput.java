@@ -27,25 +27,25 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options by which commands take a cluster and policies, and the reading of both. */
+/** Options that select a command's input cluster and policies, and the code that loads both. */
 final class ClusterInput {
   @Option(
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
       description =
-          "The cluster: a CIB, or what 'crm configure show' prints, plain or compressed (default:"
-              + " standard input).")
+          "Read the cluster from this file: a CIB or the output of 'crm configure show',"
+              + " plain or compressed (default: standard input).")
   private Path file;
 
   @Option(
       names = {"-L", "--live"},
-      description = "The running cluster, as the node service here knows it.")
+      description = "Read the running cluster from the local node service.")
   private boolean live;
 
   @Option(
       names = {"--policy"},
       paramLabel = "FILE|FOLDER",
-      description = "A policy of yours (.drl), or a folder of them; may be given several times.")
+      description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
   private List<Path> policyFiles = new ArrayList<>();
 
   @Mixin private final LiveSession session;
@@ -56,20 +56,20 @@ final class ClusterInput {
   private List<PolicySource> inForce = List.of();
   private RuntimeFacts surroundings = RuntimeFacts.UNKNOWN;
 
-  /** Called by the program's factory. */
+  /** Called by the CLI's command factory. */
   ClusterInput(Console console, LiveSource source) {
     this.session = new LiveSession(console, source);
   }
 
-  /** Reads the cluster and brings it to the newest schema. */
+  /** Reads the cluster's CIB and upgrades it to the latest schema. */
   Element read(Console console) throws CommandFailure {
     return read(console, Status.NODES_UP);
   }
 
   /**
-   * Reads the cluster and brings it to the newest schema.
+   * Reads the cluster's CIB and upgrades it to the latest schema.
    *
-   * @param unsaid what to suppose of a configuration without status
+   * @param unsaid the status to assume if the input has no status section
    */
   Element read(Console console, Status unsaid) throws CommandFailure {
     Element cib;
@@ -112,7 +112,7 @@ final class ClusterInput {
     return ClusterReader.read(in, "standard input", unsaid);
   }
 
-  /** Whether the running cluster was asked for. */
+  /** Returns whether {@code --live} was specified. */
   boolean isLive() {
     return live;
   }
@@ -124,22 +124,28 @@ final class ClusterInput {
     return state.cib();
   }
 
-  /** The command that shows the resources of the cluster that was read. */
+  /** Returns the command that lists the resources of the input cluster. */
   String listing() {
     return live ? "status" : "simulate -x " + (file == null ? "FILE" : file);
   }
 
-  /** What a running cluster that was read knows of itself beside its document. */
+  /** Returns the runtime facts of the live cluster that are not part of its CIB. */
   RuntimeFacts surroundings() {
     return surroundings;
   }
 
-  /** The built-in policies, those of a running cluster that was read, and those named. */
+  /**
+   * Returns the built-in policies, the input cluster's policies and those given on the command
+   * line.
+   */
   PolicySet policies() throws CommandFailure {
     return EffectivePolicies.of(inForce, policyFiles);
   }
 
-  /** The time of the decision, epoch seconds: that recorded in the cluster, or else the clock's. */
+  /**
+   * Returns the scheduling time in seconds since the Unix epoch: the time recorded in the CIB, or
+   * else the current time.
+   */
   long now(Element cib) {
     String recorded = cib.get("execution-date");
     if (recorded != null && recorded.matches("\\d{1,12}")) {

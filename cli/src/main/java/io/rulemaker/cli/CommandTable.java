@@ -13,8 +13,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
 /**
- * All commands. Only the requested one is made: reading the annotations of all of them would take
- * longer than most commands.
+ * The registry of all commands. Only the requested command is instantiated, because reading the
+ * annotations of all of them takes longer than most commands take to run.
  */
 final class CommandTable {
   private static final List<String> OFFLINE =
@@ -34,16 +34,16 @@ final class CommandTable {
           "tool",
           "warm-up");
 
-  /** What they write is about all commands. */
+  /** Commands whose output covers all other commands. */
   private static final List<String> OF_ALL = List.of("completion", "man-pages");
 
   private CommandTable() {}
 
   /**
-   * Adds the command that arguments begin with; all, if they begin with none, or are to complete
-   * any.
+   * Registers the command named by the first argument. Registers all commands if that argument
+   * names none, or names one that needs all of them, such as {@code completion}.
    *
-   * @param more commands by name that are not in this table
+   * @param more additional commands that are not in this table, by name
    */
   static void addTo(CommandLine root, String[] args, Map<String, Class<?>> more, IFactory factory) {
     String first = args.length == 0 ? "" : args[0];
@@ -67,7 +67,7 @@ final class CommandTable {
       return special;
     }
     CommandLine command = LiveCommands.assemble(classes(name), factory);
-    command.setStopAtPositional(name.equals("tool")); // what follows is for the tool
+    command.setStopAtPositional(name.equals("tool")); // the remaining arguments belong to the tool
     return command;
   }
 

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A command line as it was typed, made one of this program: without the name of the program that it
- * is for ({@code crm}, {@code pcs} …), and without the options that those take before the command.
+ * A typed command line translated to Rulemaker's syntax. The name of the original program ({@code
+ * crm}, {@code pcs} …) and the options that it accepts before the command are removed.
  *
- * @param words of this program
- * @param file the CIB that they are for in place of the running cluster; null if none was named
- * @param script a file of commands to carry out one after the other; null if none was named
- * @param crm whether it was typed for {@code crm}, which without a command reads commands
+ * @param words the Rulemaker arguments
+ * @param file the CIB file to operate on instead of the running cluster; null if not specified
+ * @param script a file of commands to execute in sequence; null if not specified
+ * @param crm whether the line was written for {@code crm}, which reads commands from its input when
+ *     given none
  */
 record CommandWords(List<String> words, Path file, Path script, boolean crm) {
   private static final Set<String> SHELLS = Set.of("crm", "pcs");
@@ -25,8 +26,8 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
       Set.of("-d", "--debug", "-R", "--regression-tests", "-F", "--display=plain");
 
   /**
-   * Options of crm_mon as {@link ToolOptions} takes them. Options for a part show all; those for
-   * what is always shown, or for the layout, are ignored.
+   * The crm_mon options in {@link ToolOptions} syntax. Filter options are ignored, so everything is
+   * shown. Layout options and options for sections that are always shown are also ignored.
    */
   private static final String MONITOR_OPTIONS =
       "1/one-shot A/show-node-attributes f/failcounts X/as-xml !/output-as: i/interval: x/xml-file:"
@@ -38,7 +39,10 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
           + " N/-,disable-ncurses V/-,verbose Q/-,quiet W/-,watch-fencing p/-,pid-file:"
           + " e/-,external-recipient: !/-,output-to: !/-,text-fancy";
 
-  /** Options after a command of pcs that always apply here, or concern the layout. */
+  /**
+   * Options of pcs commands that are ignored because they always apply in Rulemaker or affect only
+   * the layout.
+   */
   private static final Set<String> PCS_IDLE =
       Set.of(
           "--strict",
@@ -55,9 +59,9 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
           "--output-format=text");
 
   /**
-   * Reads a command line.
+   * Parses and translates a command line.
    *
-   * @throws NoSuchCommand if there is no such command here
+   * @throws NoSuchCommand if Rulemaker has no equivalent command
    */
   static CommandWords of(String... args) throws NoSuchCommand {
     List<String> words = new ArrayList<>(List.of(args));
@@ -90,7 +94,7 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
       } else if (shell && IGNORED.contains(option)) {
         words.remove(0);
       } else {
-        break; // an option of this program
+        break; // a Rulemaker option
       }
     }
     words.addAll(behind);
@@ -121,7 +125,7 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
     return new CommandWords(words, file, script, crm);
   }
 
-  /** {@code --wait=30} is {@code --wait --timeout=30} here. */
+  /** Translates {@code --wait=30} to {@code --wait --timeout=30}. */
   private static List<String> withTimeout(List<String> words) {
     List<String> result = new ArrayList<>();
     for (String word : words) {
@@ -135,8 +139,8 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
   }
 
   /**
-   * Returns the options of {@code crm_mon}; without {@code -1} it runs until interrupted, on a
-   * terminal.
+   * Translates {@code crm_mon} options to a {@code status} command. On a terminal, it runs until
+   * interrupted unless {@code -1} is given.
    */
   private static List<String> monitor(List<String> typed) throws NoSuchCommand {
     ToolOptions options;
@@ -189,7 +193,10 @@ record CommandWords(List<String> words, Path file, Path script, boolean crm) {
     return words;
   }
 
-  /** Where commands find the cluster: the file, if one was named. */
+  /**
+   * Returns the cluster source for commands: the CIB file if one was specified, otherwise the
+   * running cluster.
+   */
   LiveSource source(LiveSource running) {
     return file == null ? running : whom -> new FileCluster(file);
   }

@@ -25,15 +25,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares the decisions of a running Pacemaker cluster with those of this program. */
+/** Compares the decisions of a running Pacemaker cluster with Rulemaker's decisions. */
 @Command(
     name = "compare",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Decides what Pacemaker decided, by the inputs that it keeps, and lists each decision that"
-          + " would differ. Nothing is changed.",
-      "A line with - is what only Pacemaker does, one with + what only this program would do."
+      "Compare scheduling decisions with Pacemaker's. Uses the scheduler inputs that"
+          + " Pacemaker saves and lists each decision that differs. Changes nothing.",
+      "Lines with - are actions of Pacemaker only; lines with + are actions of" + " Rulemaker only."
     },
     exitCodeList = {
       "0:no decision differs",
@@ -52,12 +52,12 @@ final class CompareCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "FILE|FOLDER",
-      description = "Inputs (default: /var/lib/pacemaker/pengine).")
+      description = "Scheduler input files or directories (default: /var/lib/pacemaker/pengine).")
   private List<Path> inputs = List.of(Path.of("/var/lib/pacemaker/pengine"));
 
   @Option(
       names = "--follow",
-      description = "Go on with each new decision of this host until interrupted.")
+      description = "Keep comparing each new decision on this host until interrupted.")
   private boolean follow;
 
   CompareCommand(Console console) {
@@ -89,7 +89,7 @@ final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  /** Inputs that were written since this was asked last, the oldest first. */
+  /** Returns the input files written since the last call, oldest first. */
   private List<Path> fresh() throws CommandFailure {
     List<Path> files = new ArrayList<>();
     for (Path input : inputs) {
@@ -132,7 +132,10 @@ final class CompareCommand implements Callable<Integer> {
             .toList();
   }
 
-  /** The lines below "Transition Summary"; null if it does not take the input. */
+  /**
+   * Returns the lines that {@code crm_simulate} prints below "Transition Summary", or null if it
+   * rejects the input.
+   */
   private static List<String> theirs(Path file) throws CommandFailure {
     try {
       Process process =

@@ -8,13 +8,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Writes the script by which shells complete commands. */
+/** Prints the shell completion script. */
 @Command(
     name = "completion",
     mixinStandardHelpOptions = true,
     description = {
-      "Writes the script by which bash and zsh complete commands and options.",
-      "For this shell: source <(rulemaker completion)"
+      "Print the completion script for bash and zsh.",
+      "To enable it in the current shell: source <(rulemaker completion)"
     })
 final class CompletionCommand implements Callable<Integer> {
   private final Console console;

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The commands of {@code crm}, level by level, which their users shorten: {@code crm cfg sh},
- * {@code crm rsc st}. A beginning that only one has is enough, or else letters in their order that
- * only one has.
+ * The {@code crm} command names by level, used to expand abbreviations such as {@code crm cfg sh}
+ * and {@code crm rsc st}. An abbreviation matches if it is a unique prefix or, failing that, a
+ * unique subsequence of a name.
  */
 final class CrmNames {
-  /** What is typed in full at every level. */
+  /** Session commands, which are available at every level and are never expanded. */
   private static final Set<String> SESSION =
       Set.of("up", "back", "end", "cd", "ls", "help", "quit", "exit", "bye");
 
@@ -54,9 +54,9 @@ final class CrmNames {
   }
 
   /**
-   * Says a command in full.
+   * Expands the abbreviations in a command.
    *
-   * @param level the level it was typed at; empty for the uppermost
+   * @param level the level at which it was typed; empty for the top level
    */
   static List<String> complete(String level, List<String> typed) {
     List<String> words = new ArrayList<>(typed);
@@ -71,7 +71,10 @@ final class CrmNames {
     return words;
   }
 
-  /** Whether a command is for the uppermost level, such as {@code resource} within {@code node}. */
+  /**
+   * Returns whether a command belongs to the top level rather than the current one, such as {@code
+   * resource} typed within {@code node}.
+   */
   static boolean leaves(String level, String word) {
     return LEVELS.get("").contains(word) && !LEVELS.getOrDefault(level, List.of()).contains(word);
   }

@@ -21,8 +21,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Commands one after the other, with the levels of {@code crm}: {@code configure} leads into a
- * level, {@code up} out of it. What is configured there is sent as one change by {@code commit}.
+ * A command shell with the levels of {@code crm}: {@code configure} enters a level and {@code up}
+ * leaves it. Edits made at the {@code configure} level are submitted as a single change by {@code
+ * commit}.
  */
 final class CrmShell {
   private static final Set<String> LEVELS =
@@ -51,16 +52,18 @@ final class CrmShell {
   private String level = "";
   private Draft draft;
 
-  /** A named copy of the configuration for trials; null if there is none. */
+  /** The shadow CIB, a named copy of the configuration for experiments; null if there is none. */
   private Draft shadow;
 
   private String shadowName = "live";
 
-  /** Where commands find the cluster: the running one, or the copy. */
+  /** The cluster that commands operate on: the running cluster or the shadow CIB. */
   private LiveSource live;
 
   /**
-   * @param prompts whether a person types
+   * Creates a shell.
+   *
+   * @param prompts whether the session is interactive
    */
   CrmShell(Console console, LiveSource live, boolean prompts) {
     this.console = console;
@@ -69,7 +72,10 @@ final class CrmShell {
     this.prompts = prompts;
   }
 
-  /** Whether commands are to be read: crm was typed without one, or with the name of a level. */
+  /**
+   * Returns whether the command line starts a shell: it names a script, or has no command other
+   * than a level name.
+   */
   static boolean isFor(CommandWords typed) {
     List<String> words = typed.words();
     return typed.script() != null
@@ -77,12 +83,12 @@ final class CrmShell {
         || typed.crm() && (words.isEmpty() || isLevel(words));
   }
 
-  /** Whether words lead into a level, and say nothing more. */
+  /** Returns whether the words consist of just a level name. */
   static boolean isLevel(List<String> words) {
     return words.size() == 1 && LEVELS.contains(words.get(0));
   }
 
-  /** Reads commands from a file or from standard input, and carries them out. */
+  /** Reads commands from a file or standard input and executes them. */
   static int run(CommandWords typed, Console console, LiveSource live) {
     boolean person = typed.script() == null && System.console() != null;
     String level = typed.words().isEmpty() ? "" : typed.words().get(0);
@@ -99,11 +105,11 @@ final class CrmShell {
   }
 
   /**
-   * Carries out commands until there are no more.
+   * Executes commands until the end of the input.
    *
-   * @param begin the level to begin at; empty for the uppermost
-   * @return the exit code of the first command that failed: a script ends there, a terminal session
-   *     goes on
+   * @param begin the initial level; empty for the top level
+   * @return the exit code of the first failed command, at which a script stops; an interactive
+   *     session continues after failures
    */
   int run(String begin, BufferedReader input) {
     int worst = enter(begin);
@@ -132,7 +138,8 @@ final class CrmShell {
       console.error(Program.name() + ": the commands cannot be read: " + e.getMessage());
       return ExitCodes.BAD_INPUT;
     }
-    // At the end of a script changes are committed; on a terminal the user is warned.
+    // At the end of a script, pending changes are committed; an interactive user gets a warning
+    // instead.
     if (draft != null && draft.changed()) {
       if (!prompts && worst == ExitCodes.OK) {
         return carryOut(List.of("commit"));
@@ -149,7 +156,10 @@ final class CrmShell {
     }
   }
 
-  /** The words of a line; quotes hold words together, {@code #} begins a comment. */
+  /**
+   * Splits a line into words. Quotes group words, and a line that starts with {@code #} is a
+   * comment.
+   */
   static List<String> words(String line) {
     List<String> words = new ArrayList<>();
     if (line.strip().startsWith("#")) {
@@ -245,7 +255,10 @@ final class CrmShell {
     return run(all, changes == null ? live : whom -> changes);
   }
 
-  /** {@code cib new|use|commit|reset|diff|delete [NAME]}; leaving a copy deletes it. */
+  /**
+   * Handles {@code cib new|use|commit|reset|diff|delete [NAME]}. Switching away from a shadow CIB
+   * deletes it.
+   */
   private int copy(String what, String name) {
     if (what.equals("new")) {
       shadowName = name.equals("live") ? "copy" : name;

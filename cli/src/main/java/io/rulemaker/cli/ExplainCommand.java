@@ -23,15 +23,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Says why a resource runs where it does, or why an action is taken. */
+/** Explains the placement of a resource or the reason for an action. */
 @Command(
     name = "explain",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Says why a resource runs, or would run, where it does: each score with its source, each"
-          + " veto, and the comparison that decided. With a node: what would have to change for it"
-          + " to run there. With an action such as web_stop_0: why it is taken."
+      "Explain the placement of a resource or the reason for an action. For a"
+          + " resource, shows each score with its source, each ban, and the deciding"
+          + " comparison. With a node, shows what would have to change for the resource to"
+          + " run there. For an action such as web_stop_0, shows why it is scheduled."
     },
     exitCodeList = {
       "0:done",
@@ -45,14 +46,17 @@ final class ExplainCommand implements Callable<Integer> {
 
   @Mixin private ClusterInput input;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE|ACTION", description = "What to explain.")
+  @Parameters(
+      index = "0",
+      paramLabel = "RESOURCE|ACTION",
+      description = "Resource or action to explain.")
   private String subject;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "NODE",
-      description = "Say what keeps the resource away from this node.")
+      description = "Explain what prevents the resource from running on this node.")
   private String nodeName;
 
   @Option(names = "--json", description = "Print JSON.")

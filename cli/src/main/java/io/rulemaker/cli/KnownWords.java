@@ -14,19 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Commands as people know them from {@code crm}, {@code pcs} and the programs of Pacemaker and
- * Corosync, in the words of this program: a table, {@code known-words.txt}, and nothing else.
+ * Translates commands of {@code crm}, {@code pcs} and the Pacemaker and Corosync tools to Rulemaker
+ * commands. The translation is driven entirely by the table {@code known-words.txt}.
  */
 final class KnownWords {
   private static final String TABLE = "known-words.txt";
 
-  /** Options that every command has that changes something; some have a value. */
+  /** Options common to all commands that make changes; some take a value. */
   private static final Pattern COMMON =
       Pattern.compile("--(?:dry-run|wait|force|(undo-after|timeout)(?:=.*)?)");
 
   private KnownWords() {}
 
-  /** There is no such command here; the message says what to do. */
+  /** Thrown when a command has no Rulemaker equivalent; the message suggests an alternative. */
   static final class NoSuchCommand extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -35,7 +35,7 @@ final class KnownWords {
     }
   }
 
-  /** A line of the table, ready to be compared. */
+  /** A table line, compiled for matching. */
   private record Entry(List<Pattern> words, boolean rest, List<String> here) {
 
     static Entry of(String[] known, String[] here) {
@@ -53,7 +53,7 @@ final class KnownWords {
         regex.append(regex.isEmpty() ? "" : "|");
         String[] texts = alternative.split("\\?", -1);
         for (int i = 0; i < texts.length; i++) {
-          // What stands alone is no option.
+          // A wildcard at the start of a word does not match an option.
           regex.append(i == 0 ? "" : texts[0].isEmpty() ? "(?!-.)(.+)" : "(.+)");
           regex.append(texts[i].isEmpty() ? "" : Pattern.quote(texts[i]));
         }
@@ -61,7 +61,7 @@ final class KnownWords {
       return Pattern.compile(regex.toString(), Pattern.DOTALL);
     }
 
-    /** The line in the words of this program; null if this entry is for another one. */
+    /** Returns the translated command, or null if this entry does not match. */
     List<String> translate(List<String> typed) {
       boolean options = words.size() > 1 && isOption(words.get(1));
       List<String> left = new ArrayList<>(options ? split(typed) : typed);
@@ -92,8 +92,8 @@ final class KnownWords {
     }
 
     /**
-     * Takes out the options that must never get lost, such as {@code --dry-run}, unless this entry
-     * is about them. A command that does not have them refuses them.
+     * Removes and returns the options that must never be dropped, such as {@code --dry-run}, unless
+     * this entry matches them itself. A command that does not support them rejects them.
      */
     private List<String> takeCommon(List<String> left) {
       boolean program = left.get(0).matches(".*[_-].*");
@@ -118,7 +118,7 @@ final class KnownWords {
       return word.pattern().startsWith("\\Q-");
     }
 
-    /** {@code --node=n1} is {@code --node n1}. */
+    /** Splits {@code --node=n1} into {@code --node n1}. */
     private static List<String> split(List<String> typed) {
       return typed.stream()
           .flatMap(
@@ -152,12 +152,12 @@ final class KnownWords {
   }
 
   /**
-   * Says a command in the words of this program.
+   * Translates a command to Rulemaker's syntax.
    *
-   * @param typed as it was typed, without {@code crm} or {@code pcs}
-   * @param shell which of them it was for; empty if that is not known
-   * @return the same if the table does not know it
-   * @throws NoSuchCommand if there is no such command here
+   * @param typed the command as typed, without {@code crm} or {@code pcs}
+   * @param shell which of the two it was written for; empty if unknown
+   * @return the translated command, or the input if the table has no entry for it
+   * @throws NoSuchCommand if Rulemaker has no equivalent command
    */
   static List<String> translate(List<String> typed, String shell) throws NoSuchCommand {
     List<String> named = new ArrayList<>(List.of(shell));
@@ -166,7 +166,10 @@ final class KnownWords {
     return here.get(0).equals(shell) ? translate(typed) : here;
   }
 
-  /** Says a command in the words of this program; the same if the table does not know it. */
+  /**
+   * Translates a command to Rulemaker's syntax; returns it unchanged if the table has no entry for
+   * it.
+   */
   static List<String> translate(List<String> words) throws NoSuchCommand {
     List<String> typed = words;
     if (typed.isEmpty()) {
@@ -193,7 +196,7 @@ final class KnownWords {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // it is within the program
+      throw new UncheckedIOException(e); // the table is bundled with the program
     }
     return typed;
   }
@@ -211,7 +214,10 @@ final class KnownWords {
     return words;
   }
 
-  /** Whether a line begins with this word; only few lines have to be looked at closely. */
+  /**
+   * Returns whether a table line applies to the given first word; this prefilter avoids compiling
+   * most lines.
+   */
   private static boolean isFor(String line, String first) {
     int end = line.indexOf(' ');
     return end > 0

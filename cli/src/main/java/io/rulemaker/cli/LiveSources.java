@@ -14,17 +14,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where commands find the running cluster. */
+/** Locates the running cluster for commands. */
 final class LiveSources {
-  /** Names the socket of the member to ask, for hosts with several. */
+  /** Environment variable that selects a member's socket on hosts that run several members. */
   private static final String SOCKET_VARIABLE = "RULEMAKER_SOCKET";
 
-  /** Names a CIB that commands are for in place of the running cluster, as for Pacemaker's. */
+  /**
+   * Environment variable that selects a CIB file to use instead of the running cluster, as in
+   * Pacemaker's tools.
+   */
   private static final String FILE_VARIABLE = "CIB_file";
 
   private LiveSources() {}
 
-  /** The member that options or else variables name; the node service on this machine if none. */
+  /**
+   * Returns a source that connects to the member specified by options, then by environment
+   * variables, and by default to the local node service.
+   */
   static LiveSource standard() {
     return whom -> {
       if (whom.socket() != null && whom.server() != null) {
@@ -61,7 +67,7 @@ final class LiveSources {
     return option != null ? option : named == null ? absent : Path.of(named);
   }
 
-  /** A member behind a socket. */
+  /** A connection to a member over its local socket. */
   private static final class Member implements Live {
     private final LiveClient client;
 
@@ -92,7 +98,7 @@ final class LiveSources {
       try {
         client.close();
       } catch (IOException e) {
-        // No more answers are needed, and the socket is closed when the process ends.
+        // Safe to ignore: no further responses are needed, and the socket is closed on exit.
         return;
       }
     }

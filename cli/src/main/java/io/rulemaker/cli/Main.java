@@ -11,13 +11,16 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The program: finds the command, and turns errors into one line and an exit code. */
+/**
+ * The entry point. Dispatches the command and converts errors to a one-line message and an exit
+ * code.
+ */
 @Command(
     name = "rulemaker",
-    description = "A high-availability cluster resource manager whose policy is rules.",
+    description = "A high-availability cluster resource manager with rule-based policies.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    footer = {"", "Set RULEMAKER_DEBUG=1 to see where an unexpected error comes from."})
+    footer = {"", "Set RULEMAKER_DEBUG=1 to print the stack trace of an unexpected error."})
 public final class Main {
   private Main() {}
 
@@ -37,9 +40,10 @@ public final class Main {
   }
 
   /**
-   * Runs a command of this program, or an added one.
+   * Runs a built-in or additional command.
    *
-   * @param more classes of added commands by name; a {@link Console} is given to their constructors
+   * @param more the classes of additional commands by name; their constructors receive a {@link
+   *     Console}
    * @return the exit code
    */
   public static int run(String[] args, Console console, Map<String, Class<?>> more) {
@@ -66,7 +70,10 @@ public final class Main {
     return exitCode;
   }
 
-  /** Runs what was typed, perhaps for crm, pcs or another program that people know. */
+  /**
+   * Runs a command line as typed, translating it first if it was written for crm, pcs or another
+   * known tool.
+   */
   private static int typed(
       String[] args, Console console, LiveSource live, Map<String, Class<?>> more) {
     try {
@@ -81,7 +88,10 @@ public final class Main {
     }
   }
 
-  /** Runs a command in the words of this program, which may have more commands than usual. */
+  /**
+   * Executes a command in Rulemaker's own syntax, including the additional commands in {@code
+   * more}.
+   */
   static int execute(
       List<String> words, Console console, LiveSource live, Map<String, Class<?>> more) {
     String[] args = words.toArray(new String[0]);

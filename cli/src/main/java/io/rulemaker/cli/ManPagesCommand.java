@@ -17,12 +17,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a man page for each command, with all that its subcommands say of themselves. */
-@Command(name = "man-pages", hidden = true, description = "Writes the man pages of a package.")
+/** Generates a man page for each command, including the help of its subcommands. */
+@Command(name = "man-pages", hidden = true, description = "Generate the man pages for packaging.")
 final class ManPagesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FOLDER", description = "Where they go.")
+  @Parameters(paramLabel = "FOLDER", description = "Output directory.")
   private Path folder;
 
   @Override
@@ -74,7 +74,7 @@ final class ManPagesCommand implements Callable<Integer> {
     return ".SH " + plain(title) + "\n.nf\n" + plain(command.getUsageMessage(Ansi.OFF)) + ".fi\n";
   }
 
-  /** What a formatter would take for its own commands is text here. */
+  /** Escapes text that roff would otherwise interpret as commands. */
   private static String plain(String text) {
     return text.replace("\\", "\\e").replaceAll("(?m)^([.'])", "\\\\&$1").replace("-", "\\-");
   }

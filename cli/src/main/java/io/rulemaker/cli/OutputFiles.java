@@ -14,9 +14,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Writes the files that a simulation was asked for.
+ * Writes the output files requested for a simulation.
  *
- * @param verbose put action ids into the dot file
+ * @param verbose whether to include action IDs in the dot file
  */
 record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements SimulationListener {
   @Override
@@ -34,7 +34,7 @@ record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements Sim
     }
   }
 
-  /** Writes what is known only at the end. */
+  /** Writes the resulting CIB after the simulation has finished. */
   void finished(Element cib, Path inPlace) {
     write(wanted.savedOutput, cib);
     write(inPlace, cib);

@@ -33,14 +33,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** Checks and tests policies of the user. */
+/** Checks and tests user policies. */
 @Command(
     name = "policy",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description =
-        "Checks, tests and loads policies of yours (.drl files), and shows the built-in rules.")
+    description = "Check, test and load custom policies (.drl), or show built-in rules.")
 final class PolicyCommand {
   private final Console console;
 
@@ -51,8 +50,8 @@ final class PolicyCommand {
   @Command(
       name = "check",
       description = {
-        "Checks policies; says file, line and remedy of what is refused, or looks wrong. Nothing of"
-            + " them is run."
+        "Check policies without running them. Reports the file, line and fix for each"
+            + " error or warning."
       },
       exitCodeList = {
         "0:all can be used",
@@ -60,14 +59,17 @@ final class PolicyCommand {
         "78:something is refused"
       })
   void check(
-      @Parameters(arity = "1..*", paramLabel = "FILE|FOLDER", description = "The policies.")
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "FILE|FOLDER",
+              description = "Policy files or directories to check.")
           List<Path> files,
       @Option(
               names = {"-x", "--xml-file"},
               paramLabel = "CLUSTER",
               description =
-                  "Look up the nodes and resources that the policies name in this cluster: a CIB,"
-                      + " or what 'crm configure show' prints.")
+                  "Check the nodes and resources that the policies refer to against this cluster:"
+                      + " a CIB or the output of 'crm configure show'.")
           Path cluster)
       throws CommandFailure, CibException {
     PolicySet policies = EffectivePolicies.of(List.of(), files);
@@ -80,7 +82,7 @@ final class PolicyCommand {
     console.line(rules + (rules == 1 ? " rule" : " rules") + " can be used");
   }
 
-  /** A cluster as it is configured, with these policies. */
+  /** Reads the configuration of a cluster using the given policies. */
   private Cluster configured(Path file, PolicySet policies) throws CibException {
     Element cib = ClusterReader.read(file, Status.NODES_UP);
     SchemaUpgrade.upgrade(cib, console::error);
@@ -92,14 +94,17 @@ final class PolicyCommand {
   @Command(
       name = "rules",
       description = {
-        "Lists the built-in rules by their files. With names or parts of names, of files or rules:"
-            + " prints these files.",
-        "To change a rule, load a file with the same package and a rule of the same name. To switch"
-            + " it off: rule \"NAME\" enabled false when then end"
+        "List the built-in rules by file. Given full or partial file or rule names,"
+            + " print the matching files.",
+        "To override a rule, load a file with the same package and a rule of the same"
+            + " name. To disable a rule: rule \"NAME\" enabled false when then end"
       },
       exitCodeList = {"0:done", "105:no file and no rule has that name"})
   void rules(
-      @Parameters(arity = "0..*", paramLabel = "NAME", description = "What to print.")
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "Full or partial name of a file or rule to print.")
           List<String> names)
       throws CommandFailure {
     SortedMap<String, String> texts = BuiltInTexts.all();
@@ -140,18 +145,21 @@ final class PolicyCommand {
   @Command(
       name = "trace",
       description = {
-        "Decides a cluster, and shows which rules concluded what, by their files. With a word, such"
-            + " as a resource or a node: only conclusions that name it.",
-        "--time shows instead how long each rule of yours takes."
+        "Show the conclusions that each rule reaches for a cluster, by file. Given a"
+            + " word, such as a resource or node name, show only conclusions that mention it.",
+        "With --time, show the run time of each custom rule instead."
       },
       exitCodeList = {"0:done", "65:the cluster cannot be read", "78:a policy is refused"})
   void trace(
       @Mixin ClusterInput input,
       @Option(
               names = "--time",
-              description = "How long each rule of yours takes, the slowest first.")
+              description = "Show the run time of each custom rule, slowest first.")
           boolean time,
-      @Parameters(arity = "0..1", paramLabel = "WORD", description = "What is to be named.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "WORD",
+              description = "Show only conclusions that mention this word.")
           String word)
       throws CommandFailure {
     Element cib = input.read(console);
@@ -165,8 +173,8 @@ final class PolicyCommand {
   @Command(
       name = "test",
       description = {
-        "Runs the tests of a folder: every *.yaml file against all policies (.drl) of the folder."
-            + " Names the rules that no test covers."
+        "Run the policy tests in a directory. Runs every *.yaml file against all"
+            + " policies (.drl) in the directory and lists the rules that no test covers."
       },
       exitCodeList = {
         "0:all passed",
@@ -175,7 +183,11 @@ final class PolicyCommand {
         "78:a policy is refused",
         "105:the folder has no tests"
       })
-  int test(@Parameters(paramLabel = "FOLDER", description = "The folder.") Path folder)
+  int test(
+      @Parameters(
+              paramLabel = "FOLDER",
+              description = "Directory that contains the policies and tests.")
+          Path folder)
       throws CommandFailure {
     PolicySet policies = EffectivePolicies.of(List.of(), List.of(folder));
     int passed = 0;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Times decisions for the clusters of a folder (SO-39). */
+/** Measures the scheduling time for each cluster file in a directory (SO-39). */
 record Profile(Console console, Path folder, int repetitions) {
   int run() throws CommandFailure, CibException {
     List<Path> clusters = clusters();
@@ -53,7 +53,9 @@ record Profile(Console console, Path folder, int repetitions) {
     }
   }
 
-  /** CPU seconds of all repetitions, reading the file left out. */
+  /**
+   * Returns the total CPU time of all repetitions in seconds, excluding the time to read the file.
+   */
   private double time(Scheduler scheduler, Path file) throws CibException {
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.SCHEDULE, null);
     Element cib = CibReader.read(file);

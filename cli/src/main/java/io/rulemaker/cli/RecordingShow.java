@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 
-/** Repeats the decisions of a recording, and shows the result. */
+/** Replays the decisions of a recording and prints the result. */
 final class RecordingShow implements RecordingReplay.Listener {
   private final Console console;
   private final boolean quiet;
@@ -27,9 +27,11 @@ final class RecordingShow implements RecordingReplay.Listener {
   private boolean ownPoliciesThen;
 
   /**
-   * @param quiet show differences only
-   * @param json takes everything in place of the console; null to write text
-   * @param otherPolicies whether policies are given
+   * Creates a printer for one recording.
+   *
+   * @param quiet whether to show only differences
+   * @param json receives all output instead of the console; null for text output
+   * @param otherPolicies whether policies were given on the command line
    */
   RecordingShow(Console console, boolean quiet, ObjectNode json, boolean otherPolicies) {
     this.console = console;
@@ -38,7 +40,10 @@ final class RecordingShow implements RecordingReplay.Listener {
     this.otherPolicies = otherPolicies;
   }
 
-  /** Shows a recording by given policies; returns whether all was decided as it was. */
+  /**
+   * Replays a recording with the given policies and returns whether all decisions match the
+   * recorded ones.
+   */
   boolean run(Path file, PolicySet policies) throws CommandFailure {
     if (json != null) {
       json.put("file", file.toString());

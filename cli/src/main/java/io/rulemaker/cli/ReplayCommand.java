@@ -29,14 +29,14 @@ import picocli.CommandLine.Parameters;
     name = "replay",
     mixinStandardHelpOptions = true,
     description = {
-      "Lets happen to a cluster what a scenario says, and compares what it does with what is"
-          + " expected. The scheduler and the controller are the real ones; agents, fence devices"
-          + " and time are simulated.",
-      "A file that 'rulemaker record' wrote is decided again: each decision is compared with that"
-          + " of the cluster, in the situation of then. With --policies it shows what would have"
-          + " been decided by other policies.",
-      "Ends with 0 if all is as expected, with 1 if something is not, with 65 if a scenario or a"
-          + " recording cannot be used, with 78 if a policy cannot."
+      "Replay a failure scenario on a simulated cluster. Compares the cluster's"
+          + " behavior with the scenario's expectations. The scheduler and controller are"
+          + " real; agents, fence devices and time are simulated.",
+      "For a recording written by 'rulemaker record', each decision is recomputed"
+          + " from the recorded state and compared with the original. Use --policies to see"
+          + " what other policies would have decided.",
+      "Exit codes: 0 if all expectations are met, 1 if any is not, 65 if a scenario"
+          + " or recording is invalid, 78 if a policy is invalid."
     })
 final class ReplayCommand implements Callable<Integer> {
   private static final long PROGRESS_NS = 2_000_000_000L;
@@ -46,12 +46,12 @@ final class ReplayCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "FILE",
-      description = "A scenario (.yaml), a folder of them, or a recording.")
+      description = "Scenario file (.yaml), directory of scenarios, or recording.")
   private List<Path> paths;
 
   @Option(
       names = {"-q", "--quiet"},
-      description = "Only the outcome of each scenario, and what was not as expected.")
+      description = "Show only the outcome of each scenario and any unmet expectations.")
   private boolean quiet;
 
   @Option(names = "--json", description = "Print JSON: a list of replays, each with its events.")
@@ -61,16 +61,16 @@ final class ReplayCommand implements Callable<Integer> {
       names = "--html",
       paramLabel = "OUT",
       description =
-          "Write what happened as one page for any browser: what ran where at each moment, what was"
-              + " done, and why.")
+          "Write the replay as a single HTML page that shows resource locations over"
+              + " time, the actions taken and their reasons.")
   private Path html;
 
   @Option(
       names = {"--policies", "--policy"},
       paramLabel = "FILE|FOLDER",
       description =
-          "Decide recordings by these policies of yours (.drl), beside the built-in ones; may be"
-              + " given several times. A scenario names its own.")
+          "Replay recordings with these custom policies (.drl) in addition to the"
+              + " built-in ones. May be repeated. Scenarios specify their own policies.")
   private List<Path> policies = new ArrayList<>();
 
   ReplayCommand(Console console) {
@@ -157,7 +157,7 @@ final class ReplayCommand implements Callable<Integer> {
     console.line("Written to " + html);
   }
 
-  /** Shows a line at once, because a replay may be long. */
+  /** Prints and flushes a line immediately, because a replay can take a long time. */
   private void show(String line) {
     console.line(line);
     console.flush();
@@ -185,7 +185,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  /** Shows from time to time how far a long replay is, on a terminal. */
+  /** Periodically reports the progress of a long replay when running on a terminal. */
   private final class Progress implements ReplayListener {
     private final int number;
     private final int of;

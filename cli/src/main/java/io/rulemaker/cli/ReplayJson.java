@@ -13,19 +13,21 @@ import io.rulemaker.scenarios.replay.ResourceLocation;
 import java.util.List;
 import java.util.Locale;
 
-/** Replays as one JSON document: a list, each with its steps and what happened in them. */
+/**
+ * Collects replays into one JSON document: a list of replays, each with its steps and their events.
+ */
 final class ReplayJson implements ReplayListener {
   private final ObjectMapper mapper = new ObjectMapper();
   private final ArrayNode root = mapper.createArrayNode();
   private ObjectNode replay;
   private ObjectNode step;
 
-  /** The document. */
+  /** Returns the formatted JSON document. */
   String text() {
     return root.toPrettyString();
   }
 
-  /** A place for another replay. */
+  /** Appends and returns an empty object for another replay. */
   ObjectNode add() {
     return root.addObject();
   }

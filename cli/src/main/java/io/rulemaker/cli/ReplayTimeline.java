@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes a timeline of a scenario while it is played. */
+/** Builds a timeline while a scenario is replayed. */
 final class ReplayTimeline implements ReplayListener {
   private TimelineBuilder builder;
 

@@ -35,13 +35,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows what a cluster would do, from a recorded or invented state (SO-1, SO-38). */
+/** Simulates the cluster's response to a recorded or hypothetical state (SO-1, SO-38). */
 @Command(
     name = "simulate",
     sortOptions = false,
-    description = {
-      "Shows the status of a recorded cluster, what it would do, and what would come of it."
-    },
+    description = {"Show a cluster's status, planned actions and resulting state."},
     exitCodeList = {
       "0:done",
       "1:the transition is invalid: some actions wait for each other",
@@ -140,12 +138,15 @@ final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  /** The file to read; null for standard input. */
+  /** Returns the file to read, or null for standard input. */
   private Path source() {
     return input.live ? liveFile() : input.file;
   }
 
-  /** The file that stands for the running cluster; null if the cluster itself is to be asked. */
+  /**
+   * Returns the file that {@code CIB_file} substitutes for the running cluster, or null to query
+   * the cluster itself.
+   */
   private static Path liveFile() {
     String file = System.getenv("CIB_file");
     return file == null || file.isEmpty() ? null : Path.of(file);

@@ -5,88 +5,89 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options of {@code simulate} (SO-38), by what they are about. */
+/** The options of {@code simulate} (SO-38), grouped by topic. */
 final class SimulateOptions {
   private SimulateOptions() {}
 
-  /** How output is written. */
+  /** The output format. */
   enum Format {
     TEXT,
     JSON
   }
 
-  /** Where the cluster comes from. */
+  /** Options that select the input. */
   static final class Input {
     @Option(
         names = {"-x", "--xml-file"},
         paramLabel = "FILE",
-        description = "Read the cluster from this CIB, plain or compressed by gzip or bzip2.")
+        description =
+            "Read the cluster from this CIB file, plain or compressed with gzip or bzip2.")
     Path file;
 
     @Option(
         names = {"-p", "--xml-pipe"},
-        description = "Read the cluster from standard input, as is done without any source.")
+        description = "Read the cluster from standard input (the default).")
     boolean pipe;
 
     @Option(
         names = {"-L", "--live-check", "--live"},
-        description = "Take the running cluster, or the file that CIB_file names in its place.")
+        description = "Read the running cluster, or the file named by CIB_file if it is set.")
     boolean live;
 
     @Option(
         names = {"-t", "--set-datetime"},
         paramLabel = "DATETIME",
-        description = "Decide as if it were this time (ISO 8601).")
+        description = "Use this date and time as the current time (ISO 8601).")
     String time;
 
     @Option(
         names = "--policy",
         paramLabel = "FILE|FOLDER",
-        description = "A policy of yours (.drl), or a folder of them; may be given several times.")
+        description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
     List<Path> policies = new ArrayList<>();
   }
 
-  /** How far to go. */
+  /** Options that select the simulation stages to run. */
   static final class Stages {
     @Option(
         names = {"-R", "--run"},
-        description = "Decide, and show what would be done.")
+        description = "Run the scheduler and show the planned actions.")
     boolean run;
 
     @Option(
         names = {"-S", "--simulate"},
-        description = "Like --run; also carry it out on paper, and show the status after.")
+        description = "Like --run, but also simulate the actions and show the resulting status.")
     boolean simulate;
 
     @Option(
         names = {"-X", "--in-place"},
-        description = "Like --simulate; also store the outcome in the input file.")
+        description = "Like --simulate, but also write the result back to the input file.")
     boolean inPlace;
 
     @Option(
         names = {"-P", "--profile"},
         paramLabel = "DIR",
-        description = "Time the decisions for all *.xml files of a folder.")
+        description = "Measure the scheduling time for each *.xml file in a directory.")
     Path profile;
 
     @Option(
         names = {"-N", "--repeat"},
         paramLabel = "COUNT",
         defaultValue = "1",
-        description = "With --profile, decide so many times for each file.")
+        description = "With --profile, run the scheduler this many times per file.")
     int repeat;
   }
 
-  /** What to show. */
+  /** Options that control the output. */
   static final class Shown {
     @Option(
         names = {"-s", "--show-scores"},
-        description = "Show the scores of assignment.")
+        description = "Show placement scores.")
     boolean scores;
 
     @Option(
         names = {"-U", "--show-utilization"},
-        description = "Show capacities of nodes and utilization by resources.")
+        description = "Show node capacities and resource utilization.")
     boolean utilization;
 
     @Option(
@@ -102,35 +103,41 @@ final class SimulateOptions {
     @Option(
         names = {"-j", "--pending"},
         hidden = true,
-        description = "Accepted for old scripts; pending operations are always shown.")
+        description = "Accepted for compatibility; pending operations are always shown.")
     boolean pending;
 
     @Option(
         names = {"-Q", "--quiet"},
-        description = "Show only what is asked for by --show-scores and --show-utilization.")
+        description = "Show only the output of --show-scores and --show-utilization.")
     boolean quiet;
 
     @Option(
         names = {"-V", "--verbose"},
-        description = "Put action ids into the dot file; twice: also show where errors come from.")
+        description =
+            "Include action IDs in the dot file. Specify twice to also show where errors"
+                + " originate.")
     boolean[] verbose = {};
 
-    @Option(names = "--output-as", paramLabel = "FORMAT", description = "text (default) or json.")
+    @Option(
+        names = "--output-as",
+        paramLabel = "FORMAT",
+        description = "Output format: text (default) or json.")
     Format format = Format.TEXT;
   }
 
-  /** Changes before the decision, and failures while it is carried out. */
+  /** Options that inject changes before scheduling and failures during the transition. */
   static final class Changes {
     @Option(
         names = {"-q", "--quorum"},
         paramLabel = "BOOL",
-        description = "Give or take quorum; only together with another change.")
+        description =
+            "Set whether the cluster has quorum. Takes effect only together with another change.")
     String quorum;
 
     @Option(
         names = {"-w", "--watchdog"},
         paramLabel = "BOOL",
-        description = "Assume that a watchdog is there, or not.")
+        description = "Set whether a watchdog is present.")
     String watchdog;
 
     @Option(
@@ -148,19 +155,19 @@ final class SimulateOptions {
     @Option(
         names = {"-f", "--node-fail"},
         paramLabel = "NODE",
-        description = "Make a node fail.")
+        description = "Simulate a node failure.")
     List<String> nodesFailed = new ArrayList<>();
 
     @Option(
         names = {"-i", "--op-inject"},
         paramLabel = "RSC_TASK_MS@NODE=RC",
-        description = "Record an operation with this outcome.")
+        description = "Inject an operation with this result into the status.")
     List<String> operations = new ArrayList<>();
 
     @Option(
         names = {"-F", "--op-fail"},
         paramLabel = "RSC_TASK_MS@NODE=RC",
-        description = "Let an operation fail while the transition is simulated.")
+        description = "Make an operation fail during the simulated transition.")
     List<String> failures = new ArrayList<>();
 
     @Option(
@@ -178,7 +185,7 @@ final class SimulateOptions {
     @Option(
         names = {"-b", "--ticket-standby"},
         paramLabel = "TICKET",
-        description = "Make a ticket standby.")
+        description = "Put a ticket in standby.")
     List<String> ticketsStandby = new ArrayList<>();
 
     @Option(
@@ -188,35 +195,36 @@ final class SimulateOptions {
     List<String> ticketsActivated = new ArrayList<>();
   }
 
-  /** Files to write. */
+  /** Options that name output files. */
   static final class Files {
     @Option(
         names = {"-I", "--save-input"},
         paramLabel = "FILE",
-        description = "The CIB before the decision, changes included.")
+        description = "Save the CIB before scheduling, including injected changes.")
     Path savedInput;
 
     @Option(
         names = {"-O", "--save-output"},
         paramLabel = "FILE",
-        description = "The CIB at the end, with what was simulated.")
+        description = "Save the resulting CIB after the simulation.")
     Path savedOutput;
 
     @Option(
         names = {"-G", "--save-graph"},
         paramLabel = "FILE",
-        description = "The transition graph as XML.")
+        description = "Save the transition graph as XML.")
     Path graph;
 
     @Option(
         names = {"-D", "--save-dotfile"},
         paramLabel = "FILE",
-        description = "The transition graph for dot.")
+        description = "Save the transition graph in dot format.")
     Path dot;
 
     @Option(
         names = {"-a", "--all-actions"},
-        description = "Draw every possible action in the dot file, also those not needed.")
+        description =
+            "Include all possible actions in the dot file, even those that are not required.")
     boolean allActions;
   }
 }

@@ -17,7 +17,7 @@ import io.rulemaker.engine.value.Score;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** A simulation as one JSON document. */
+/** Collects the output of a simulation into one JSON document. */
 final class SimulationJson implements SimulationListener {
   private final ObjectMapper mapper = new ObjectMapper();
   private final ObjectNode root = mapper.createObjectNode();
@@ -25,15 +25,17 @@ final class SimulationJson implements SimulationListener {
   private final Consumer<String> errors;
 
   /**
-   * @param withScores include the scores of assignment
-   * @param errors takes lines for standard error, which become part of the document too
+   * Creates a listener that builds the JSON document.
+   *
+   * @param withScores whether to include placement scores
+   * @param errors receives lines for standard error, which are also added to the JSON document
    */
   SimulationJson(boolean withScores, Consumer<String> errors) {
     this.withScores = withScores;
     this.errors = errors;
   }
 
-  /** The document. */
+  /** Returns the formatted JSON document. */
   String text() {
     return root.toPrettyString();
   }

@@ -21,11 +21,12 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Says what would happen if something failed: every node, rack or site, fence device, resource"
-          + " and ticket, one at a time. Each is played on a copy; the cluster itself is only"
-          + " read.",
-      "Times are estimates: they come from what actions and fencings took before. A service that"
-          + " fails by itself is away since its monitor noticed it."
+      "Predict the impact of each possible single failure. Fails every node, rack or"
+          + " site, fence device, resource and ticket, one at a time. Each failure is"
+          + " simulated on a copy; the cluster itself is only read.",
+      "Times are estimates based on the past durations of actions and fencing"
+          + " operations. For a resource failure, downtime is counted from when its monitor"
+          + " detects the failure."
     },
     exitCodeList = {
       "0:every service survives any single loss",
@@ -39,10 +40,10 @@ final class SurviveCommand implements Callable<Integer> {
 
   @Mixin private ClusterInput input;
 
-  @Option(names = "--pairs", description = "Every two losses at once.")
+  @Option(names = "--pairs", description = "Simulate every pair of simultaneous failures.")
   private boolean pairs;
 
-  @Option(names = "--all", description = "Tell of losses that do no harm, too.")
+  @Option(names = "--all", description = "Also show failures that cause no outage.")
   private boolean all;
 
   @Option(names = "--json", description = "Print JSON.")

@@ -19,13 +19,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Says what is wrong with a configuration. */
+/** Validates a configuration and reports its problems. */
 @Command(
     name = "verify",
     sortOptions = false,
     description = {
-      "Says what is wrong with a configuration: element, problem, remedy. An error changes or voids"
-          + " what was written; a warning does not."
+      "Validate a configuration. Reports the element, the problem and the fix. An"
+          + " error means that a setting is altered or ignored; a warning does not."
     },
     exitCodeList = {
       "0:nothing is wrong, or only warnings",
@@ -42,12 +42,12 @@ final class VerifyCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
-  @Option(names = "--strict", description = "Warnings count as errors.")
+  @Option(names = "--strict", description = "Treat warnings as errors.")
   private boolean strict;
 
   @Option(
       names = {"-q", "--quiet"},
-      description = "Say nothing if nothing is wrong.")
+      description = "Print nothing if no problems are found.")
   private boolean quiet;
 
   @Option(
@@ -56,7 +56,7 @@ final class VerifyCommand implements Callable<Integer> {
       description = "Show this help message and exit.")
   private boolean help;
 
-  // Of crm_verify, whose -V asks for what is said anyway.
+  // Accepted for compatibility with crm_verify; the details that its -V enables are always printed.
   @Option(names = "-V", hidden = true, arity = "0")
   private boolean[] verbose;
 

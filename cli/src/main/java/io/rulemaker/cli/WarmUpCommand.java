@@ -21,10 +21,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Uses what short commands use, so that the launcher can archive the classes they load. Needed once
- * per installation; without it everything works, only slower.
+ * Runs typical short commands so that the launcher can archive the classes they load. Needed once
+ * per installation; without the archive, commands work but start more slowly.
  */
-@Command(name = "warm-up", hidden = true, description = "Loads the classes of short commands.")
+@Command(name = "warm-up", hidden = true, description = "Load the classes used by short commands.")
 final class WarmUpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
@@ -49,7 +49,9 @@ final class WarmUpCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  /** What commands for a running cluster use: the format of the socket, the status, questions. */
+  /**
+   * Exercises the code that live-cluster commands use: the wire format, status output and queries.
+   */
   private static void runLive(Element cib, Console nowhere)
       throws IOException, WireFormat.WireException {
     List<String> members = List.of("one");

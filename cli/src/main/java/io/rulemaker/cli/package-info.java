@@ -1,2 +1,4 @@
-/** Commands for people and programs: options, output formats, exit codes. Decides nothing. */
+/**
+ * The command-line interface: options, output formats and exit codes. Contains no decision logic.
+ */
 package io.rulemaker.cli;

@@ -19,20 +19,21 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Of each kind of built-in policy a file is copied, one word or number is changed, and the cluster
- * decides otherwise; the explanation names the rule.
+ * Verifies that built-in rules can be overridden. For each kind of built-in policy, a file is
+ * copied and one word or number is changed. The decision must change, and the explanation must name
+ * the rule.
  */
 class ChangedRulesTest {
   /**
-   * A change.
+   * An edit to a built-in policy file and its expected effect.
    *
-   * @param file the built-in file
-   * @param from what is changed in it, the first time that it occurs
-   * @param to what stands there afterwards
-   * @param cluster what differs from an empty cluster of n1 and n2
-   * @param resource what is explained
-   * @param before where it is by the built-in rules, as the explanation begins
-   * @param after where it is by the changed ones
+   * @param file the built-in policy file
+   * @param from the text to replace
+   * @param to the replacement text
+   * @param cluster the additions to an empty cluster with nodes n1 and n2
+   * @param resource the resource to explain
+   * @param before text expected in the first line of the explanation with the built-in rules
+   * @param after text expected in that line with the changed rules
    */
   record Change(
       String file,
@@ -48,7 +49,7 @@ class ChangedRulesTest {
     }
   }
 
-  /** Parts of a cluster as XML; attributes and history are those of n2. */
+  /** The parts of a CIB as XML fragments; the attributes and history belong to n2. */
   record Parts(
       boolean quorate,
       boolean lost,
@@ -65,7 +66,7 @@ class ChangedRulesTest {
       return new Parts(false, false, options, resources, constraints, attributes, history);
     }
 
-    /** With fencing, too. */
+    /** Returns a copy in which n2 has failed and fencing is enabled. */
     Parts withN2Lost() {
       return new Parts(true, true, options, resources, constraints, attributes, history);
     }
@@ -158,7 +159,7 @@ class ChangedRulesTest {
             "web",
             "will be started on n1",
             "stays so"),
-        // Also where none is configured.
+        // Applies even if no stickiness is configured.
         new Change(
             "place/stickiness.drl",
             "stickiness >= 1, $resource : id, $score : stickiness )",
@@ -314,7 +315,7 @@ class ChangedRulesTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void aChangedCopyChangesTheDecisionAndIsNamed(Change change) throws IOException {
+  void overriddenRuleChangesDecisionAndAppearsInExplanation(Change change) throws IOException {
     String text = BuiltInTexts.all().get(change.file());
     assertTrue(text.contains(change.from()), change.from());
     Path mine = folder.resolve("mine.drl");
@@ -329,8 +330,9 @@ class ChangedRulesTest {
   }
 
   /**
-   * The copies of files about places, in the package of the built-in ones and in another; those
-   * that take something away are no use beside the built-in ones.
+   * Returns the changes to placement policies, each in the built-in package and in another one.
+   * Changes that remove an effect are excluded, because they cannot work while the built-in rule is
+   * active.
    */
   static Stream<Arguments> copiesBeside() {
     return changes()
@@ -342,10 +344,13 @@ class ChangedRulesTest {
                     .map(name -> Arguments.of(change, name)));
   }
 
-  /** A changed copy under other names leaves the built-in rule in force, and adds to it. */
+  /**
+   * A changed copy with different rule names leaves the built-in rule active and adds to its
+   * effect.
+   */
   @ParameterizedTest
   @MethodSource("copiesBeside")
-  void aChangedCopyBesideTheBuiltInRuleMeansTheSame(Change change, String packageName)
+  void renamedRuleCopyTakesEffectAlongsideBuiltInRule(Change change, String packageName)
       throws IOException {
     Path mine = folder.resolve("mine.drl");
     Files.writeString(
@@ -360,9 +365,9 @@ class ChangedRulesTest {
     assertTrue(after.matches("(?s).*rule \"here .*mine.drl.*"), after);
   }
 
-  /** The trace of a decision leads from a resource to the rules that speak of it. */
+  /** The trace of a decision shows which rules apply to a resource. */
   @Test
-  void theTraceNamesTheFilesOfTheRulesThatConcludedSomething() throws IOException {
+  void traceNamesFilesOfRulesWithConclusions() throws IOException {
     Change location = changes().findFirst().orElseThrow();
     String built = run(List.of("policy", "trace"), location);
     assertTrue(
@@ -382,9 +387,9 @@ class ChangedRulesTest {
     return Main.run(words, new Console(both, both));
   }
 
-  /** A changed rule is tested with the facts that the built-in one matches. */
+  /** An overriding rule is tested with the same facts that the built-in rule matches. */
   @Test
-  void aChangedRuleHasTestsAndATime() throws IOException {
+  void overriddenRuleCanBeTestedAndTimed() throws IOException {
     String text = BuiltInTexts.all().get("place/stickiness.drl");
     Files.writeString(
         folder.resolve("mine.drl"), text.replace("$node, $score", "$node, 2 * $score"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code cluster}: what makes a host a member. */
+/** Tests the {@code cluster} command, which sets up a host as a cluster member. */
 class ClusterCommandTest {
   @TempDir Path folder;
   private StringWriter err;
@@ -67,7 +67,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void makesAFirstMember() throws Exception {
+  void initCreatesFirstMember() throws Exception {
     NodeConfig config = NodeConfigReader.read(config("s1"));
     assertEquals("s1", config.node());
     assertEquals("demo", config.cluster());
@@ -80,7 +80,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void aNameThatIsNotKnownNeedsItsAddress() {
+  void initRequiresAddressForUnresolvableName() {
     assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "none.invalid", "s2=10.0.0.2"));
     assertTrue(err.toString().contains("write none.invalid=IP"), err.toString());
     assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "localhost", "s2=10.0.0.2"));
@@ -88,12 +88,12 @@ class ClusterCommandTest {
   }
 
   @Test
-  void makesNoSecondOneOverIt() {
+  void initRefusesToOverwriteExistingMember() {
     assertEquals(ExitCodes.EXISTS, run("s1", "init", "other", "s1=10.0.0.1:7800", "--node", "s1"));
   }
 
   @Test
-  void joinsWithWhatInitWrote() throws Exception {
+  void joinUsesFilesWrittenByInit() throws Exception {
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.OK, run("s2", "join", "--from", invitation, "--node", "s2"));
     NodeConfig first = NodeConfigReader.read(config("s1"));
@@ -106,7 +106,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void aNewHostNeedsNothingButTheBackup() throws Exception {
+  void restoresMemberFromBackupAlone() throws Exception {
     String archive = folder.resolve("backup.tar.gz").toString();
     assertEquals(ExitCodes.OK, run("s1", "backup", archive), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("s1"));
@@ -130,7 +130,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void initAndJoinWithSeveralAddressesWriteWhatTheServiceReads() throws Exception {
+  void initAndJoinWriteValidConfigWithMultipleAddresses() throws Exception {
     String[] words = {
       "demo",
       "s1=10.0.0.1:7800,10.1.0.1:7800",
@@ -162,7 +162,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void initAndJoinWithBrokersWriteWhatTheServiceReads() throws Exception {
+  void initAndJoinWriteValidKafkaConfig() throws Exception {
     List<String> words =
         List.of("demo s1 s2 s3 --node s1 --bootstrap k1:9092 --replication 1".split(" "));
     List<String> all = new ArrayList<>(words);
@@ -182,7 +182,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void joinsByACodeThatIsGoodOnce() throws Exception {
+  void joinsWithSingleUseInvitationCode() throws Exception {
     StringWriter said = new StringWriter();
     Console there = new Console(new PrintWriter(said), new PrintWriter(said));
     String file = config("s1").toString();
@@ -224,7 +224,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void takesNothingFromAFolderThatOthersMayWrite() throws Exception {
+  void joinRejectsWorldWritableDirectory() throws Exception {
     Path invitation = config("s1").getParent();
     Files.setPosixFilePermissions(invitation, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertEquals(
@@ -233,7 +233,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void refusesToJoinWithoutAKeyAndLeavesNothingBehind() throws Exception {
+  void joinFailsWithoutKeyAndLeavesNoConfig() throws Exception {
     Files.delete(NodeConfigReader.read(config("s1")).key());
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", "--from", invitation, "--node", "s2"));
@@ -241,14 +241,14 @@ class ClusterCommandTest {
   }
 
   @Test
-  void refusesANameThatIsNoMember() {
+  void joinRejectsNonMemberName() {
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.USAGE, run("s9", "join", "--from", invitation, "--node", "s9"));
     assertTrue(err.toString().contains("[s9] is none of the members"), err.toString());
   }
 
   @Test
-  void destroysOnlyWhenToldTwice() {
+  void destroyRequiresConfirmation() {
     assertEquals(ExitCodes.UNSAFE, run("s1", "destroy"));
     assertTrue(Files.exists(data()));
     assertEquals(ExitCodes.OK, run("s1", "destroy", "--yes"));
@@ -257,7 +257,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void letsUsersInAndForgetsThem() throws Exception {
+  void addsListsAndRemovesUsers() throws Exception {
     assertEquals(
         ExitCodes.OK, run("s1", "user", "add", "alice", "--role", "operator"), () -> "" + err);
     assertTrue(out.toString().strip().matches("[A-Za-z0-9_-]{43}"), out.toString());
@@ -283,7 +283,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void makesACertificateAndShowsIt() throws Exception {
+  void createsAndShowsCertificate() throws Exception {
     assertEquals(ExitCodes.OK, run("s1", "certificate", "make", "--name", "a.b"), () -> "" + err);
     Path file = config("s1").resolveSibling("https.pem");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -297,7 +297,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void saysThatNoServiceRuns() throws Exception {
+  void leaveReportsThatServiceIsNotRunning() throws Exception {
     Files.writeString(
         config("s1"), Files.readString(config("s1")) + "socket: " + folder.resolve("none") + "\n");
     assertEquals(ExitCodes.NOT_CONNECTED, run("s1", "leave"));

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every relative link of a document leads somewhere, in a checkout and where it is installed. */
+/**
+ * Verifies that all relative links in the documentation resolve, both in a checkout and in the
+ * installed package.
+ */
 class DocumentLinksTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final Pattern LINK =
@@ -31,7 +34,7 @@ class DocumentLinksTest {
                   .noneMatch(found -> anchor(found.group(1)).equals(heading));
     }
 
-    /** The name by which browsers of Markdown know a heading. */
+    /** Returns the anchor that Markdown renderers generate for a heading. */
     private static String anchor(String text) {
       return text.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-');
     }
@@ -69,14 +72,14 @@ class DocumentLinksTest {
   }
 
   @Test
-  void leadSomewhere() throws IOException {
+  void allRelativeLinksResolve() throws IOException {
     List<Link> links = linksBelow(PROJECT);
     assertTrue(links.size() > 200, links::toString);
     assertEquals(List.of(), links.stream().filter(Link::isDead).toList());
   }
 
   @Test
-  void stayAmongWhatIsInstalled() throws IOException {
+  void installedDocumentsLinkOnlyToInstalledFiles() throws IOException {
     Matcher documents =
         Pattern.compile("(?m)^documents=\\((.*)\\)$").matcher(read(PROJECT.resolve("package")));
     assertTrue(documents.find(), "the script [package] says which documents it installs");

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What narrows a command down must not get lost on the way: it would do more than was asked. */
+/**
+ * Verifies that translation keeps the arguments that restrict a command; without them it would do
+ * more than requested.
+ */
 class KnownWordsTest {
   private static final Path TABLE = Path.of("src/main/resources/io/rulemaker/cli/known-words.txt");
 
@@ -36,13 +39,13 @@ class KnownWordsTest {
     "crm_resource -U -r web -N n1 -e, resource clear web n1 --expired",
     "crm_resource -R -N n1, resource refresh --node n1",
   })
-  void whatIsNamedStaysNamed(String typed, String here) throws Exception {
+  void preservesRestrictingArguments(String typed, String here) throws Exception {
     assertEquals(List.of(here.split(" ")), KnownWords.translate(List.of(typed.split(" ")), "pcs"));
   }
 
-  /** What was only to be tried must not be done: the option arrives, or the command is refused. */
+  /** A dry run must never be applied: either the option is preserved or the command is rejected. */
   @Test
-  void noLineOfTheTableLosesADryRun() throws IOException {
+  void noTableEntryDropsDryRunOption() throws IOException {
     List<String> lost = new ArrayList<>();
     int lines = 0;
     for (String line : Files.readAllLines(TABLE)) {

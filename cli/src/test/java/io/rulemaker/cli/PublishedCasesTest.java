@@ -18,15 +18,16 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Clusters as people publish them, and what has to be said of them: {@code resources/published}.
+ * Checks command output for publicly posted cluster configurations. The cases are in {@code
+ * resources/published}.
  *
  * <pre>
- * === what the case shows          a case begins
- * file.xml, or statements of crmsh the cluster; or file.yaml, a failure for 'replay'
- * ! OPTIONS                        a transition is carried out; what follows is asked of its outcome
- * $ explain web n1                 a command; it ends with 0, or as '$1 verify' says
- * + text                           it prints this
- * - text                           it does not print this
+ * === title                        starts a case
+ * file.xml, or crmsh statements    the cluster; or file.yaml, a failure scenario for 'replay'
+ * ! OPTIONS                        simulates a transition; later commands use its result
+ * $ explain web n1                 a command that must exit with 0; '$1 verify' must exit with 1
+ * + text                           the output must contain this text
+ * - text                           the output must not contain this text
  * </pre>
  */
 class PublishedCasesTest {
@@ -35,7 +36,7 @@ class PublishedCasesTest {
   @TempDir Path scratch;
 
   @TestFactory
-  Stream<DynamicTest> whatIsSaidIsTrue() throws IOException {
+  Stream<DynamicTest> producesExpectedOutputForPublishedCases() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
     try (Stream<Path> files = Files.list(FOLDER)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".txt")).sorted().toList()) {
@@ -53,7 +54,7 @@ class PublishedCasesTest {
     return tests.stream();
   }
 
-  /** One cluster, and the last answer. */
+  /** One test case: its cluster and the output of the last command. */
   private final class Case {
     private final StringBuilder cluster = new StringBuilder();
     private Path file;

@@ -16,16 +16,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters as people publish them, in the language of crmsh, and what is said of them. */
+/** Tests command output for publicly posted cluster configurations in crmsh syntax. */
 class PublishedClustersTest {
-  /** Two nodes, and fencing as most examples have it. */
+  /** Two nodes with fencing disabled, as in most published examples. */
   static final String TWO_NODES = "node 1: n1\nnode 2: n2\nproperty stonith-enabled=false\n";
 
   @TempDir Path folder;
   private String output;
 
   @Test
-  void everyCommandOnFilesReadsTexts() throws IOException {
+  void fileCommandsAcceptCrmshSyntax() throws IOException {
     String text = TWO_NODES + "group g a b\nprimitive a Dummy\nprimitive b Dummy\n";
     assertEquals(0, run(text, "simulate", "-R"));
     assertSays("* Online: [ n1 n2 ]", "* Start      b ");
@@ -35,7 +35,7 @@ class PublishedClustersTest {
   }
 
   @Test
-  void whatIsWrongWithATextIsSaidWithItsLine() throws IOException {
+  void reportsCrmshErrorsWithLineNumber() throws IOException {
     assertEquals(65, run("primitive a Dummy\nprimitive a lsb:a\n", "verify"));
     assertSays("cluster.txt: line 2: [a] is defined on line 1 already");
     assertEquals(65, run("Dear reader,\nit's only a letter\n", "verify"));
@@ -43,7 +43,7 @@ class PublishedClustersTest {
   }
 
   @Test
-  void editorsOfOtherSystemsWriteTextsToo() throws IOException {
+  void acceptsBomAndCrlfButRejectsEmptyFile() throws IOException {
     String text = "\uFEFF" + TWO_NODES + "primitive a Dummy\n";
     assertEquals(0, run(text.replace("\n", "\r\n"), "verify"));
     assertEquals(65, run("", "verify"));
@@ -51,7 +51,7 @@ class PublishedClustersTest {
   }
 
   @Test
-  void whoNamesNoConfigurationHearsHowToAskTheRunningCluster() {
+  void suggestsLiveOptionWhenNoInputIsGiven() {
     InputStream before = System.in;
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
@@ -64,9 +64,9 @@ class PublishedClustersTest {
     assertTrue(out.toString().contains("'rulemaker verify --live'"), out::toString);
   }
 
-  /** Without stickiness the address would go back to where it is preferred. */
+  /** Without stickiness, the resource would move back to its preferred node. */
   @Test
-  void formerOptionsAreDefaultsOfResources() throws IOException {
+  void convertsLegacyPropertiesToResourceDefaults() throws IOException {
     String text = TWO_NODES + "primitive a Dummy\nlocation l a 50: n1\nproperty ";
     run(text + "default-resource-stickiness=100", "simulate", "-S", "-O", folder + "/x.xml");
     assertTrue(Files.readString(folder.resolve("x.xml")).contains("name=\"resource-stickiness\""));
@@ -75,7 +75,7 @@ class PublishedClustersTest {
   }
 
   @Test
-  void nothingMovesBackWhereAFormerOptionMakesItStay() {
+  void legacyStickinessPropertyPreventsFailback() {
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
     String scenario = "src/test/resources/published/old-stickiness.yaml";

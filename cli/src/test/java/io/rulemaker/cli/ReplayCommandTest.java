@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code replay}: exit codes and forms of output. */
+/** Tests the exit codes and output formats of the {@code replay} command. */
 class ReplayCommandTest {
   private static final String SCENARIO =
       """
@@ -45,13 +45,13 @@ class ReplayCommandTest {
   }
 
   @Test
-  void endsWithZeroIfAllIsAsExpected() throws IOException {
+  void exitsWithZeroWhenExpectationsAreMet() throws IOException {
     assertEquals(ExitCodes.OK, run("n1"));
     assertTrue(out.toString().contains("PASSED  a small one"));
   }
 
   @Test
-  void endsWithOneIfSomethingIsNot() throws IOException {
+  void exitsWithOneWhenExpectationFails() throws IOException {
     assertEquals(ExitCodes.NOT_IN_ORDER, run("n2", "--quiet"));
     String[] lines = out.toString().split("\n");
     assertEquals(2, lines.length, out.toString());
@@ -71,7 +71,7 @@ class ReplayCommandTest {
   }
 
   @Test
-  void aBadScenarioIsOneLine() throws IOException {
+  void reportsInvalidScenarioInOneLine() throws IOException {
     Files.writeString(folder.resolve("bad.yaml"), "cluster: <cib/>\nsteps: maybe\n");
     String[] args = {"replay", folder.resolve("bad.yaml").toString()};
     int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command {@code replay} on a recording: the same again, and by other policies. */
+/** Tests the {@code replay} command on a recording, with the same and with different policies. */
 class ReplayRecordingTest {
   private static final long NOW_MS = 1_767_225_600_000L;
   private static final String CIB =
@@ -92,14 +92,14 @@ class ReplayRecordingTest {
   }
 
   @Test
-  void theSamePoliciesDecideTheSame() {
+  void samePoliciesReproduceRecordedDecisions() {
     assertEquals(ExitCodes.OK, replay(), out::toString);
     assertTrue(out.toString().contains("SAME"), out::toString);
     assertTrue(out.toString().contains("Start      db"), out::toString);
   }
 
   @Test
-  void otherPoliciesShowWhatTheyWouldHaveDone() throws Exception {
+  void showsDifferencesCausedByOtherPolicies() throws Exception {
     Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.NOT_IN_ORDER, replay("--policies", policy.toString()));
     String text = out.toString().replaceAll(" +", " ");
@@ -108,7 +108,7 @@ class ReplayRecordingTest {
   }
 
   @Test
-  void differencesAreJsonToo() throws Exception {
+  void printsDifferencesAsJson() throws Exception {
     Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.NOT_IN_ORDER, replay("--json", "--policies", policy.toString()));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
@@ -117,7 +117,7 @@ class ReplayRecordingTest {
   }
 
   @Test
-  void aDamagedRecordingIsOneLine() throws Exception {
+  void reportsInvalidRecordingInOneLine() throws Exception {
     Files.writeString(recording, "{\"format\":\"rulemaker-recording\",\"schema\":9}\n");
     assertEquals(ExitCodes.BAD_INPUT, replay());
     assertEquals(1, err.toString().lines().count(), err::toString);

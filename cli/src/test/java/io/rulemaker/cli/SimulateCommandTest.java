@@ -53,7 +53,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void withoutAnythingToDoTheStatusIsShown() {
+  void showsStatusByDefault() {
     assertEquals(0, simulate("-x", cib));
     assertEquals(
         """
@@ -70,7 +70,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void theNodesOfAConfigurationWithoutStatusCountAsUp() throws IOException {
+  void assumesNodesOnlineForConfigurationWithoutStatus() throws IOException {
     String unseen = CLUSTER.replaceAll("<node_state.*/>", "");
     Files.writeString(Path.of(cib), unseen);
     assertEquals(0, simulate("-S", "-x", cib));
@@ -83,7 +83,7 @@ class SimulateCommandTest {
   }
 
   @Test
-  void theWholeSimulationAsText() {
+  void printsFullSimulationAsText() {
     assertEquals(0, simulate("-x", cib, "-S"));
     assertTrue(
         output.endsWith(
@@ -109,7 +109,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void quietScoresAreBareLines() {
+  void printsOnlyScoresInQuietMode() {
     assertEquals(0, simulate("-x", cib, "-s", "-S", "-Q"));
     assertEquals(
         """
@@ -120,7 +120,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void changesAreMadeInAFixedOrder() {
+  void appliesChangesInFixedOrder() {
     simulate("-x", cib, "-r", "T", "-d", "n2", "-q", "false", "-u", "n3");
     assertTrue(
         output.contains(
@@ -136,13 +136,13 @@ Revised Cluster Status:
   }
 
   @Test
-  void quorumAloneChangesNothing() {
+  void ignoresQuorumOptionWithoutOtherChange() {
     simulate("-x", cib, "-q", "false");
     assertFalse(output.contains("Modifications"), output);
   }
 
   @Test
-  void anInjectedFailureIsCountedAndRecorded() throws IOException {
+  void countsAndRecordsInjectedFailure() throws IOException {
     String changed = folder.resolve("changed.xml").toString();
     assertEquals(0, simulate("-x", cib, "-i", "db_monitor_10000@n1=1", "-I", changed));
     assertTrue(
@@ -154,7 +154,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void unusableInjectionsAreToldAndLeftOut() {
+  void reportsAndSkipsInvalidInjections() {
     assertEquals(
         0, simulate("-x", cib, "-i", "none_monitor_0@n1=1", "-i", "x", "-i", "db_start_0@n1=soon"));
     assertEquals(
@@ -167,7 +167,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void aFailureDuringTheTransitionEndsIt() {
+  void abortsTransitionOnActionFailure() {
     assertEquals(0, simulate("-x", cib, "-F", "db_monitor_0@N2=1", "-F", "db_start_0@n1=x"));
     assertTrue(
         output.contains(
@@ -181,7 +181,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void theOutcomeCanBeStoredBack() throws IOException {
+  void writesResultBackToInputFile() throws IOException {
     assertEquals(0, simulate("-x", cib, "-X", "-Q"));
     assertTrue(Files.readString(Path.of(cib)).contains("operation=\"start\""));
     simulate("-x", cib);
@@ -189,7 +189,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void graphAndDotAreWritten() throws IOException {
+  void writesGraphAndDotFiles() throws IOException {
     Path graph = folder.resolve("graph.xml");
     Path dot = folder.resolve("graph.dot");
     assertEquals(0, simulate("-x", cib, "-G", graph.toString(), "-D", dot.toString()));
@@ -198,7 +198,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void jsonHoldsStatusSummaryActionsAndScores() throws IOException {
+  void jsonContainsStatusSummaryActionsAndScores() throws IOException {
     assertEquals(0, simulate("-x", cib, "-S", "-s", "--output-as=json"));
     JsonNode json = new ObjectMapper().readTree(output);
     assertEquals("recorded", json.at("/time/source").asText());
@@ -211,7 +211,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void wrongInputIsOneLineAndAnExitCode() throws IOException {
+  void reportsInvalidInputInOneLineWithExitCode() throws IOException {
     String text = Files.writeString(folder.resolve("text"), "no XML").toString();
     String strange =
         Files.writeString(folder.resolve("strange.xml"), CLUSTER.replace("maker-3.9", "maker-99"))
@@ -234,7 +234,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void profilingNamesEveryFile() {
+  void profileListsEveryFile() {
     assertEquals(0, simulate("-P", folder.toString(), "-N", "2"));
     assertTrue(
         output.matches("(?s)Timings:\n  \\* Testing \\S+cib.xml \\.\\.\\. \\d+\\.\\d\\d secs\n"),

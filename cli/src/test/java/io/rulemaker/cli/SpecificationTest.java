@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every rule of the specification that code or a policy names is in docs/specification. */
+/**
+ * Verifies that every specification rule cited in code or policies is defined in
+ * docs/specification.
+ */
 class SpecificationTest {
   private static final String NUMBER = "(?:AC|BR|CF|CL|F|H|K|L|M|N|OG|PL|Q|R|SO|ST|T)-\\d+";
   private static final Path PROJECT = Path.of("..");
@@ -38,7 +41,7 @@ class SpecificationTest {
   }
 
   @Test
-  void everyNumberThatIsReferredToExists() throws IOException {
+  void everyCitedRuleIdIsDefined() throws IOException {
     Set<String> defined =
         found(PROJECT.resolve("docs/specification"), ".md", "\\*\\*" + NUMBER + "\\b");
     Set<String> used = new TreeSet<>();

@@ -14,7 +14,7 @@ final class AdoptionBlockers {
   private static final Set<String> SUPPORTED_CLASSES =
       Set.of("ocf", "lsb", "systemd", "service", "stonith");
 
-  /** Why an agent cannot work, by its type. */
+  /** The reason why each unsupported agent type cannot work. */
   private static final Map<String, String> UNSUPPORTED_TYPES =
       Map.of(
           "controld", DLM,
@@ -40,9 +40,9 @@ final class AdoptionBlockers {
   }
 
   /**
-   * Reports all obstacles.
+   * Reports everything that blocks adoption.
    *
-   * @param isMissing whether an agent is not installed on this host
+   * @param isMissing tests whether an agent is not installed on this host
    */
   static void find(Element configuration, Predicate<AgentId> isMissing, Findings findings) {
     AdoptionBlockers blockers = new AdoptionBlockers(findings);

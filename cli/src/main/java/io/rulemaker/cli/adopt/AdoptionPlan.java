@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** The settings with which a cluster continues under Rulemaker, and what stands in the way. */
+/**
+ * The settings with which an existing cluster will run under Rulemaker, and the issues that block
+ * its adoption.
+ */
 public final class AdoptionPlan {
   private static final int MIN_WATCHDOG_S = 2;
   private static final int MAX_WATCHDOG_S = 600;
@@ -90,7 +93,7 @@ public final class AdoptionPlan {
     }
   }
 
-  /** The node service takes the place of diskless sbd. */
+  /** Carries over the watchdog settings; the node service replaces diskless sbd. */
   private void adoptWatchdog(SbdSettings sbd, WatchdogOptions options) {
     String text = sbd.watchdogSeconds();
     int seconds = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
@@ -128,7 +131,7 @@ public final class AdoptionPlan {
     return watchdog;
   }
 
-  /** Returns what is not carried over. */
+  /** Returns the blockers and notes about settings that are not carried over. */
   public Findings findings() {
     return findings;
   }

@@ -8,7 +8,7 @@ public final class Findings {
   private final List<String> blockers = new ArrayList<>();
   private final List<String> differences = new ArrayList<>();
 
-  /** Records something that adoption would break. The line includes the remedy. */
+  /** Records a blocker: something that adoption would break. The line includes the fix. */
   void block(String line) {
     blockers.add(line);
   }

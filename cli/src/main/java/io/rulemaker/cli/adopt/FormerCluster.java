@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings of the membership service that ran a cluster before.
+ * The settings of the membership service that previously ran the cluster.
  *
- * @param name of the cluster
- * @param members the addresses of each member, one for each network, by name
- * @param failureTimeoutMs how long a node may be silent before it is considered lost
+ * @param name the cluster name
+ * @param members the addresses of each member, one per network, by member name
+ * @param failureTimeoutMs how long a node may be unresponsive before it is considered failed
  * @param quorum the {@code quorum} section of {@code node.yaml}, with values in YAML syntax
- * @param watchdog the device that the membership service feeds; null for none
+ * @param watchdog the watchdog device that the membership service feeds; null for none
  */
 public record FormerCluster(
     String name,
@@ -25,9 +25,9 @@ public record FormerCluster(
     String watchdog) {
 
   /**
-   * Reads {@code corosync.conf}, or Heartbeat's {@code ha.cf}.
+   * Reads {@code corosync.conf} or Heartbeat's {@code ha.cf}.
    *
-   * @param namesById the names of nodes that the file does not name
+   * @param namesById node names by ID, used for nodes that have no name in the file
    * @param findings receives each setting that is not carried over
    * @throws CommandFailure if the file is unreadable or invalid, or lists no members
    */

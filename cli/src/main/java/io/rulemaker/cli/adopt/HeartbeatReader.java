@@ -41,7 +41,7 @@ final class HeartbeatReader {
     if (!unused.isEmpty()) {
       findings.note("these options only apply to Heartbeat: " + String.join(", ", unused));
     }
-    // Heartbeat gives quorum to either of two nodes.
+    // In a two-node cluster, Heartbeat gives quorum to either node.
     Map<String, String> quorum = members.size() == 2 ? Map.of("two_node", "true") : Map.of();
     return new FormerCluster("cluster", members, deadtimeMs, quorum, watchdog);
   }

@@ -62,7 +62,7 @@ final class Section {
     return open.element();
   }
 
-  /** Returns all subsections with a name. */
+  /** Returns all subsections with the given name. */
   List<Section> all(String child) {
     return children.stream().filter(each -> each.name.equals(child)).toList();
   }
@@ -86,7 +86,7 @@ final class Section {
   }
 
   /**
-   * Returns a number.
+   * Returns the value of a numeric option, or {@code absent} if it is not set.
    *
    * @throws CommandFailure if the value is not a non-negative integer
    */
@@ -100,12 +100,14 @@ final class Section {
     return Long.parseLong(value);
   }
 
-  /** Returns an option of votequorum that is 0 or 1. */
+  /** Returns the value of a boolean (0 or 1) votequorum option. */
   boolean flag(String option, boolean absent) throws CommandFailure {
     return number(option, absent ? 1 : 0) != 0;
   }
 
-  /** Returns the names of the options here and below that nobody has read, as {@code a.b.c}. */
+  /**
+   * Returns the names of all unread options in this section and its subsections, as {@code a.b.c}.
+   */
   List<String> unread() {
     List<String> names = new ArrayList<>(options.keySet());
     names.removeAll(read);

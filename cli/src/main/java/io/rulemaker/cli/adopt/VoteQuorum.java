@@ -66,7 +66,10 @@ final class VoteQuorum {
     }
   }
 
-  /** Always names the node: Corosync's default is the lowest id, Rulemaker's the first name. */
+  /**
+   * Translates the tie breaker, always naming the node explicitly: Corosync defaults to the lowest
+   * ID, Rulemaker to the first name.
+   */
   private void tieBreaker() throws CommandFailure {
     String choice = quorum.text("auto_tie_breaker_node").orElse("lowest");
     if (!quorum.flag("auto_tie_breaker", false)) {

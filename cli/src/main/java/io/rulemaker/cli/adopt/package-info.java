@@ -1,4 +1,5 @@
 /**
- * Clusters that Corosync, Pacemaker or Heartbeat run: what they are, and what of them can go on.
+ * Examines clusters run by Corosync, Pacemaker or Heartbeat and determines which settings can be
+ * carried over.
  */
 package io.rulemaker.cli.adopt;

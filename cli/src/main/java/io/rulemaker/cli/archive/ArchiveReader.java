@@ -9,24 +9,24 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
-/** Reads what {@link ArchiveWriter} wrote. */
+/** Reads archives written by {@link ArchiveWriter}. */
 public final class ArchiveReader {
   private ArchiveReader() {}
 
-  /** Takes a file of an archive. */
+  /** A callback that receives the files of an archive. */
   @FunctionalInterface
   public interface Taker {
     /**
-     * Takes it.
+     * Receives one file.
      *
-     * @param size in bytes
-     * @param changedMs when it was changed, ms since the epoch
-     * @param content is read here, or not at all
+     * @param size the size in bytes
+     * @param changedMs the modification time in milliseconds since the Unix epoch
+     * @param content the file content; readable only during this call
      */
     void take(String name, long size, long changedMs, InputStream content) throws IOException;
   }
 
-  /** Hands over all files of an archive, in their order. */
+  /** Passes each file of an archive to the callback, in archive order. */
   public static void read(Path archive, Taker files) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(archive));
         TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(in))) {

@@ -15,8 +15,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
 /**
- * Writes a {@code .tar.gz} that only its owner may read. It has its name when it is {@link
- * #complete}; until then it has a temporary name, and {@link #close} removes it.
+ * Writes a {@code .tar.gz} archive that only its owner can read. The archive has a temporary name
+ * until {@link #complete} is called; {@link #close} deletes an incomplete archive.
  */
 public final class ArchiveWriter implements AutoCloseable {
   private final DurableFile durable;
@@ -24,9 +24,9 @@ public final class ArchiveWriter implements AutoCloseable {
   private final TarArchiveOutputStream tar;
 
   /**
-   * Begins.
+   * Starts a new archive.
    *
-   * @throws java.nio.file.FileAlreadyExistsException if there is such a file
+   * @throws java.nio.file.FileAlreadyExistsException if the file already exists
    */
   public ArchiveWriter(Path file) throws IOException {
     if (Files.exists(file)) {
@@ -39,7 +39,7 @@ public final class ArchiveWriter implements AutoCloseable {
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
   }
 
-  /** Adds a text. */
+  /** Adds an entry with the given text. */
   public void add(String name, String text) throws IOException {
     byte[] content = text.getBytes(StandardCharsets.UTF_8);
     begin(name, content.length, System.currentTimeMillis());
@@ -54,7 +54,7 @@ public final class ArchiveWriter implements AutoCloseable {
     }
   }
 
-  /** Adds what a stream holds, up to a size that is known. */
+  /** Adds an entry with exactly {@code size} bytes from a stream. */
   void add(String name, long size, long changedMs, InputStream content) throws IOException {
     begin(name, size, changedMs);
     byte[] all = new byte[1 << 16];
@@ -78,14 +78,14 @@ public final class ArchiveWriter implements AutoCloseable {
     tar.putArchiveEntry(entry);
   }
 
-  /** Adds all that another archive holds, below a folder. */
+  /** Adds all files of another archive under the given directory. */
   public void addAll(String folder, Path archive) throws IOException {
     ArchiveReader.read(
         archive,
         (name, size, changedMs, content) -> add(folder + "/" + name, size, changedMs, content));
   }
 
-  /** Ends it: all is in it. */
+  /** Finishes the archive and gives it its final name. */
   public void complete() throws IOException {
     tar.close();
     durable.commitNew();
@@ -94,7 +94,7 @@ public final class ArchiveWriter implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      out.close(); // a full disk refuses the rest
+      out.close(); // may throw if the disk is full
     } finally {
       durable.close();
     }

@@ -11,13 +11,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes passwords, keys and private parameters of agents from texts for others. A secret found in
- * one document is removed from all texts.
+ * Redacts passwords, keys and private agent parameters from text that will be shared. A secret
+ * found in one input is redacted from all text.
  */
 public final class Secrets {
   private static final String HIDDEN = "******";
 
-  /** A shorter value may occur in texts by chance. */
+  /** The minimum length of a tracked secret; shorter values could occur in text by coincidence. */
   private static final int SHORTEST = 4;
 
   private static final String NAMES =
@@ -39,17 +39,17 @@ public final class Secrets {
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)");
 
-  /** Digests, which tell whether a guess at the parameters is right. */
+  /** Digest attributes, which could be used to confirm a guess at the parameters. */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
   private final Set<String> names = new HashSet<>();
 
-  /** The longest first: one may be part of another. */
+  /** The known secret values, longest first because one may contain another. */
   private final TreeSet<String> values =
       new TreeSet<>(
           Comparator.comparingInt(String::length).reversed().thenComparing(String::compareTo));
 
-  /** Learns what is secret by a CIB, with or without status. */
+  /** Collects the secrets in a CIB, with or without a status section. */
   public void learn(Element cib) {
     cib.walk(
         element -> {
@@ -67,7 +67,7 @@ public final class Secrets {
         });
   }
 
-  /** Learns what is secret by a text of names and values, such as {@code node.yaml}. */
+  /** Collects the secrets in a text of name-value pairs, such as {@code node.yaml}. */
   public void learnText(String text) {
     Matcher assignment = ASSIGNMENT.matcher(text);
     while (assignment.find()) {
@@ -75,7 +75,7 @@ public final class Secrets {
       String bare = value.replaceAll("^[\"']|[\"']$", "");
       learn(bare);
       if (!bare.equals(value)) {
-        learnText(bare); // it may be a text of names and values itself
+        learnText(bare); // a quoted value may itself contain name-value pairs
       }
     }
   }
@@ -94,12 +94,15 @@ public final class Secrets {
             || isAddressOfHook(element.parent(), name));
   }
 
-  /** The address of a webhook is secret: it suffices for a call. */
+  /**
+   * Returns whether the pair is a webhook URL, which is secret because it is sufficient to call the
+   * webhook.
+   */
   private static boolean isAddressOfHook(Element parent, String name) {
     return parent != null && parent.is("integration") && name.equals("url");
   }
 
-  /** Returns the value of an integration's parameter, without secrets. */
+  /** Returns the value of an integration parameter with secrets redacted. */
   public static String shown(String name, String value) {
     if (name.equals("url")) {
       return value.replaceFirst("^(\\w+://[^/?#]*).*$", "$1/" + HIDDEN);
@@ -107,7 +110,7 @@ public final class Secrets {
     return NAME.matcher(name).matches() ? HIDDEN : value;
   }
 
-  /** A text without what is secret. */
+  /** Returns the text with secrets redacted. */
   public String without(String text) {
     String clean = PRIVATE_KEY.matcher(text).replaceAll(HIDDEN);
     clean = ASSIGNMENT.matcher(clean).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
@@ -123,7 +126,7 @@ public final class Secrets {
     return element.substring(element.indexOf('"') + 1, element.lastIndexOf('"'));
   }
 
-  /** A CIB without what is secret, as text. */
+  /** Returns the CIB as XML with secrets redacted and digests removed. */
   public String without(Element cib) {
     Element clean = cib.copy();
     clean.walk(

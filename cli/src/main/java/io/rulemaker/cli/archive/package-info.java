@@ -1,2 +1,2 @@
-/** Files in one archive, and how secrets are kept out of it. */
+/** Reads and writes archives, and redacts secrets from their contents. */
 package io.rulemaker.cli.archive;

@@ -7,15 +7,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Waits for what the member of this process answers on its own thread. */
+/** Waits for a reply that the local member produces on its own thread. */
 public final class AwaitedReply {
   private AwaitedReply() {}
 
   /**
-   * Asks and waits.
+   * Submits a request and waits for the reply.
    *
-   * @param question gives the question to the member, with the consumer of its answer
-   * @return null if no answer came in time, or if the service ends
+   * @param question submits the request to the member, given the callback for its reply
+   * @return the reply; null on timeout or if the thread is interrupted because the service is
+   *     shutting down
    */
   public static Reply get(Consumer<Consumer<Reply>> question, long timeoutMs) {
     CompletableFuture<Reply> answer = new CompletableFuture<>();

@@ -11,16 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client of {@link LocalServer}; used by its thread only. A client has one question at a time:
- * the next is not even read before the first is answered and the answer was taken.
+ * A client connection of {@link LocalServer}; confined to the server thread. A client has at most
+ * one outstanding request: the next one is not read until the previous reply has been written
+ * completely.
  */
 final class ClientConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
-  /** How long a client may take to go on with a frame that it began, or with reading a reply. */
+  /** The idle timeout for a client that has started sending a frame or has a reply to read. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-  /** How long a client may take for one whole frame, or for reading a whole reply. */
+  /** The total time allowed for sending one frame or reading one reply. */
   private static final long WHOLE_NANOS = TimeUnit.SECONDS.toNanos(120);
 
   private static final int CHUNK_BYTES = 1 << 16;
@@ -36,15 +37,19 @@ final class ClientConnection {
   private boolean last;
   private long movedNanos = System.nanoTime();
 
-  /** When the client had to send or read something first; meaningless while it does not. */
+  /**
+   * The time since which the client has had a frame to finish or a reply to read; meaningless when
+   * it has neither.
+   */
   private long owesSinceNanos;
 
   /**
-   * Makes a connection.
+   * Creates a connection.
    *
-   * @param user the user of the program
-   * @param questions takes whole frames; each is answered by {@link #send} or {@link #refuse}
-   * @param roomForMore whether the server can keep what its clients sent so far
+   * @param user the system user that the client runs as
+   * @param questions receives complete frames; each is answered with {@link #send} or {@link
+   *     #refuse}
+   * @param roomForMore whether the data buffered for the server's clients is within the limit
    */
   ClientConnection(
       String user,
@@ -59,12 +64,12 @@ final class ClientConnection {
     this.roomForMore = roomForMore;
   }
 
-  /** Returns the user of the program. */
+  /** Returns the system user that the client runs as. */
   String user() {
     return user;
   }
 
-  /** Reads and writes what is possible now. */
+  /** Performs any reads and writes that are possible without blocking. */
   void ready() {
     try {
       if (key.isValid() && key.isReadable()) {
@@ -74,7 +79,7 @@ final class ClientConnection {
         write();
       }
     } catch (IOException e) {
-      LOG.debug("A local program broke off: {}", e.getMessage());
+      LOG.debug("Local client connection failed: {}", e.getMessage());
       close(null);
     }
   }
@@ -110,10 +115,10 @@ final class ClientConnection {
     }
   }
 
-  /** Answers the question at hand. */
+  /** Sends the reply to the current request. */
   void send(byte[] frame) {
     if (!key.isValid()) {
-      return; // the client left before the answer came
+      return; // the client disconnected before the reply was ready
     }
     answer = ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
     movedNanos = System.nanoTime();
@@ -121,12 +126,12 @@ final class ClientConnection {
     try {
       write();
     } catch (IOException e) {
-      LOG.debug("A local program broke off: {}", e.getMessage());
+      LOG.debug("Failed to send a reply to a local client: {}", e.getMessage());
       close(null);
     }
   }
 
-  /** Answers the question at hand, and closes. */
+  /** Sends the reply to the current request and closes the connection. */
   void refuse(byte[] frame) {
     last = true;
     send(frame);
@@ -141,7 +146,7 @@ final class ClientConnection {
       return;
     }
     answer = null;
-    owesSinceNanos = System.nanoTime(); // of a frame that it may have begun meanwhile
+    owesSinceNanos = System.nanoTime(); // restarts the timeout for any partially received frame
     if (last) {
       close("it sent what is no command");
     } else {
@@ -149,12 +154,15 @@ final class ClientConnection {
     }
   }
 
-  /** How much of it is kept, in bytes. */
+  /** Returns the number of received bytes buffered for this client. */
   long keptBytes() {
     return incoming.keptBytes();
   }
 
-  /** Closes if the client stopped sending or reading in the middle, but not while it waits. */
+  /**
+   * Closes the connection if the client has stalled while sending a frame or reading a reply. A
+   * client that is waiting for a reply is not affected.
+   */
   void cutOffIfSilent(long nowNanos) {
     boolean owes = answer != null || (!waiting && incoming.keptBytes() > 0);
     if (owes
@@ -165,13 +173,13 @@ final class ClientConnection {
 
   private void close(String why) {
     if (why != null) {
-      LOG.warn("A local program was cut off: {}", why);
+      LOG.warn("Closed the connection of a local client: {}", why);
     }
     key.cancel();
     try {
       channel.close();
     } catch (IOException e) {
-      LOG.debug("Closing a connection: {}", e.getMessage());
+      LOG.debug("Failed to close a local client connection: {}", e.getMessage());
     }
   }
 }

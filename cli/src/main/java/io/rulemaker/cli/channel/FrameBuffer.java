@@ -5,17 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/**
- * Cuts a stream of bytes into frames: each ends with a line break, and none is longer than a limit.
- * Not thread-safe.
- */
+/** Splits a byte stream into newline-terminated frames of limited length. Not thread-safe. */
 final class FrameBuffer {
   private final int limitBytes;
   private final Queue<byte[]> frames = new ArrayDeque<>();
   private long keptBytes;
   private ByteArrayOutputStream begun = new ByteArrayOutputStream();
 
-  /** A frame is longer than allowed; nothing more can be understood after it. */
+  /** Thrown when a frame exceeds the length limit; the rest of the stream cannot be parsed. */
   static final class TooLong extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -28,7 +25,7 @@ final class FrameBuffer {
     this.limitBytes = limitBytes;
   }
 
-  /** Takes all bytes that remain in a buffer. */
+  /** Consumes all remaining bytes of a buffer. */
   void take(ByteBuffer bytes) throws TooLong {
     while (bytes.hasRemaining()) {
       int end = bytes.position();
@@ -51,7 +48,9 @@ final class FrameBuffer {
     }
   }
 
-  /** The next whole frame, without its line break; null if there is none yet. */
+  /**
+   * Removes and returns the next complete frame without its newline, or null if there is none yet.
+   */
   byte[] next() {
     byte[] frame = frames.poll();
     if (frame != null) {
@@ -60,7 +59,7 @@ final class FrameBuffer {
     return frame;
   }
 
-  /** How much is kept, whole frames and the one that was begun, in bytes. */
+  /** Returns the number of buffered bytes, including complete frames and the partial one. */
   long keptBytes() {
     return keptBytes;
   }

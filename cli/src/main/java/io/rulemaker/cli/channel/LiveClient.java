@@ -18,18 +18,20 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks the member of the cluster that runs on this machine, over its local socket. A frame is an
- * {@link Envelope} in {@link WireFormat} and a line break; the number of the envelope binds a reply
- * to what it answers. Not thread-safe.
+ * A client for the local cluster member's Unix socket. A frame is an {@link Envelope} in {@link
+ * WireFormat} followed by a newline; the envelope number correlates a reply with its request. Not
+ * thread-safe.
  */
 public final class LiveClient implements AutoCloseable {
-  /** Where a node service listens unless its configuration says otherwise. */
+  /** The default socket path of the node service. */
   public static final Path SOCKET = Path.of("/run/rulemaker/node.sock");
 
-  /** How long an answer may take unless said otherwise, in ms: a quorum may have to write disks. */
+  /**
+   * The default reply timeout in milliseconds. It allows for a quorum of members writing to disk.
+   */
   public static final long TIMEOUT_MS = 60_000;
 
-  /** Neither a command nor a reply is longer than this, in bytes. */
+  /** The maximum size of a command or reply in bytes. */
   public static final int FRAME_LIMIT_BYTES = 32 * 1024 * 1024;
 
   private static final int CHUNK_BYTES = 1 << 16;
@@ -48,10 +50,10 @@ public final class LiveClient implements AutoCloseable {
   }
 
   /**
-   * Connects.
+   * Connects to a node service.
    *
-   * @param socket of the node service
-   * @throws IOException if no service answers there; the message is one line for the user
+   * @param socket the socket of the node service
+   * @throws IOException if the service is unreachable; the message is a single line for the user
    */
   public static LiveClient connect(Path socket) throws IOException {
     SocketChannel channel = null;
@@ -62,7 +64,7 @@ public final class LiveClient implements AutoCloseable {
       Selector selector = Selector.open();
       channel.register(selector, SelectionKey.OP_READ);
       return new LiveClient(socket, channel, selector);
-    } catch (IOException | RuntimeException e) { // too long a path is no IOException
+    } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
       if (channel != null) {
         channel.close();
       }
@@ -81,17 +83,17 @@ public final class LiveClient implements AutoCloseable {
     return start + cause.getMessage() + "; is it running (systemctl status rulemaker)?";
   }
 
-  /** Asks and waits for the answer, {@link #TIMEOUT_MS} at most. */
+  /** Sends a command and waits up to {@link #TIMEOUT_MS} for the reply. */
   public Reply ask(Command command) throws IOException {
     return ask(command, TIMEOUT_MS);
   }
 
   /**
-   * Asks and waits for the answer.
+   * Sends a command and waits for the reply.
    *
-   * @param timeoutMs how long at most, in ms
-   * @throws IOException if no answer came: the command may have been carried out or not. The
-   *     message is one line for the user
+   * @param timeoutMs the timeout in milliseconds
+   * @throws IOException if no reply was received, in which case the command may or may not have
+   *     been executed; the message is a single line for the user
    */
   public Reply ask(Command command, long timeoutMs) throws IOException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);

@@ -30,24 +30,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The local socket of the node service, for root and one group: takes commands and gives replies.
- * One thread serves all clients and waits for none. It closes connections that send invalid frames,
- * after an error message, or that do not read, and refuses new ones when there are too many.
+ * The node service's local socket server, accessible to root and one group. It receives commands
+ * and sends replies. A single thread serves all clients with non-blocking I/O. It disconnects
+ * clients that send invalid frames (after an error reply) or do not read, and rejects new
+ * connections above the limit.
  */
 public final class LocalServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
 
-  /** How many clients of root may be connected at once, and how many of all others together. */
+  /**
+   * The maximum number of concurrent connections for root and, separately, for all other users
+   * combined.
+   */
   static final int MOST_CLIENTS = 64;
 
-  /** How many clients of one user may be connected at once. */
+  /** The maximum number of concurrent connections for one non-root user. */
   static final int MOST_OF_ONE_USER = 16;
 
   private static final String ROOT = "root";
 
   private static final long CHECK_MS = 1_000;
 
-  /** How much of what clients of root, or of all others, sent may be kept, in bytes. */
+  /**
+   * The limit on buffered request bytes for root's clients and, separately, for all other clients
+   * combined.
+   */
   private static final long KEPT_LIMIT_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 
   private final Path path;
@@ -60,18 +67,19 @@ public final class LocalServer implements AutoCloseable {
   private final DaemonThread thread;
   private volatile boolean closed;
 
-  /** Takes a command and, once, gives the reply, perhaps on another thread. */
+  /** Handles a command and invokes the reply callback once, possibly on another thread. */
   @FunctionalInterface
   public interface Asking {
     void ask(Command command, Consumer<Reply> answer);
   }
 
   /**
-   * Listens.
+   * Opens the socket.
    *
-   * @param group that may ask besides root; null for root's own
-   * @param askings returns the access of a user, by the system's user name
-   * @throws IOException with one line for the operator
+   * @param group the group that may connect in addition to root; null for root's own group
+   * @param askings returns the command handler for a system user name
+   * @throws IOException if the socket cannot be opened; the message is a single line for the
+   *     operator
    */
   public LocalServer(Path path, String group, String node, Function<String, Asking> askings)
       throws IOException {
@@ -92,13 +100,15 @@ public final class LocalServer implements AutoCloseable {
       server.configureBlocking(false);
       this.selector = Selector.open();
       server.register(selector, SelectionKey.OP_ACCEPT);
-    } catch (IOException | RuntimeException e) { // too long a path is no IOException
+    } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
       throw new IOException("socket [" + path + "] cannot be opened: " + e.getMessage(), e);
     }
     this.thread = new DaemonThread(this::serve, "local-socket");
   }
 
-  /** Removes a socket without a service, which a killed one left behind. */
+  /**
+   * Removes a stale socket file left by a killed service; fails if a service is still listening.
+   */
   private static void removeAbandoned(Path path) throws IOException {
     if (!Files.exists(path)) {
       return;
@@ -112,7 +122,7 @@ public final class LocalServer implements AutoCloseable {
     throw new IOException("a node service runs already; stop it first");
   }
 
-  /** Begins to serve. */
+  /** Starts serving clients. */
   public void start() {
     thread.start();
   }
@@ -132,9 +142,9 @@ public final class LocalServer implements AutoCloseable {
         }
         cutOffSilent();
       } catch (IOException e) {
-        LOG.error("Local socket [{}]: {}", path, e.getMessage());
-      } catch (RuntimeException | StackOverflowError e) { // the other programs wait for answers
-        LOG.error("Internal error at the local socket", e);
+        LOG.error("I/O error on local socket [{}]: {}", path, e.getMessage());
+      } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
+        LOG.error("Internal error in the local socket server", e);
       }
     }
   }
@@ -147,7 +157,7 @@ public final class LocalServer implements AutoCloseable {
         client.ready();
       }
     } catch (RuntimeException | StackOverflowError e) {
-      LOG.error("Internal error: a local program is cut off", e);
+      LOG.error("Internal error while serving a local client; closing its connection", e);
       if (key.channel() != server) {
         key.channel().close();
       }
@@ -162,7 +172,8 @@ public final class LocalServer implements AutoCloseable {
     try {
       String user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
       if (!isPlaceFor(user, clients().stream().map(ClientConnection::user).toList())) {
-        LOG.warn("Too many local programs of [{}] ask at once: one was turned away", user);
+        LOG.warn(
+            "Rejected a local connection from user [{}]: too many concurrent connections", user);
         channel.close();
         return;
       }
@@ -183,10 +194,10 @@ public final class LocalServer implements AutoCloseable {
   }
 
   /**
-   * Whether one more client of a user may connect: no user can take the places of root, nor those
-   * of all others.
+   * Returns whether another client of a user may connect. No user can exhaust root's connection
+   * limit or the limit shared by all other users.
    *
-   * @param connected the user of each client that is connected
+   * @param connected the user of each connected client
    */
   static boolean isPlaceFor(String user, List<String> connected) {
     long own = connected.stream().filter(user::equals).count();
@@ -225,7 +236,7 @@ public final class LocalServer implements AutoCloseable {
     try {
       asking.ask(command, reply -> answer(client, number, reply));
     } catch (RuntimeException e) {
-      LOG.error("Internal error: a local program's command could not be passed on", e);
+      LOG.error("Internal error while dispatching a local client's command", e);
       answer(client, number, invalid("internal error, nothing was changed; see the log"));
     }
   }

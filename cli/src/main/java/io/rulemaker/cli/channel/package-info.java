@@ -1,2 +1,5 @@
-/** How local programs ask a node service: commands and replies as frames on its local socket. */
+/**
+ * The protocol between local clients and the node service: commands and replies as frames on a Unix
+ * socket.
+ */
 package io.rulemaker.cli.channel;

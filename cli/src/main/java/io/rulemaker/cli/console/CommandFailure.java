@@ -1,6 +1,6 @@
 package io.rulemaker.cli.console;
 
-/** A command that cannot do what was asked: one line for the user, and the exit code. */
+/** Thrown when a command fails. Carries a one-line message for the user and the exit code. */
 public class CommandFailure extends Exception {
   private static final long serialVersionUID = 1L;
 

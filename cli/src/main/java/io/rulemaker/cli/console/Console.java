@@ -12,14 +12,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /**
- * Standard output and error as lines of UTF-8. Output is buffered, and written before any error
- * line so that both keep their order when they go to the same place.
+ * Line-oriented UTF-8 standard output and standard error. Output is buffered and is flushed before
+ * each error line, so the two streams stay in order when they share a destination.
  */
 public final class Console {
   private final PrintWriter out;
   private final PrintWriter err;
 
-  /** The process's own standard output and error. */
+  /** Returns a console for the process's standard output and standard error. */
   public static Console standard() {
     return new Console(writer(FileDescriptor.out), writer(FileDescriptor.err));
   }
@@ -37,13 +37,13 @@ public final class Console {
         false);
   }
 
-  /** Writes a line of output. */
+  /** Writes a line to standard output. */
   public void line(String text) {
     out.print(text);
     out.print('\n');
   }
 
-  /** Writes something as JSON, for people, too. */
+  /** Writes a value as pretty-printed JSON. */
   public void json(Object value) throws CommandFailure {
     try {
       line(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value));
@@ -77,18 +77,18 @@ public final class Console {
     }
   }
 
-  /** Writes out what is buffered. */
+  /** Flushes both streams. */
   public void flush() {
     out.flush();
     err.flush();
   }
 
-  /** Standard output, for what picocli writes itself. */
+  /** Returns the standard output writer, for use by picocli. */
   public PrintWriter out() {
     return out;
   }
 
-  /** Standard error, for what picocli writes itself. */
+  /** Returns the standard error writer, for use by picocli. */
   public PrintWriter err() {
     return err;
   }

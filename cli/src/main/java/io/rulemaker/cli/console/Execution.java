@@ -11,17 +11,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
-/** How commands are carried out: what goes wrong becomes one line and an exit code. */
+/** Configures command execution so that every error becomes a one-line message and an exit code. */
 public final class Execution {
   private Execution() {}
 
-  /** Has a command write to a console, and end as {@link ExitCodes} say. Returns it. */
+  /**
+   * Configures a command line to write to the console and to exit with the codes in {@link
+   * ExitCodes}, and returns it.
+   */
   public static CommandLine prepare(CommandLine commandLine, Console console) {
     describe(commandLine);
     commandLine.setOut(console.out());
     commandLine.setErr(console.err());
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-    commandLine.setExpandAtFiles(false); // '@NAME' is a template in the language of crmsh
+    commandLine.setExpandAtFiles(false); // '@NAME' refers to a template in crmsh syntax
     commandLine.setParameterExceptionHandler(
         (exception, arguments) -> usageError(exception, console));
     commandLine.setExecutionExceptionHandler(
@@ -38,7 +41,7 @@ public final class Execution {
     return commandLine;
   }
 
-  /** What the help of all commands has in common. */
+  /** Applies the help settings common to all commands, recursively. */
   private static void describe(CommandLine commandLine) {
     CommandSpec spec = commandLine.getCommandSpec().versionProvider(new Version());
     UsageMessageSpec help = spec.usageMessage();

@@ -1,55 +1,58 @@
 package io.rulemaker.cli.console;
 
-/** What commands end with (SO-44). */
+/** The exit codes of commands (SO-44). */
 public final class ExitCodes {
   public static final int OK = 0;
 
-  /** The command ran, and found a fault: an invalid transition, a failed case. */
+  /** The command ran and found a problem, such as an invalid transition or a failed test case. */
   public static final int NOT_IN_ORDER = 1;
 
-  /** A wrong option or argument. */
+  /** An invalid option or argument. */
   public static final int USAGE = 64;
 
-  /** Input that cannot be read or is not what it should be. */
+  /** The input is unreadable or invalid. */
   public static final int BAD_INPUT = 65;
 
-  /** This machine lacks what the command needs: rights, programs, abilities of the kernel. */
+  /** This machine lacks something the command needs: permissions, programs or kernel features. */
   public static final int UNAVAILABLE = 69;
 
-  /** A defect of this program. */
+  /** An internal error, caused by a bug in Rulemaker. */
   public static final int INTERNAL = 70;
 
   /** A file cannot be written. */
   public static final int CANNOT_WRITE = 74;
 
-  /** Not possible now, but perhaps later: no leader, or another client was faster. */
+  /**
+   * A temporary failure, for example because there is no leader or another client made a change
+   * first. A retry may succeed.
+   */
   public static final int TEMPORARY = 75;
 
-  /** The user has no permission, or is unknown to the member that is asked over HTTPS. */
+  /** The user lacks permission, or is unknown to the member contacted over HTTPS. */
   public static final int DENIED = 77;
 
-  /** A configuration of an unknown or invalid schema. */
+  /** The configuration has an unknown or invalid schema. */
   public static final int BAD_CONFIGURATION = 78;
 
-  /** No member of the cluster answers. */
+  /** No cluster member is reachable. */
   public static final int NOT_CONNECTED = 102;
 
-  /** A patch was made from a configuration that has changed since. */
+  /** The configuration has changed since the patch was created. */
   public static final int OUTDATED = 103;
 
-  /** Something that was named does not exist. */
+  /** A specified object does not exist. */
   public static final int NO_SUCH_THING = 105;
 
-  /** The members in touch are not quorate, and the configuration may not change. */
+  /** The connected members have no quorum, so the configuration cannot be changed. */
   public static final int NO_QUORUM = 106;
 
-  /** It may do harm, and must be confirmed. */
+  /** The operation is potentially harmful and requires confirmation. */
   public static final int UNSAFE = 107;
 
-  /** Something that is to be new exists already. */
+  /** The object to be created already exists. */
   public static final int EXISTS = 108;
 
-  /** A result did not come in time. */
+  /** The command timed out waiting for a result. */
   public static final int TIMEOUT = 124;
 
   private ExitCodes() {}

@@ -12,8 +12,8 @@ public final class OutputFile {
   private OutputFile() {}
 
   /**
-   * Writes a file atomically and durably. It writes in place what cannot be replaced: a pipe, a
-   * device such as {@code /dev/stdout}, or a file in a read-only directory.
+   * Writes a file atomically and durably. Targets that cannot be replaced are written in place:
+   * pipes, devices such as {@code /dev/stdout}, and files in read-only directories.
    */
   public static void write(Path file, String text) throws IOException {
     Path absolute = file.toAbsolutePath().normalize();

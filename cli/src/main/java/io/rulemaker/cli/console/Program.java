@@ -1,36 +1,42 @@
 package io.rulemaker.cli.console;
 
-/** What this process is called, and whether it tells everything. */
+/** The program name and debug setting of this process. */
 public final class Program {
-  /** Set by the stand-ins for other programs, whose name then precedes errors. */
+  /**
+   * Environment variable set by the compatibility wrappers for other programs; its value prefixes
+   * error messages.
+   */
   private static final String NAME_VARIABLE = "RULEMAKER_PROGRAM";
 
   private static boolean verbose;
 
   private Program() {}
 
-  /** The name that precedes errors. */
+  /** Returns the program name that prefixes error messages. */
   public static String name() {
     return isStandIn() ? System.getenv(NAME_VARIABLE) : "rulemaker";
   }
 
-  /** Whether this process stands for another program. */
+  /** Returns whether this process is emulating another program. */
   public static boolean isStandIn() {
     String name = System.getenv(NAME_VARIABLE);
     return name != null && !name.isEmpty();
   }
 
-  /** Whether this process stands for another program, whose texts it then uses. */
+  /**
+   * Returns whether this process is emulating the given program, in which case it uses that
+   * program's messages.
+   */
   public static boolean standsFor(String program) {
     return program.equals(System.getenv(NAME_VARIABLE));
   }
 
-  /** Asks for details of errors. */
+  /** Enables stack traces for errors. */
   public static void beVerbose() {
     verbose = true;
   }
 
-  /** Whether errors are shown with where they come from. */
+  /** Returns whether errors are printed with stack traces. */
   public static boolean debugging() {
     String debug = System.getenv("RULEMAKER_DEBUG");
     return verbose || (debug != null && !debug.isEmpty() && !debug.equals("0"));

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The options of a program of Pacemaker or Corosync, as {@code getopt_long} would take them: {@code
- * -Wr web}, {@code -W -rweb} and {@code --locate --resource=web} are the same.
+ * Parses the options of a Pacemaker or Corosync tool as {@code getopt_long} does: {@code -Wr web},
+ * {@code -W -rweb} and {@code --locate --resource=web} are equivalent.
  */
 public final class ToolOptions {
-  /** The name of options that mean nothing here. */
+  /** The name given to options that are accepted but ignored. */
   private static final String IGNORED = "-";
 
   private final Map<String, String> values = new LinkedHashMap<>();
   private final List<String> others = new ArrayList<>();
   private final Map<String, Known> known;
 
-  /** A command line that cannot be understood. */
+  /** Thrown when a command line cannot be parsed. */
   public static final class UsageException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -27,7 +27,10 @@ public final class ToolOptions {
     }
   }
 
-  /** An option; argument is {@code -} for none, {@code :} for one, {@code ?} for one or none. */
+  /**
+   * An option definition; {@code argument} is {@code -} for no argument, {@code :} for a required
+   * one and {@code ?} for an optional one.
+   */
   private record Known(String name, char argument) {}
 
   private ToolOptions(Map<String, Known> known) {
@@ -35,12 +38,12 @@ public final class ToolOptions {
   }
 
   /**
-   * Reads a command line that has nothing but options.
+   * Parses a command line that consists only of options.
    *
-   * @param known what is known, each as {@code x/long-name}, followed by {@code :} if it takes an
-   *     argument, or {@code ?} if it may have one; other long names of the same option follow after
-   *     commas, {@code !} stands for none of one letter. Several may have one long name. Those
-   *     whose first name is {@code -} are left out.
+   * @param known the space-separated option definitions. Each has the form {@code x/long-name},
+   *     followed by {@code :} for a required argument or {@code ?} for an optional one. Aliases
+   *     follow the long name after commas, and {@code !} means that there is no short form. Several
+   *     definitions may share a long name. Options whose first name is {@code -} are ignored.
    */
   public static ToolOptions parse(List<String> arguments, String known) throws UsageException {
     ToolOptions options = read(arguments, known);
@@ -51,10 +54,10 @@ public final class ToolOptions {
   }
 
   /**
-   * Says a command line with the long names of its options, each before its value; what is no
-   * option comes last.
+   * Rewrites a command line with long option names, each followed by its value. Non-option
+   * arguments come last.
    *
-   * @param known as {@link #parse} takes it
+   * @param known the option definitions, in the format of {@link #parse}
    */
   public static List<String> withLongNames(List<String> arguments, String known)
       throws UsageException {
@@ -151,7 +154,7 @@ public final class ToolOptions {
     return values.containsKey(name);
   }
 
-  /** The value of an option; null if it was not given. */
+  /** Returns the value of an option, or null if it was not given. */
   public String get(String name) {
     return values.get(name);
   }

@@ -6,14 +6,14 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version, as the build wrote it. */
+/** Provides the version recorded by the build. */
 public final class Version implements IVersionProvider {
   @Override
   public String[] getVersion() {
     return new String[] {"Rulemaker " + number()};
   }
 
-  /** The number alone. */
+  /** Returns the version number without the product name. */
   public static String number() {
     Properties properties = new Properties();
     try (InputStream in = Version.class.getResourceAsStream("/rulemaker-version.properties")) {

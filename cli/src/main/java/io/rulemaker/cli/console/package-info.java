@@ -1,2 +1,2 @@
-/** What every command says and ends with: lines, failures, exit codes, the version. */
+/** Infrastructure shared by all commands: console output, failures, exit codes and the version. */
 package io.rulemaker.cli.console;

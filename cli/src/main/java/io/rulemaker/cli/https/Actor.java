@@ -9,7 +9,10 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import java.util.List;
 
-/** Gives a user's commands to the member: changes carry the user's name, and can be undone. */
+/**
+ * Submits a user's commands to the member, attributing changes to that user and recording how to
+ * undo them.
+ */
 final class Actor implements Live {
   private final MemberRequests asking;
   private final User user;
@@ -36,7 +39,10 @@ final class Actor implements Live {
     return reply;
   }
 
-  /** Returns the command that undoes the first change and all after it; empty if there was none. */
+  /**
+   * Returns the command that undoes the first change and all later ones; empty if nothing was
+   * changed.
+   */
   List<String> undo() {
     return undo;
   }

@@ -3,7 +3,7 @@ package io.rulemaker.cli.https;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The answer to a request.
+ * An HTTP response.
  *
  * @param type the content type
  */

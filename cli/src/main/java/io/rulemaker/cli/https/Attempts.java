@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits failed log-ins. They are counted by address and user name, so that a program with an old
- * token does not lock out other users of the same machine.
+ * Rate-limits failed logins. Failures are counted per address and user name, so that a client with
+ * an outdated token does not lock out other users on the same machine.
  */
 final class Attempts {
-  /** Number of failures that are allowed at once. */
+  /** The maximum burst of failed attempts. */
   static final int MOST = 10;
 
   private static final long ONE_MORE_AFTER_NANOS = 5_000_000_000L;
 
-  /** Number of remembered names; to be forgotten early does a client no harm. */
+  /** The maximum number of tracked clients; early eviction does not harm a client. */
   private static final int REMEMBERED = 1_000;
 
   private final LongSupplier nanos;
@@ -28,7 +28,7 @@ final class Attempts {
         }
       };
 
-  /** The failures that count, as of a time. */
+  /** The number of unexpired failures as of a point in time. */
   private record Failures(long count, long sinceNanos) {}
 
   Attempts(LongSupplier nanos) {
@@ -40,7 +40,10 @@ final class Attempts {
     return now(who).count() < MOST;
   }
 
-  /** Counts a failed attempt; returns whether it is the first for a while, which is logged. */
+  /**
+   * Records a failed attempt. Returns true if the client had no other unexpired failures, in which
+   * case the caller logs it.
+   */
   synchronized boolean failed(String who) {
     Failures before = now(who);
     failures.put(who, new Failures(before.count() + 1, before.sinceNanos()));

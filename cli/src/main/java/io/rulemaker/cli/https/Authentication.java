@@ -7,7 +7,7 @@ import java.util.Base64;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Authenticates users by HTTP Basic, with the token as password. */
+/** Authenticates users with HTTP Basic authentication, using the token as the password. */
 final class Authentication {
   private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
   private static final String SCHEME = "Basic ";
@@ -21,9 +21,9 @@ final class Authentication {
   }
 
   /**
-   * Returns the user of a request.
+   * Authenticates a request and returns its user.
    *
-   * @throws HttpError if the user is unknown, or has a lower role
+   * @throws HttpError if authentication fails or the user's role is below {@code atLeast}
    */
   User admit(HttpExchange exchange, UserRole atLeast) throws HttpError {
     users.look();
@@ -52,7 +52,7 @@ final class Authentication {
     User user = users.check(name, token);
     if (user == null) {
       if (attempts.failed(who)) {
-        LOG.warn("Over https [{}] from {} was refused: unknown, or another token", name, from);
+        LOG.warn("Rejected HTTPS login of [{}] from {}: unknown user or invalid token", name, from);
       }
       throw unauthorized("unknown user, or another token");
     }

@@ -8,16 +8,16 @@ import java.io.InputStream;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Reads bodies of requests; refuses those that a foreign page could make a browser send. */
+/** Reads request bodies and rejects those that could be cross-site request forgeries. */
 final class Bodies {
   private static final int UNIT_BYTES = 1 << 10;
   private static final int UNITS = LiveClient.FRAME_LIMIT_BYTES / UNIT_BYTES;
   private static final long ROOM_WAIT_MS = 5_000;
 
-  /** Limits how much of all requests is in memory at the same time. */
+  /** Limits the total size of request bodies held in memory at once. */
   private final Semaphore room = new Semaphore(UNITS, true);
 
-  /** Converts a body. */
+  /** Parses a request body. */
   interface Reader<T> {
     T read(byte[] body) throws HttpError;
   }
@@ -46,7 +46,10 @@ final class Bodies {
     }
   }
 
-  /** Refuses other sites: their forms cannot send JSON, their scripts cannot hide the origin. */
+  /**
+   * Rejects cross-site requests: forms on other sites cannot send JSON, and their scripts cannot
+   * hide the origin.
+   */
   private static void refuseForeign(Headers headers) throws HttpError {
     String type = headers.getFirst("Content-Type");
     if (type == null || !type.split(";", 2)[0].strip().equalsIgnoreCase(Answer.JSON)) {

@@ -16,23 +16,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificate in use. A renewed file applies to new connections without a restart; an invalid
- * one leaves the last valid certificate in use.
+ * Holds the active server certificate. A renewed certificate file applies to new connections
+ * without a restart; if the file is invalid, the last valid certificate stays in use.
  */
 final class CertificateKeeper extends X509ExtendedKeyManager {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateKeeper.class);
   private static final String ALIAS = "https";
 
-  /** Remaining time below which the end of the certificate is logged as a warning. */
+  /** A warning is logged if the certificate expires within this time. */
   private static final long SOON_MS = TimeUnit.DAYS.toMillis(21);
 
   private final WatchedFile file;
   private volatile ServerCertificate current;
 
   /**
-   * Reads the certificate.
+   * Loads the certificate.
    *
-   * @throws IOException if it cannot be used; one line for the operator
+   * @throws IOException if the certificate is unusable; the message is a single line for the
+   *     operator
    */
   CertificateKeeper(Path file) throws IOException {
     this.file = new WatchedFile(file);
@@ -41,30 +42,31 @@ final class CertificateKeeper extends X509ExtendedKeyManager {
     warn();
   }
 
-  /** Reads the certificate again if its file changed. */
+  /** Reloads the certificate if its file has changed. */
   synchronized void look() {
     if (!file.changed()) {
       return;
     }
     try {
       current = ServerCertificate.read(file.path());
-      LOG.info("Over https the new certificate in [{}] is shown", file.path());
+      LOG.info("Loaded the new HTTPS certificate from [{}]", file.path());
       warn();
     } catch (IOException e) {
-      LOG.error("Over https the last certificate stays in use: {}", e.getMessage());
+      LOG.error(
+          "Cannot reload the HTTPS certificate; keeping the previous one: {}", e.getMessage());
     }
   }
 
   private void warn() {
     if (current.endsAtMs() - System.currentTimeMillis() < SOON_MS) {
       LOG.warn(
-          "The certificate [{}] ends {}: renew it",
+          "The certificate [{}] expires on {}: renew it",
           file.path(),
           current.chain().get(0).getNotAfter());
     }
   }
 
-  /** Returns when the certificate expires, ms since 1970. */
+  /** Returns the certificate's expiry time in milliseconds since the Unix epoch. */
   long endsAtMs() {
     return current.endsAtMs();
   }

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Set;
 
-/** The files of the console; a browser loads nothing from other sites. */
+/** The static files of the web console, which loads nothing from other sites. */
 final class ConsoleFiles {
   private static final String FOLDER = "/console/";
 
@@ -35,7 +35,7 @@ final class ConsoleFiles {
           "why.js",
           "words.js");
 
-  /** Allows only files of the console, and no other site may show the page in a frame. */
+  /** The content security policy: allows only the console's own files and forbids framing. */
   static final String SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
           + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -53,7 +53,7 @@ final class ConsoleFiles {
     return read("console/" + name, TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
   }
 
-  /** Returns the description of the API in OpenAPI. */
+  /** Returns the OpenAPI description of the API. */
   static Answer openApi() throws IOException {
     return read("openapi.json", Answer.JSON);
   }

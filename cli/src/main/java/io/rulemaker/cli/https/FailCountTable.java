@@ -6,13 +6,16 @@ import io.rulemaker.engine.value.Score;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the fail counts of all resources from the nodes' attributes. */
+/** Reads the fail counts of all resources from the node attributes. */
 final class FailCountTable {
   private static final String PREFIX = "fail-count-";
 
   private FailCountTable() {}
 
-  /** Returns fail counts by resource, then by node; {@link Score#INFINITY} for no more attempts. */
+  /**
+   * Returns fail counts by resource, then by node; {@link Score#INFINITY} means no further
+   * attempts.
+   */
   static Map<String, Map<String, Integer>> of(Cluster cluster) {
     Map<String, Map<String, Integer>> counts = new TreeMap<>();
     for (Node node : cluster.nodes) {

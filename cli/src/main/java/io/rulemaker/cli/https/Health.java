@@ -7,7 +7,7 @@ import io.rulemaker.fencing.sbd.SbdDevice;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Answers {@code /health}. It needs no user, so it reveals no names or paths. */
+/** Handles {@code /health}. The endpoint is unauthenticated, so it reveals no names or paths. */
 final class Health {
   private Health() {}
 
@@ -38,7 +38,10 @@ final class Health {
     return SafetyWarning.of(view.state(), view.cluster());
   }
 
-  /** A load balancer must not drop all nodes because of a warning that they all report. */
+  /**
+   * Builds the response for a list of warnings. Only a warning that impairs this node yields 503,
+   * so that a load balancer does not drop all nodes because of a warning that they all report.
+   */
   private static Answer of(String node, List<SafetyWarning> warnings) {
     if (warnings.isEmpty()) {
       return Answer.text(200, "ok\n");

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.https;
 
-/** A request that is refused or fails. The message is one line for the client. */
+/** An HTTP request that was rejected or failed. The one-line message is sent to the client. */
 final class HttpError extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -39,18 +39,21 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers the HTTPS requests to a node: maps paths to handlers, and checks the user's role. */
+/** Handles a node's HTTPS requests: routes paths to handlers and checks the user's role. */
 final class HttpsApi implements HttpHandler {
   private static final Logger LOG = LoggerFactory.getLogger(HttpsApi.class);
 
-  /** Number of requests that a user may have at once: a slow reader occupies a thread for each. */
+  /**
+   * The maximum number of concurrent requests per user; each request of a slow reader occupies a
+   * thread.
+   */
   static final int MOST_AT_ONCE = 8;
 
   private static final String EXPLAIN = "/explain/";
   private static final String TIMELINE = "/timeline";
   private static final String INTEGRATIONS = "/integrations/";
 
-  /** Paths for operators only; all others only read. */
+  /** Paths that require the operator role because they can make changes. */
   private static final Set<String> ACTING = Set.of("/ask", "/run");
 
   private final Authentication authentication;
@@ -104,13 +107,18 @@ final class HttpsApi implements HttpHandler {
         send(exchange, e);
       } catch (RuntimeException e) {
         LOG.error(
-            "Over https [{}] failed", path == null ? "" : path.replaceAll("\\p{Cntrl}", ""), e);
+            "Internal error while handling HTTPS request [{}]",
+            path == null ? "" : path.replaceAll("\\p{Cntrl}", ""),
+            e);
         send(exchange, new HttpError(HttpError.INTERNAL, "internal error; see the log"));
       }
     }
   }
 
-  /** Answers a user, whose place stays occupied until even a slow reader has the answer. */
+  /**
+   * Serves a request, holding one of the user's permits until the response is fully written, even
+   * to a slow reader.
+   */
   private void serve(HttpExchange exchange, User user, String path) throws HttpError, IOException {
     boolean follows = "/events".equals(path);
     String who = follows ? user.name() + " follows" : user.name();
@@ -173,7 +181,7 @@ final class HttpsApi implements HttpHandler {
     return recipes;
   }
 
-  /** Returns the leader's newest report on which failures the cluster survives. */
+  /** Returns the leader's latest report on which failures the cluster survives. */
   private Answer survival() throws HttpError, IOException {
     Survival survival = sight.state().findings().survival();
     if (survival == null) {
@@ -194,7 +202,10 @@ final class HttpsApi implements HttpHandler {
     };
   }
 
-  /** Returns the format from {@code ?as=}, or else the first known type of the header Accept. */
+  /**
+   * Returns the response format from {@code ?as=}, or else from the first recognized type in the
+   * Accept header.
+   */
   private static String form(HttpExchange exchange) throws HttpError {
     String query = exchange.getRequestURI().getQuery();
     if (query != null && query.startsWith("as=")) {
@@ -220,7 +231,10 @@ final class HttpsApi implements HttpHandler {
     return accept == null ? "" : accept.toLowerCase(Locale.ROOT);
   }
 
-  /** Takes a message of another system for an integration, which turns it into node attributes. */
+  /**
+   * Receives a message from an external system for an integration and converts it to node attribute
+   * changes.
+   */
   private Answer told(HttpExchange exchange, User user, String name) throws HttpError, IOException {
     Element cib = sight.state().cib();
     Integration integration =
@@ -283,16 +297,16 @@ final class HttpsApi implements HttpHandler {
   }
 
   /**
-   * Why a resource is where it is.
+   * The explanation of a resource's placement.
    *
-   * @param obstacles for each other node, what prevents the resource from running there
+   * @param obstacles for each other node, the reasons why the resource cannot run there
    */
   private record Reasons(
       ResourceExplanation explanation,
       Map<String, List<String>> obstacles,
       List<Relation> relations) {}
 
-  /** Explains a resource. One request at a time, because each takes a whole decision. */
+  /** Explains a resource's placement. Synchronized because each request runs the full scheduler. */
   private synchronized Reasons explain(StatusView view, String name) throws HttpError {
     Explained explained =
         Explained.of(view.cluster().cib.copy(), policies.get(), view.cluster().now);

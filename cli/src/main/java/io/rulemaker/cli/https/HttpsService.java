@@ -31,10 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class HttpsService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpsService.class);
 
-  /** Number of threads. A slow client occupies one of them, for a limited time. */
+  /** The number of server threads. A slow client occupies one for a limited time. */
   private static final int THREADS = 256;
 
-  /** Time for the TLS handshake and the head of the first request, in ms. */
+  /** The timeout in milliseconds for the TLS handshake and the headers of the first request. */
   private static final int HANDSHAKE_MS = 10_000;
 
   private static final int SESSIONS = 200;
@@ -50,7 +50,10 @@ public final class HttpsService implements AutoCloseable {
   private final TaskTimer timers;
   private final Handshakes handshakes;
 
-  /** The place of the connection that a thread serves, until it has read the first request. */
+  /**
+   * The handshake slot of the connection that a thread is serving, held until the first request has
+   * been read.
+   */
   private final ThreadLocal<Handshakes.Place> place = new ThreadLocal<>();
 
   private final List<HttpsServer> servers = new ArrayList<>();
@@ -61,29 +64,28 @@ public final class HttpsService implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Limits of the JDK's server, which reads them once in a process. Without them a client that
-   * sends half a request would occupy a thread for ever. Options of the Java runtime take
-   * precedence.
+   * Limits for the JDK HTTP server, which reads them once per process. Without them, a client that
+   * sends a partial request would occupy a thread forever. JVM options take precedence.
    */
   private static final Map<String, String> LIMITS =
       Map.of(
           "jdk.httpserver.maxConnections", "1024",
           "sun.net.httpserver.maxIdleConnections", "128",
-          "sun.net.httpserver.idleInterval", "30", // s
-          "sun.net.httpserver.clockTick", "5000", // ms between two searches for idle connections
-          "sun.net.httpserver.maxReqTime", "20", // s for handshake and request
-          // s from there to the end of the answer: more than the member may take.
+          "sun.net.httpserver.idleInterval", "30", // seconds
+          "sun.net.httpserver.clockTick", "5000", // ms between checks for idle connections
+          "sun.net.httpserver.maxReqTime",
+              "20", // seconds for handshake and request; maxRspTime exceeds the member's timeout
           "sun.net.httpserver.maxRspTime", "90",
           "sun.net.httpserver.maxReqHeaders", "64",
           "sun.net.httpserver.maxReqHeaderSize", "32768", // bytes
           "sun.net.httpserver.nodelay", "true");
 
   /**
-   * Prepares the server without starting it.
+   * Creates the service without starting it.
    *
-   * @param asking the member
-   * @param policies returns the policies in force, for status and explanations
-   * @param members the members' hosts, which have connections reserved for them
+   * @param asking submits commands to the member
+   * @param policies supplies the active policies, for status and explanations
+   * @param members the addresses of cluster members, for which connections are reserved
    */
   public HttpsService(
       HttpsSettings settings,
@@ -101,20 +103,20 @@ public final class HttpsService implements AutoCloseable {
     this.handshakes = new Handshakes(members, HANDSHAKE_MS);
   }
 
-  /** Starts the server, now or as soon as that is possible. */
+  /** Starts the server, retrying periodically if it cannot start now. */
   public synchronized void start() {
     if (closed) {
       return;
     }
     try {
       listen();
-      LOG.info("Answers https at {}", settings.listen());
+      LOG.info("Listening for HTTPS requests on {}", settings.listen());
       next = timers.after(LOOK_MS, this::look);
     } catch (IOException e) {
       stopServers();
       String trouble = String.valueOf(e.getMessage());
       if (!trouble.equals(lastTrouble)) {
-        LOG.error("Cannot answer https yet: {}", trouble);
+        LOG.error("Cannot start the HTTPS server, will retry: {}", trouble);
         lastTrouble = trouble;
       }
       next = timers.after(TRY_AGAIN_MS, this::start);
@@ -171,7 +173,7 @@ public final class HttpsService implements AutoCloseable {
     }
   }
 
-  /** Returns the addresses of the server, whose ports may have been chosen by the system. */
+  /** Returns the bound addresses, whose ports may have been assigned by the system. */
   synchronized List<InetSocketAddress> addresses() {
     return servers.stream().map(HttpsServer::getAddress).toList();
   }
@@ -197,7 +199,9 @@ public final class HttpsService implements AutoCloseable {
     return threads;
   }
 
-  /** Configures TLS 1.3 and 1.2. The server calls it on the thread that does the handshake. */
+  /**
+   * Enables TLS 1.3 and 1.2 only. The server calls it on the thread that performs the handshake.
+   */
   private final class ModernTls extends HttpsConfigurator {
     ModernTls(SSLContext context) {
       super(context);
@@ -206,7 +210,7 @@ public final class HttpsService implements AutoCloseable {
     @Override
     public void configure(HttpsParameters connection) {
       Thread serving = Thread.currentThread();
-      // Interrupting a thread that waits for a channel closes the channel.
+      // Interrupting a thread that is blocked on a channel closes the channel.
       place.set(handshakes.take(connection.getClientAddress().getAddress(), serving::interrupt));
       SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
       parameters.setProtocols(new String[] {"TLSv1.3", "TLSv1.2"});

@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * The settings of a node's HTTPS server.
  *
- * @param listen the addresses, {@code host:port}
- * @param certificate a PEM file with the private key and the chain of certificates
- * @param users the file of the users
+ * @param listen the listen addresses, as {@code host:port}
+ * @param certificate a PEM file with the private key and the certificate chain
+ * @param users the users file
  */
 public record HttpsSettings(List<String> listen, Path certificate, Path users) {
-  /** Default name of the certificate file, beside node.yaml. */
+  /** The default name of the certificate file, in the same directory as node.yaml. */
   public static final String CERTIFICATE = "https.pem";
 
-  /** Default name of the file of users, beside node.yaml. */
+  /** The default name of the users file, in the same directory as node.yaml. */
   public static final String USERS = "users";
 
   public HttpsSettings {

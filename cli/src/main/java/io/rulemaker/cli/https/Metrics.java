@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Returns the state of the cluster, as this node knows it, as metrics for Prometheus. */
+/** Renders this node's view of the cluster state as Prometheus metrics. */
 final class Metrics {
   static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -40,7 +40,7 @@ final class Metrics {
     this.certificateEndsAtMs = certificateEndsAtMs;
   }
 
-  /** Returns all metrics; to be called once. */
+  /** Returns all metrics. Must be called only once. */
   String text() {
     cluster();
     warnings();
@@ -89,7 +89,7 @@ final class Metrics {
     try {
       out.value(Instant.parse(state.cib().get("cib-last-written", "")).getEpochSecond());
     } catch (DateTimeParseException e) {
-      return; // another tool's format: there is no sample then
+      return; // written by another tool in a different format: omit the sample
     }
   }
 
@@ -153,7 +153,9 @@ final class Metrics {
     resource("resource_managed", "Managed instances of a resource.", instances, "managed");
   }
 
-  /** Adds instances of a clone with the same node and role as one sample. */
+  /**
+   * Adds the active instances, counting clone instances with the same node and role as one sample.
+   */
   private void active(List<Element> instances) {
     Map<List<String>, Integer> places = new LinkedHashMap<>();
     for (Element instance : instances) {
@@ -179,7 +181,7 @@ final class Metrics {
                 place.get(3)));
   }
 
-  /** Adds a metric of a resource; all instances of a clone have the clone's name. */
+  /** Adds a per-resource metric; all instances of a clone share the clone's name. */
   private void resource(String name, String help, List<Element> instances, String flag) {
     Map<String, Integer> counts = new TreeMap<>();
     for (Element instance : instances) {
@@ -190,7 +192,8 @@ final class Metrics {
   }
 
   private void failures() {
-    out.gauge("resource_fail_count", "How often a resource failed on a node; +Inf for for good.");
+    out.gauge(
+        "resource_fail_count", "Number of failures of a resource on a node; +Inf if it is banned.");
     FailCountTable.of(cluster)
         .forEach(
             (resource, nodes) ->

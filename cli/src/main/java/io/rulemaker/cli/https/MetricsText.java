@@ -1,11 +1,11 @@
 package io.rulemaker.cli.https;
 
-/** Metrics in the text format of Prometheus. */
+/** Builds metrics in the Prometheus text format. */
 final class MetricsText {
   private final StringBuilder text = new StringBuilder();
   private String family = "";
 
-  /** Begins a metric whose value may go up and down. */
+  /** Starts a gauge metric. */
   MetricsText gauge(String name, String help) {
     family = "rulemaker_" + name;
     text.append("# HELP ").append(family).append(' ').append(escape(help, false)).append('\n');
@@ -13,7 +13,7 @@ final class MetricsText {
     return this;
   }
 
-  /** Adds a value, with labels as pairs of name and value. */
+  /** Adds a sample, with labels given as alternating names and values. */
   MetricsText value(double value, String... labels) {
     text.append(family);
     for (int i = 0; i < labels.length; i += 2) {
@@ -24,7 +24,7 @@ final class MetricsText {
     return this;
   }
 
-  /** Adds 1 for true, 0 for false. */
+  /** Adds a sample with the value 1 for true or 0 for false. */
   MetricsText flag(boolean value, String... labels) {
     return value(value ? 1 : 0, labels);
   }

@@ -25,12 +25,12 @@ final class Pem {
 
   private Pem() {}
 
-  /** Returns a certificate as text. */
+  /** Returns a certificate in PEM format. */
   static String write(X509Certificate certificate) throws GeneralSecurityException {
     return block(CERTIFICATE, certificate.getEncoded());
   }
 
-  /** Returns a private key as text. */
+  /** Returns a private key in PEM format. */
   static String write(PrivateKey key) {
     return block(PRIVATE_KEY, key.getEncoded());
   }
@@ -40,7 +40,7 @@ final class Pem {
         .formatted(title, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes));
   }
 
-  /** Returns all certificates in a text, in their order. */
+  /** Returns all certificates in a PEM text, in order of appearance. */
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> certificates = new ArrayList<>();

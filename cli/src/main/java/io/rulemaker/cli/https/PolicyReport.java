@@ -15,22 +15,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Lists the operator's policies in force, and their present conclusions. */
+/** Lists the active user policies and their current conclusions. */
 final class PolicyReport {
   private PolicyReport() {}
 
   /**
-   * A policy.
+   * A user policy.
    *
-   * @param name the name of its file
-   * @param text its text; null for users who may not see it, since rules may contain parameters
+   * @param name the file name
+   * @param text the source text; null for users who may not see it, because rules may contain
+   *     parameter values
    */
   record Policy(String name, String text, List<Rule> rules) {}
 
   /**
-   * A rule.
+   * A rule of a user policy.
    *
-   * @param concluded the facts that it concludes at present
+   * @param concluded the facts that the rule currently concludes
    */
   record Rule(String name, List<String> concluded) {}
 

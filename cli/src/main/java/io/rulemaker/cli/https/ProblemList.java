@@ -26,33 +26,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Lists the problems of the cluster, the worst first, for an operator who is called at night. */
+/** Lists the cluster's problems for an on-call operator, most severe first. */
 final class ProblemList {
   private final Reply.State state;
   private final Cluster cluster;
   private final List<Trouble> found = new ArrayList<>();
 
-  /** The severity of a problem, the worst first. */
+  /** The severity of a problem, from most to least severe. */
   enum Weight {
     BAD,
     WARN,
     BUSY,
     OK;
 
-    /** Returns the word for programs. */
+    /** Returns the machine-readable name. */
     String text() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
   /**
-   * A problem, or the message that there is none.
+   * A problem, or the entry that reports that there are none.
    *
-   * @param weight {@code bad}, {@code warn}, {@code busy} or {@code ok}
-   * @param kind a word for programs, such as {@code offline}
-   * @param text for operators
-   * @param about the nodes or resources concerned, or details
-   * @param remedy the command that solves it; empty if there is none
+   * @param weight the severity: {@code bad}, {@code warn}, {@code busy} or {@code ok}
+   * @param kind a machine-readable category, such as {@code offline}
+   * @param text the description for operators
+   * @param about the affected nodes or resources, or other details
+   * @param remedy the command that fixes the problem; empty if there is none
    */
   record Trouble(
       String weight, String kind, String text, List<String> about, List<String> remedy) {}
@@ -62,7 +62,7 @@ final class ProblemList {
     this.cluster = view.cluster();
   }
 
-  /** Returns all problems; never empty. */
+  /** Returns all problems, or a single {@code ok} entry if there are none. */
   static List<Trouble> of(StatusView view) {
     return new ProblemList(view).all();
   }
@@ -132,7 +132,7 @@ final class ProblemList {
   }
 
   private void nodes() {
-    Map<String, String> fencings = new HashMap<>(); // the last fencing of each node
+    Map<String, String> fencings = new HashMap<>(); // latest fencing outcome by node
     state.fencings().forEach(fencing -> fencings.put(fencing.target(), fencing.outcome()));
     for (Node node : cluster.nodes) {
       check(
@@ -171,7 +171,7 @@ final class ProblemList {
     List<String> blocked = new ArrayList<>();
     List<String> stopped = new ArrayList<>();
     for (Resource top : cluster.resources) {
-      // A clone may have fewer active instances than possible without a problem.
+      // It is normal for a clone or bundle to have inactive instances.
       boolean mayRest = top instanceof Clone || top instanceof Bundle;
       for (Primitive primitive : top.primitives()) {
         boolean meant = mayRest || primitive.config.disabled() || primitive.config.internal();

@@ -9,7 +9,10 @@ import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Takes commands of programs: the request and the answer are envelopes, as on the local socket. */
+/**
+ * Handles commands from programmatic clients. Request and response are envelopes, as on the local
+ * socket.
+ */
 final class Questions {
   private final String node;
   private final MemberRequests asking;
@@ -22,7 +25,7 @@ final class Questions {
     this.bodies = bodies;
   }
 
-  /** Answers a request of an operator. */
+  /** Handles a request from an operator. */
   Answer answer(HttpExchange exchange, User user) throws HttpError, IOException {
     Envelope question = bodies.read(exchange, this::parse);
     if (!(question.message() instanceof Command command)) {
@@ -50,7 +53,10 @@ final class Questions {
     }
   }
 
-  /** Adds the authenticated user to a change, beside the author that the program claims. */
+  /**
+   * Adds the authenticated user to a configuration change, alongside the author specified by the
+   * client.
+   */
   static Command signed(Command command, String who) {
     return command instanceof Command.ChangeConfiguration change ? change.signedBy(who) : command;
   }

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Runs commands of the program for the console and for other HTTPS clients. */
+/** Runs CLI commands on behalf of the web console and other HTTPS clients. */
 final class RemoteCommands {
-  /** Allowed commands that read and write no files of this host, and use nothing but the member. */
+  /**
+   * The allowed commands. They access no files on this host and communicate only with the member.
+   */
   static final Map<String, Set<String>> ALLOWED =
       Map.of(
           "resource",
@@ -63,14 +65,14 @@ final class RemoteCommands {
           "recipe",
           Set.of("apply"));
 
-  /** Commands that read files, which the request has to contain. */
+  /** Allowed commands that read files, which must be included in the request. */
   static final Map<String, Set<String>> WITH_FILES =
       Map.of("policy", Set.of("load", "try", "diff"));
 
-  /** The other options that these commands accept. */
+  /** The only options accepted by commands that read files. */
   private static final Set<String> FILE_OPTIONS = Set.of("--force", "--dry-run", "--shadow");
 
-  /** Longest time of a command: the answer has to be ready before the connection is cut. */
+  /** The command timeout; the response must be ready before the server closes the connection. */
   private static final String PATIENCE_SECONDS = "60";
 
   private static final int MOST_WORDS = 100;
@@ -80,22 +82,22 @@ final class RemoteCommands {
   private final ObjectMapper json = new ObjectMapper();
 
   /**
-   * The request of a client.
+   * A client's request to run a command.
    *
-   * @param command the words of the command
-   * @param preview whether only to show the effect
-   * @param files texts by file name, for the commands that read files
+   * @param command the command's arguments
+   * @param preview whether to only show the effect instead of applying it
+   * @param files file contents by file name, for commands that read files
    */
   record Wish(List<String> command, boolean preview, Map<String, String> files) {}
 
   /**
    * The result of a command.
    *
-   * @param exitCode the exit code of the program
-   * @param output lines, as on a terminal
-   * @param errors lines, as on a terminal
-   * @param effects of a preview: what would happen to the services
-   * @param fenced of a preview: the nodes that would be fenced
+   * @param exitCode the command's exit code
+   * @param output the lines of standard output
+   * @param errors the lines of standard error
+   * @param effects for a preview, the expected effects on services
+   * @param fenced for a preview, the nodes that would be fenced
    * @param undo the command that reverts this one; empty if there is none
    */
   record Outcome(
@@ -111,7 +113,7 @@ final class RemoteCommands {
     this.bodies = bodies;
   }
 
-  /** Answers a request of an operator. */
+  /** Handles a request from an operator. */
   Answer answer(HttpExchange exchange, User user) throws HttpError, IOException {
     Wish wish = bodies.read(exchange, this::wish);
     try (UploadedFiles files = new UploadedFiles(wish.files())) {

@@ -30,7 +30,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Gives commands to a member over HTTPS. */
+/** Sends commands to a member over HTTPS. */
 public final class RemoteMember implements Live {
   private static final int CONNECT_MS = 10_000;
 
@@ -42,11 +42,11 @@ public final class RemoteMember implements Live {
   private long asked;
 
   /**
-   * Prepares without connecting.
+   * Creates a client without connecting.
    *
-   * @param server such as {@code https://s1:7801}
-   * @param trust a PEM file with trusted certificates; null for the authorities that this machine
-   *     trusts
+   * @param server the server URL, such as {@code https://s1:7801}
+   * @param trust a PEM file with trusted certificates; null to use this machine's default
+   *     certificate authorities
    * @throws CommandFailure if the settings or files are invalid
    */
   public RemoteMember(String server, Path trust, String user, Path tokenFile)
@@ -129,7 +129,7 @@ public final class RemoteMember implements Live {
     connection.setRequestProperty("Content-Type", Answer.JSON);
     connection.setRequestProperty("Authorization", authorization);
     connection.setDoOutput(true);
-    // Prevents the JDK from repeating a command when the server closes the connection.
+    // Prevents the JDK from resending the command if the server closes the connection.
     connection.setFixedLengthStreamingMode(question.length);
     try (OutputStream out = connection.getOutputStream()) {
       out.write(question);
@@ -147,7 +147,10 @@ public final class RemoteMember implements Live {
     }
   }
 
-  /** Returns the status code, also of a refused log-in, after which the JDK fails to try again. */
+  /**
+   * Returns the HTTP status code, even for a rejected login, where the JDK throws because it cannot
+   * retry.
+   */
   private static int status(HttpsURLConnection connection) throws IOException {
     try {
       return connection.getResponseCode();

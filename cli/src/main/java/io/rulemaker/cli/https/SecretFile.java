@@ -26,9 +26,10 @@ public final class SecretFile {
   private SecretFile() {}
 
   /**
-   * Reads a file.
+   * Reads a secret file.
    *
-   * @throws IOException if it cannot be read, or other users may read it; one line for the operator
+   * @throws IOException if the file is unreadable or accessible to other users; the message is a
+   *     single line for the operator
    */
   public static String read(Path file) throws IOException {
     try {
@@ -51,9 +52,10 @@ public final class SecretFile {
   }
 
   /**
-   * Writes a file with mode 0600, completely or not at all.
+   * Atomically writes a file with mode 0600.
    *
-   * @throws IOException if it cannot be written; one line for the operator
+   * @throws IOException if the file cannot be written; the message is a single line for the
+   *     operator
    */
   public static void write(Path file, String text) throws IOException {
     Path target = file.toAbsolutePath();

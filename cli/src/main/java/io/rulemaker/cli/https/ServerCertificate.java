@@ -18,14 +18,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The private key and certificates of a node's HTTPS server, in one PEM file with mode 0600.
+ * The private key and certificates of a node's HTTPS server, stored in one PEM file with mode 0600.
  *
- * @param chain the node's own certificate first
+ * @param chain the certificate chain, starting with the node's own certificate
  */
 public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   private static final String ALIAS = "https";
 
-  /** Password of keytool's temporary file, which is deleted at once. */
+  /** The password of keytool's temporary keystore, which is deleted immediately after use. */
   private static final String PASSWORD = "rulemaker";
 
   private static final int VALID_DAYS = 3650;
@@ -35,9 +35,9 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /**
-   * Reads a PEM file.
+   * Reads the key and certificates from a PEM file.
    *
-   * @throws IOException if it cannot be used; one line for the operator
+   * @throws IOException if the file is unusable; the message is a single line for the operator
    */
   public static ServerCertificate read(Path file) throws IOException {
     if (!Files.exists(file)) {
@@ -58,7 +58,10 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     }
   }
 
-  /** Checks that key and certificate fit: otherwise the error would first show to a client. */
+  /**
+   * Verifies that the key matches the certificate; otherwise the mismatch would surface only when a
+   * client connects.
+   */
   private void requireOwnKey(Path file) throws GeneralSecurityException, IOException {
     String kind = key.getAlgorithm();
     String algorithm =
@@ -90,10 +93,10 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /**
-   * Makes a self-signed certificate and writes it to a file with mode 0600.
+   * Generates a self-signed certificate and writes it to a file with mode 0600.
    *
    * @param names the host names and addresses by which clients reach this node
-   * @throws IOException if it cannot be made; one line for the operator
+   * @throws IOException if generation fails; the message is a single line for the operator
    */
   public static void make(Path file, Collection<String> names) throws IOException {
     try (TemporaryFolder workshop = new TemporaryFolder()) {
@@ -126,7 +129,9 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     return name.contains(":") || name.matches("\\d{1,3}(\\.\\d{1,3}){3}");
   }
 
-  /** Returns the certificates without the key, as clients need them. */
+  /**
+   * Returns the certificates in PEM format without the private key, for distribution to clients.
+   */
   public String publicText() throws GeneralSecurityException {
     StringBuilder text = new StringBuilder();
     for (X509Certificate certificate : chain) {
@@ -135,7 +140,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     return text.toString();
   }
 
-  /** Returns when the node's own certificate expires, ms since 1970. */
+  /** Returns the expiry time of the node's own certificate in milliseconds since the Unix epoch. */
   public long endsAtMs() {
     return chain.get(0).getNotAfter().getTime();
   }

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Returns the state of the cluster to clients that ask often. However many they are, it asks the
- * member at most once a second, and processes the answer on one thread at a time.
+ * Caches the cluster state for polling clients. Regardless of the number of clients, the member is
+ * queried at most once per second, and only one thread at a time processes the reply.
  */
 final class StateCache {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -26,7 +26,9 @@ final class StateCache {
   private final ObjectMapper mapper = new ObjectMapper();
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  /** The last state; it may be large and is needed only for a moment. */
+  /**
+   * The most recent state, weakly referenced because it may be large and is needed only briefly.
+   */
   private WeakReference<Seen> last = new WeakReference<>(null);
 
   private static final class Seen {
@@ -45,7 +47,7 @@ final class StateCache {
     this.policies = policies;
   }
 
-  /** Returns the state from the member. */
+  /** Returns the state reported by the member. */
   Reply.State state() throws HttpError {
     lock();
     try {
@@ -55,7 +57,7 @@ final class StateCache {
     }
   }
 
-  /** Returns the state as the scheduler sees it. */
+  /** Returns the state as interpreted by the scheduler. */
   StatusView view() throws HttpError {
     lock();
     try {
@@ -65,7 +67,7 @@ final class StateCache {
     }
   }
 
-  /** Returns the state as a line of JSON, problems first. */
+  /** Returns the state as a single line of JSON, with the problems first. */
   String json() throws HttpError {
     lock();
     try {
@@ -120,7 +122,7 @@ final class StateCache {
     throw new HttpError(HttpError.UNAVAILABLE, "too much is asked at once: try again");
   }
 
-  /** Asks the member and waits; returns null if no answer came in time. */
+  /** Sends a command to the member and waits for the reply; returns null on timeout. */
   static Reply ask(MemberRequests asking, String user, Command command, long timeoutMs) {
     return AwaitedReply.get(answer -> asking.ask(user, command, answer), timeoutMs);
   }

@@ -7,15 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends the status to a client whenever it changes, as server-sent events. Each feed ends before
- * the server would cut it; browsers connect again by themselves.
+ * Streams status changes to a client as server-sent events. Each stream ends before the server's
+ * response timeout, and browsers reconnect automatically.
  */
 record StatusStream(StateCache sight) {
   private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LOOK_MS = 500;
   private static final int LOOKS_PER_SIGN_OF_LIFE = 20;
 
-  /** Sends events until the time is over, or the client is gone. */
+  /** Sends events until the stream's time limit is reached or the client disconnects. */
   void serve(HttpExchange exchange, User user) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
     exchange.sendResponseHeaders(200, 0);
@@ -39,11 +39,11 @@ record StatusStream(StateCache sight) {
         Thread.sleep(LOOK_MS);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the service ends
+      Thread.currentThread().interrupt(); // the service is shutting down
     }
   }
 
-  /** Returns the status as a line of JSON, or the reason why the member does not answer. */
+  /** Returns the status as a single line of JSON, or the error message if it is unavailable. */
   private String now() {
     try {
       return sight.json();

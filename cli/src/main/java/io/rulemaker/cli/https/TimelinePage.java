@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 
-/** Writes a timeline as one HTML page without a server, with the console's scripts and styles. */
+/**
+ * Writes a timeline as a self-contained HTML page that embeds the web console's scripts and styles.
+ */
 public final class TimelinePage {
   private static final List<String> SCRIPTS =
       List.of("preact.module.js", "timeline.js", "words.js");
@@ -50,7 +52,7 @@ public final class TimelinePage {
     ObjectMapper json = new ObjectMapper();
     ObjectNode scripts = json.createObjectNode();
     for (String name : SCRIPTS) {
-      // Scripts inside a page have no address, so imports have to use names.
+      // Embedded scripts have no URL, so imports must use module names.
       String script = text(name).replaceAll("from '\\./([\\w.]+)\\.js'", "from '$1'");
       scripts.put(
           name.replaceAll("\\.js$", ""),

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Stores the files of a request in a folder of its own until the request is answered. */
+/**
+ * Stores the files uploaded with a request in a temporary directory until the request completes.
+ */
 final class UploadedFiles implements AutoCloseable {
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,99}";
 
@@ -16,10 +18,10 @@ final class UploadedFiles implements AutoCloseable {
   private final List<Path> files = new ArrayList<>();
 
   /**
-   * Writes the files.
+   * Writes the files to a new temporary directory.
    *
-   * @param texts by file name
-   * @throws HttpError if a name is invalid
+   * @param texts the file contents by file name
+   * @throws HttpError if a file name is invalid or its content is missing
    */
   UploadedFiles(Map<String, String> texts) throws HttpError, IOException {
     for (Map.Entry<String, String> text : texts.entrySet()) {

@@ -9,19 +9,19 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * A user of the HTTPS server. The file contains a hash of the token, not the token.
+ * A user of the HTTPS server. Only a hash of the token is stored.
  *
- * @param iterations of PBKDF2
- * @param salt of PBKDF2, in Base64
- * @param hash that PBKDF2 makes of the token, in Base64
+ * @param iterations the PBKDF2 iteration count
+ * @param salt the PBKDF2 salt, in Base64
+ * @param hash the PBKDF2 hash of the token, in Base64
  */
 public record User(String name, UserRole role, int iterations, String salt, String hash) {
   /** Pattern of valid user names. */
   public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
 
   /**
-   * Iterations of PBKDF2. Few are enough, because tokens are long and random; and a node computes
-   * them for the first request of each program, and for each wrong token.
+   * The PBKDF2 iteration count. A low count is sufficient because tokens are long and random. A
+   * node computes the hash for each client's first request and for every invalid token.
    */
   private static final int ITERATIONS = 10_000;
 
@@ -36,25 +36,25 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     return Base64.getUrlEncoder().withoutPadding().encodeToString(random(TOKEN_BYTES));
   }
 
-  /** Makes a user with a token. */
+  /** Creates a user with the given token. */
   public static User make(String name, UserRole role, String token) {
     String salt = Base64.getEncoder().withoutPadding().encodeToString(random(SALT_BYTES));
     return new User(name, role, ITERATIONS, salt, hash(token, salt, ITERATIONS));
   }
 
-  /** Returns whether this is the user's token; takes the same time for all wrong ones. */
+  /** Returns whether the token is this user's, using a constant-time comparison. */
   boolean has(String token) {
     byte[] expected = Base64.getDecoder().decode(hash);
     byte[] given = Base64.getDecoder().decode(hash(token, salt, iterations));
     return MessageDigest.isEqual(expected, given);
   }
 
-  /** Returns the user as a line of the file of users. */
+  /** Formats the user as a line of the users file. */
   String line() {
     return name + " " + role.text() + " " + SCHEME + ":" + iterations + ":" + salt + ":" + hash;
   }
 
-  /** Returns the user in a line of the file of users; empty if the line is invalid. */
+  /** Parses a line of the users file; returns empty if the line is invalid. */
   static Optional<User> of(String line) {
     String[] words = line.strip().split("\\s+");
     if (words.length != 3 || !words[0].matches(NAME) || UserRole.of(words[1]).isEmpty()) {
@@ -75,7 +75,7 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
         new User(words[0], UserRole.of(words[1]).get(), iterations, parts[2], parts[3]));
   }
 
-  /** Returns the number of bytes in a Base64 text; -1 if it is invalid. */
+  /** Returns the decoded length of a Base64 string in bytes, or -1 if it is invalid. */
   private static int bytes(String text) {
     try {
       return Base64.getDecoder().decode(text).length;
@@ -92,7 +92,7 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
 
   private static String hash(String token, String salt, int iterations) {
     try {
-      // PBKDF2 refuses an empty password, but no token is a single blank.
+      // PBKDF2 rejects an empty password, so use a single space, which is never a valid token.
       char[] password = token.isEmpty() ? new char[] {' '} : token.toCharArray();
       PBEKeySpec spec =
           new PBEKeySpec(password, Base64.getDecoder().decode(salt), iterations, HASH_BITS);

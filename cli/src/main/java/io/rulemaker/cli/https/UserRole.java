@@ -3,13 +3,13 @@ package io.rulemaker.cli.https;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a user may do over HTTPS. An operator may also do what a viewer may. */
+/** A user's permissions over HTTPS. An operator also has the permissions of a viewer. */
 public enum UserRole {
-  /** Send messages to the cluster's integrations, and nothing else. */
+  /** May only send messages to the cluster's integrations. */
   SENDER,
-  /** Read the status, without parameters of resources, which may be passwords. */
+  /** May read the status, excluding resource parameters, which can contain passwords. */
   VIEWER,
-  /** Do everything that root may do over the local socket. */
+  /** May do everything that root may do over the local socket. */
   OPERATOR;
 
   /** Returns the name of the role in files and commands. */
@@ -17,7 +17,7 @@ public enum UserRole {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the role with a name. */
+  /** Returns the role with the given name, if there is one. */
   public static Optional<UserRole> of(String text) {
     for (UserRole role : values()) {
       if (role.text().equals(text)) {

@@ -15,13 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The users of the HTTPS server, according to their file. If it is damaged or readable by others,
- * no user is admitted.
+ * The users of the HTTPS server, loaded from the users file. If the file is invalid or readable by
+ * others, all logins are rejected.
  */
 final class Users {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
 
-  /** Compared for unknown names, so that they take as much time as a wrong token. */
+  /**
+   * A dummy user that is checked for unknown names, so that they take as long to reject as an
+   * invalid token.
+   */
   private static final User NOBODY = User.make("nobody", UserRole.VIEWER, User.newToken());
 
   private static final String MAC = "HmacSHA256";
@@ -30,7 +33,7 @@ final class Users {
   private final SecretKeySpec key;
   private volatile Known known = new Known(Map.of());
 
-  /** The content of the file, and digests of the tokens that were right since it was read. */
+  /** The users from the file, and digests of the tokens verified since it was loaded. */
   private record Known(Map<String, User> users, Map<String, byte[]> right) {
     Known(Map<String, User> users) {
       this(users, new ConcurrentHashMap<>());
@@ -45,21 +48,24 @@ final class Users {
     look();
   }
 
-  /** Reads the file again if it changed. */
+  /** Reloads the file if it has changed. */
   synchronized void look() {
     if (!file.changed()) {
       return;
     }
     try {
       known = new Known(new HashMap<>(UsersFile.read(file.path())));
-      LOG.info("Over https {} users may ask, says [{}]", known.users().size(), file.path());
+      LOG.info("Loaded {} HTTPS users from [{}]", known.users().size(), file.path());
     } catch (IOException e) {
       known = new Known(Map.of());
       LOG.error("No user may log in over HTTPS: {}", e.getMessage());
     }
   }
 
-  /** Returns the user if this token was checked before, which is quick; null otherwise. */
+  /**
+   * Returns the user if this token has been verified before, or null otherwise. This is the fast
+   * path.
+   */
   User recognise(String name, String token) {
     Known now = known;
     byte[] right = now.right().get(name);
@@ -68,7 +74,10 @@ final class Users {
         : null;
   }
 
-  /** Returns the user with this token, or null. One at a time: it takes milliseconds of CPU. */
+  /**
+   * Verifies a token and returns its user, or null if it is invalid. Checks are serialized because
+   * each takes milliseconds of CPU time.
+   */
   User check(String name, String token) {
     Known now = known;
     User user = now.users().get(name);

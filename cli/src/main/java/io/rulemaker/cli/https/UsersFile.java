@@ -9,7 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes the file of HTTPS users: one in each line; empty lines and comments are skipped.
+ * Reads and writes the HTTPS users file, which has one user per line. Blank lines and comments are
+ * skipped.
  */
 public final class UsersFile {
   private static final String HEAD =
@@ -20,11 +21,11 @@ public final class UsersFile {
   private UsersFile() {}
 
   /**
-   * Reads a file.
+   * Reads a users file.
    *
-   * @return the users by name; no users if the file does not exist
-   * @throws IOException if a line is invalid, or other users may read the file; one line for the
-   *     operator
+   * @return the users by name; empty if the file does not exist
+   * @throws IOException if a line is invalid or other users can read the file; the message is a
+   *     single line for the operator
    */
   public static Map<String, User> read(Path file) throws IOException {
     Map<String, User> users = new TreeMap<>();
@@ -50,9 +51,10 @@ public final class UsersFile {
   }
 
   /**
-   * Writes a file.
+   * Writes a users file.
    *
-   * @throws IOException if it cannot be written; one line for the operator
+   * @throws IOException if the file cannot be written; the message is a single line for the
+   *     operator
    */
   public static void write(Path file, Collection<User> users) throws IOException {
     SecretFile.write(

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Detects that a file or its mode changed. To be asked before the file is read, so that a change
- * during the reading is noticed the next time.
+ * Detects changes to a file or its mode. Check before reading the file, so that a change during the
+ * read is detected by the next check.
  */
 final class WatchedFile {
   private final Path path;

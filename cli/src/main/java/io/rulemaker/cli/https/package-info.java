@@ -1,2 +1,2 @@
-/** The HTTPS server of a node with the console, and its client. */
+/** A node's HTTPS server, including the web console, and the corresponding client. */
 package io.rulemaker.cli.https;

@@ -12,13 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends events to one integration, one after the other, on a thread of its own, so that a slow
- * system delays nothing else. Every member keeps the waiting events; only the leader sends them.
+ * Delivers events to one integration, in order, on a dedicated thread so that a slow external
+ * system delays nothing else. Every member queues the events, but only the leader sends them.
  */
 final class Delivery implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
 
-  /** Number of events that may wait; older ones are dropped. */
+  /** The maximum number of queued events; beyond it, the oldest are dropped. */
   static final int MOST_WAITING = 1_000;
 
   private static final long FIRST_PAUSE_MS = 1_000;
@@ -39,8 +39,10 @@ final class Delivery implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param calm gives the thread that calls it a normal priority
-   * @param listener takes what comes in, if the integration receives
+   * Creates a delivery and starts its thread.
+   *
+   * @param calm resets the calling thread to normal priority
+   * @param listener handles incoming messages if the integration is a receiver
    */
   Delivery(Integration integration, Reasons reasons, Runnable calm, Consumer<String> listener) {
     this.integration = integration;
@@ -54,7 +56,7 @@ final class Delivery implements AutoCloseable {
     return integration;
   }
 
-  /** Adds an event to be sent. */
+  /** Queues an event, unless the integration does not subscribe to it or it was already queued. */
   synchronized void add(Notification event) {
     if (!integration.wants(event.kind()) || seen.covers(event.place())) {
       return;
@@ -68,13 +70,13 @@ final class Delivery implements AutoCloseable {
     notifyAll();
   }
 
-  /** Removes the events that a leader has sent. */
+  /** Removes the queued events that a leader has already sent. */
   synchronized void told(Progress by) {
     told = told.and(by);
     waiting.removeIf(event -> told.covers(event.place()));
   }
 
-  /** Says whether this member sends from now on. */
+  /** Sets whether this member is the leader and therefore sends events. */
   synchronized void leads(boolean now) {
     leads = now;
     notifyAll();
@@ -84,7 +86,7 @@ final class Delivery implements AutoCloseable {
     return waiting.isEmpty();
   }
 
-  /** Returns the progress, and any problem after a space. */
+  /** Returns the delivery progress, followed by a space and the current problem if there is one. */
   synchronized String state() {
     String missing = leftOut == 0 ? "" : " (" + leftOut + " events were left out)";
     String all =
@@ -113,7 +115,8 @@ final class Delivery implements AutoCloseable {
           }
           fine();
           pauseMs = FIRST_PAUSE_MS;
-        } catch (IOException | RuntimeException e) { // libraries throw what they like
+        } catch (IOException
+            | RuntimeException e) { // client libraries may throw any runtime exception
           failed(e);
           disconnect();
           pause(pauseMs);
@@ -121,11 +124,11 @@ final class Delivery implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      disconnect(); // it is not wanted any more
+      disconnect(); // the delivery was closed
     }
   }
 
-  /** Waits until there is something to do; returns whether this member tells. */
+  /** Waits until there is work to do, and returns whether this member is the leader. */
   private synchronized boolean awaitWork() throws InterruptedException {
     while (leads ? isDone() : link == null) {
       if (closed) {
@@ -163,7 +166,7 @@ final class Delivery implements AutoCloseable {
 
   private synchronized void fine() {
     if (!problem.isEmpty()) {
-      LOG.info("Integration {} works again", integration.id());
+      LOG.info("Integration {} has recovered", integration.id());
     }
     problem = "";
   }
@@ -171,7 +174,7 @@ final class Delivery implements AutoCloseable {
   private synchronized void failed(Exception e) {
     String now = String.valueOf(e.getMessage());
     if (!now.equals(problem)) {
-      LOG.warn("Integration {} fails, and is tried again: {}", integration.id(), now);
+      LOG.warn("Integration {} failed and will be retried: {}", integration.id(), now);
     }
     problem = now;
   }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Turns messages of another system into transient node attributes, which policies and location
- * rules match. Their names begin with that of the integration, so they cannot be mistaken for the
- * cluster's own, such as {@code standby}.
+ * Converts messages from an external system into transient node attributes, which policies and
+ * location rules can match. Attribute names are prefixed with the integration name, so they cannot
+ * collide with the cluster's own attributes, such as {@code standby}.
  */
 public final class Incoming {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -29,12 +29,12 @@ public final class Incoming {
   }
 
   /**
-   * Reads a message: that of a Prometheus Alertmanager, or else an object, or several in a list,
-   * with {@code node}, {@code name} and {@code value}, or what the integration's parameters of
-   * these names say.
+   * Parses a message. It is either a Prometheus Alertmanager notification, or an object or list of
+   * objects with {@code node}, {@code name} and {@code value}. Integration parameters with those
+   * names override how each field is obtained.
    *
-   * @param nodes of the cluster
-   * @throws IllegalArgumentException if it cannot be used, with the reason in a line
+   * @param nodes the names of the cluster's nodes
+   * @throws IllegalArgumentException if the message is invalid, with a one-line reason
    */
   public static List<AttributeChanged> read(
       Integration integration, String message, Collection<String> nodes) {
@@ -57,8 +57,8 @@ public final class Incoming {
   }
 
   /**
-   * One alert; the attribute goes when it is resolved. Alerts of machines outside of the cluster
-   * are ignored.
+   * Converts one alert to an attribute, which is removed when the alert is resolved. Alerts for
+   * machines outside the cluster are ignored.
    */
   private Optional<AttributeChanged> alert(JsonNode alert) {
     JsonNode labels = alert.path("labels");
@@ -79,7 +79,10 @@ public final class Incoming {
     return change(node, field(json, "name"), field(json, "value"));
   }
 
-  /** A parameter that begins with a slash says where in the message it stands; another, what. */
+  /**
+   * Returns a field of the message. A parameter that starts with a slash is a JSON pointer to the
+   * field; any other parameter is the literal value.
+   */
   private String field(JsonNode json, String name) {
     String mapped = integration.get(name, "/" + name);
     if (!mapped.startsWith("/")) {
@@ -101,7 +104,9 @@ public final class Incoming {
     return new AttributeChanged(node, integration.id() + "-" + name, value);
   }
 
-  /** A node by its name, perhaps with a domain and a port as monitoring systems write it. */
+  /**
+   * Resolves a node name, which may include a domain and a port as written by monitoring systems.
+   */
   private Optional<String> node(String place) {
     String host = place == null ? "" : place.replaceFirst(":\\d+$", "");
     String bare = host.replaceFirst("\\..*", "");

@@ -23,13 +23,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The integrations of a member. All members keep the waiting events. The leader sends them, and
- * notes its progress in an attribute that no rule reads, so that the next leader continues there.
- * An event is sent at least once: after the loss of a leader its last ones may be repeated, with
- * the same ids.
+ * Manages a member's integrations. All members queue the pending events. The leader sends them and
+ * records its progress in a private attribute that no rule reads, so that the next leader can
+ * resume from there. Delivery is at least once: after a leader failure, its last events may be sent
+ * again with the same IDs.
  */
 public final class Integrations implements AutoCloseable {
-  /** The attributes with the leader's progress; the name of the integration follows. */
+  /**
+   * The prefix of the attributes that hold the leader's progress; the integration name is appended.
+   */
   public static final String STATE = "integration-";
 
   private static final long ANSWER_MS = 10_000;
@@ -48,13 +50,13 @@ public final class Integrations implements AutoCloseable {
   private long epoch;
 
   /**
-   * Prepares; without an integration there is nothing to do.
+   * Creates the manager, which stays idle while no integration is configured.
    *
-   * @param configured the integrations of the configuration
-   * @param leads whether this member leads now
-   * @param member gives a command to the member, and takes the consumer of its answer
+   * @param configured supplies the configured integrations
+   * @param leads whether this member is currently the leader
+   * @param member submits a command to the member, with a callback for the reply
    * @param reasons explains decisions
-   * @param calm gives the thread that calls it a normal priority
+   * @param calm resets the calling thread to normal priority
    */
   public Integrations(
       String cluster,
@@ -74,7 +76,8 @@ public final class Integrations implements AutoCloseable {
   }
 
   /**
-   * Takes what came of a step of the leader's controller; steps have the same numbers everywhere.
+   * Queues the events produced by a step of the leader's controller. Step numbers are the same on
+   * all members.
    */
   public synchronized void happened(long ofEpoch, long step, Recording line, List<Happening> news) {
     boolean begins = ofEpoch != epoch;
@@ -83,14 +86,14 @@ public final class Integrations implements AutoCloseable {
     for (int i = 0; i < news.size(); i++) {
       Happening each = news.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
-      // A new segment of a recording repeats which member leads: that is no news.
+      // Each new recording segment repeats which member is the leader; that is not a new event.
       if (begins || !each.text().endsWith(" leads")) {
         add(Notification.of(cluster, Progress.at(ofEpoch, step, i), each, decided));
       }
     }
   }
 
-  /** The decisions of a step that do something, which are those that are told; without graphs. */
+  /** Returns the step's decisions that have actions, without their graphs. Only these are sent. */
   private static List<Decided> decisions(Recording line) {
     return line instanceof Recording.StepTaken taken
         ? taken.decisions().stream()
@@ -100,7 +103,7 @@ public final class Integrations implements AutoCloseable {
         : List.of();
   }
 
-  /** Takes an incident that is over, or that lasts while the cluster is at rest. */
+  /** Queues an incident that has ended, or that persists while the cluster is idle. */
   public synchronized void ended(Incident incident) {
     add(Notification.of(cluster, incident));
   }
@@ -109,7 +112,10 @@ public final class Integrations implements AutoCloseable {
     deliveries.values().forEach(delivery -> delivery.add(event));
   }
 
-  /** Reads the configured integrations and whether this member leads; called every second. */
+  /**
+   * Applies changes to the configured integrations and to this member's leadership. Called every
+   * second.
+   */
   public synchronized void look() {
     follow(configured.get());
     boolean now = leads.getAsBoolean();
@@ -147,12 +153,18 @@ public final class Integrations implements AutoCloseable {
     }
   }
 
-  /** Webhooks that come in are taken by the service's own web server, on every member. */
+  /**
+   * Returns whether an integration needs a delivery thread. Incoming webhooks do not, because every
+   * member's HTTPS server handles them.
+   */
   private static boolean needsWork(Integration integration) {
     return !integration.receives() || integration.kind() != Integration.Kind.WEBHOOK;
   }
 
-  /** Reads the progress of this leader or the one before; a leader sends nothing before that. */
+  /**
+   * Reads the progress recorded by the current or previous leader. A new leader sends nothing until
+   * it has done so.
+   */
   private synchronized void learn(Reply reply) {
     asking = false;
     if (!(reply instanceof Reply.State state) || state.cib() == null) {
@@ -192,8 +204,8 @@ public final class Integrations implements AutoCloseable {
   }
 
   /**
-   * Returns the leader's state of each integration, by name: its progress, and any problem after a
-   * space. Of several nodes that led the newest counts.
+   * Returns the state of each integration by name: the progress, followed by a space and any
+   * problem. If several nodes have recorded a state as leader, the newest is used.
    */
   private static Map<String, String> states(Element cib) {
     Map<String, String> states = new LinkedHashMap<>();
@@ -217,7 +229,7 @@ public final class Integrations implements AutoCloseable {
     return first.and(second).equals(first) ? one : other;
   }
 
-  /** What is wrong with integrations, by their names. */
+  /** Returns the current problem of each failing integration, by name. */
   public static Map<String, String> problems(Element cib) {
     Map<String, String> problems = new LinkedHashMap<>();
     states(cib)
@@ -231,7 +243,7 @@ public final class Integrations implements AutoCloseable {
     return problems;
   }
 
-  /** Takes a message that came in; throws if it has to come again. */
+  /** Handles an incoming message; throws if it must be redelivered. */
   private void take(Integration integration, String message) {
     if (!(ask(new Command.Query()) instanceof Reply.State state) || state.cib() == null) {
       throw new IllegalStateException("the member does not answer");
@@ -243,7 +255,7 @@ public final class Integrations implements AutoCloseable {
     }
   }
 
-  /** The names of the nodes of a document. */
+  /** Returns the names of the nodes in a CIB's status section. */
   public static List<String> nodes(Element cib) {
     List<String> names = new ArrayList<>();
     cib.childOrNew("status")

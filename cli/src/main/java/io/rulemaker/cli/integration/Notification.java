@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * An event as other systems are told of it.
+ * An event in the form sent to external systems.
  *
- * @param place where it stands in the order of events
+ * @param place its position in the event sequence
  * @param kind one of {@link io.rulemaker.engine.integration.Integration#KINDS}
- * @param subject it in a line
- * @param json all of it but reasons
- * @param decided the decision that it is, without its graph; null if it is none
+ * @param subject a one-line summary
+ * @param json the payload, without the reasons
+ * @param decided the decision that it reports, without the graph; null if it is not a decision
  */
 record Notification(Progress place, String kind, String subject, ObjectNode json, Decided decided) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /** Something that happened, or was decided. */
+  /** Creates a notification for a cluster event or decision. */
   static Notification of(String cluster, Progress place, Happening happening, Decided decided) {
     String id = place.epoch() + "-" + place.line() + "-" + place.index();
     String kind = happening.kind().name().toLowerCase(Locale.ROOT);
@@ -35,7 +35,10 @@ record Notification(Progress place, String kind, String subject, ObjectNode json
     return new Notification(place, kind, subject(cluster, happening.text()), json, decided);
   }
 
-  /** An incident; it can be told while it lasts, and again when it is over. */
+  /**
+   * Creates a notification for an incident. It may be sent while the incident is ongoing and again
+   * when it ends.
+   */
   static Notification of(String cluster, Incident incident) {
     ObjectNode json = json(cluster, incident.id(), "incident", incident.toMs(), incident.account());
     json.put("subject", incident.subject());
@@ -48,7 +51,9 @@ record Notification(Progress place, String kind, String subject, ObjectNode json
         null);
   }
 
-  /** All of it; of a decision with its reasons, which take a while. */
+  /**
+   * Returns the full payload. For a decision this includes the reasons, which are slow to compute.
+   */
   String json(Reasons reasons) {
     List<String> why = decided == null ? List.of() : reasons.of(decided);
     return why.isEmpty()

@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The last event that an integration has received. The controller's steps have the same numbers on
- * every member, so that a new leader continues where the former one stopped.
+ * The position of the last event delivered to an integration. Controller steps have the same
+ * numbers on every member, so a new leader can resume where the previous one stopped.
  *
- * @param epoch of the leader whose step was told last; 0 for none
+ * @param epoch the epoch of the leader whose step was last delivered; 0 for none
  * @param line the number of that step
- * @param index of the event in it
- * @param incident the id of the incident told last, as {@link Incident} has them; empty for none
+ * @param index the index of the event within the step
+ * @param incident the ID of the last delivered {@link Incident}; empty for none
  */
 record Progress(long epoch, long line, int index, String incident) {
   static final Progress NONE = new Progress(0, 0, 0, "");
@@ -24,29 +24,29 @@ record Progress(long epoch, long line, int index, String incident) {
   private static final Pattern WRITTEN =
       Pattern.compile("(\\d{1,18})-(\\d{1,18})-(\\d{1,9})/([0-9TZ:.-]{0,40})");
 
-  /** What was told after some event or incident. */
+  /** Returns the position of an event within a step. */
   static Progress at(long epoch, long line, int index) {
     return new Progress(epoch, line, index, "");
   }
 
-  /** Whether what is at a place was told. */
+  /** Returns whether the event at the given position has been delivered. */
   boolean covers(Progress place) {
     return BY_STEP.compare(place, this) <= 0 && place.incident.compareTo(incident) <= 0;
   }
 
-  /** With what another one has told, too. */
+  /** Merges this progress with another, taking the later step and the later incident. */
   Progress and(Progress other) {
     Progress later = BY_STEP.compare(other, this) > 0 ? other : this;
     String last = other.incident.compareTo(incident) > 0 ? other.incident : incident;
     return new Progress(later.epoch, later.line, later.index, last);
   }
 
-  /** As {@link #parse} reads it. */
+  /** Returns the text form that {@link #parse} reads. */
   String text() {
     return epoch + "-" + line + "-" + index + "/" + incident;
   }
 
-  /** What is written; {@link #NONE} if it is not readable. */
+  /** Parses the text form; returns {@link #NONE} if it is invalid. */
   static Progress parse(String text) {
     Matcher parts = WRITTEN.matcher(text);
     return parts.matches()

@@ -12,27 +12,29 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Why the leader decided what it did: it is decided again for that, on the thread that asks. The
- * inputs of the last decisions are kept, as long as they are not too large for that. Thread-safe.
+ * Explains the leader's decisions by rerunning the scheduler on the calling thread. Keeps the
+ * inputs of the most recent decisions unless they are too large. Thread-safe.
  */
 public final class Reasons {
   private static final int KEPT = 8;
 
-  /** Nodes times resources: beyond it a decision takes more than what it is worth here. */
+  /**
+   * The size limit, as nodes times resources, above which rerunning a decision is too expensive.
+   */
   private static final int LARGEST = 20_000;
 
   private final Supplier<PolicySet> policies;
   private final Map<Long, Element> inputs = new LinkedHashMap<>();
 
-  /** Reasons by the policies in force. */
+  /** Creates an instance that explains decisions with the active policies. */
   public Reasons(Supplier<PolicySet> policies) {
     this.policies = policies;
   }
 
   /**
-   * Keeps the input of a decision.
+   * Stores the input of a decision.
    *
-   * @param cib with the time of the decision as {@code execution-date}
+   * @param cib the input CIB, with the time of the decision as {@code execution-date}
    */
   public synchronized void keep(long decision, Element cib) {
     Element configuration = cib.childOrNew("configuration");
@@ -46,11 +48,11 @@ public final class Reasons {
   }
 
   /**
-   * A sentence for each thing that a decision does.
+   * Returns one explanatory sentence for each effect of a decision.
    *
-   * @param decided its number, and what it does
-   * @return nothing if its input is not known, such as of what the leader before decided, or if
-   *     another decision would be made of it now
+   * @param decided the decision's number and summary
+   * @return an empty list if the input is unknown, as for a previous leader's decision, or if it
+   *     now yields a different decision
    */
   List<String> of(Decided decided) {
     Element cib;

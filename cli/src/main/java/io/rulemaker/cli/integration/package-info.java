@@ -1,2 +1,2 @@
-/** Tells other systems what happens in the cluster, and takes in what they tell. */
+/** Sends cluster events to external systems and receives messages from them. */
 package io.rulemaker.cli.integration;

@@ -8,16 +8,16 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /**
- * What a command needs that may change something. With {@code --dry-run} it talks to a {@link
- * Preview}, and cannot change anything, whatever it does.
+ * The session of a command that may make changes. With {@code --dry-run} it talks to a {@link
+ * Preview}, so the command cannot change anything.
  */
 public class ActingSession extends LiveSession {
   @Option(
       names = {"-n", "--dry-run"},
-      description = "Only say what the cluster would do.")
+      description = "Show what the cluster would do without changing anything.")
   private boolean dryRun;
 
-  /** Called by the program's factory. */
+  /** Called by the CLI's command factory. */
   public ActingSession(Console console, LiveSource source) {
     super(console, source);
   }
@@ -29,16 +29,16 @@ public class ActingSession extends LiveSession {
   }
 
   /**
-   * Has something done, and says so.
+   * Executes a command and reports the result.
    *
-   * @param done what to say
+   * @param done the message to print on success
    */
   public void carryOut(Command command, String done) throws CommandFailure {
     expect(Reply.Done.class, ask(command));
     tell(done);
   }
 
-  /** Says what was done; in a preview also what the cluster would do. */
+  /** Prints the success message and, in a preview, the actions that the cluster would take. */
   void tell(String done) throws CommandFailure {
     if (!(live() instanceof Preview preview)) {
       line(done);
@@ -48,7 +48,7 @@ public class ActingSession extends LiveSession {
     tell(preview);
   }
 
-  /** Says what the cluster would do if something was carried out, and sends nothing. */
+  /** Prints the actions that the cluster would take for a command, without sending it. */
   void preview(Command command) throws CommandFailure {
     Preview preview = new Preview(live());
     expect(Reply.Done.class, preview.ask(command));
@@ -66,7 +66,7 @@ public class ActingSession extends LiveSession {
     preview.warn(console());
   }
 
-  /** Whether nothing is really changed. */
+  /** Returns whether this session is a preview, which changes nothing. */
   public boolean isPreview() {
     return dryRun || live() instanceof Preview;
   }

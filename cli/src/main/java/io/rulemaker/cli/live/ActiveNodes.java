@@ -14,15 +14,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Where a resource runs, by the status. */
+/** Determines from the status where a resource is active. */
 final class ActiveNodes {
   private ActiveNodes() {}
 
   /**
-   * The nodes where a resource runs.
+   * Returns the nodes where a resource is active.
    *
-   * @return by name of the node the highest role that a part of it has there, in the order in which
-   *     the status told
+   * @return the highest role of any of its primitives on each node, by node name, in status order
    */
   static Map<String, Role> of(Resource resource) {
     Map<String, Role> places = new LinkedHashMap<>();
@@ -37,13 +36,15 @@ final class ActiveNodes {
     return places;
   }
 
-  /** The role; what a promotable clone has started is unpromoted. */
+  /**
+   * Returns the role to display; a started instance of a promotable clone is shown as unpromoted.
+   */
   private static Role shown(Primitive primitive) {
     boolean unpromoted = primitive.role() == Role.STARTED && primitive.top().config.promotable();
     return unpromoted ? Role.UNPROMOTED : primitive.role();
   }
 
-  /** Like {@link #of}, without the nodes where it is not promoted. */
+  /** Like {@link #of}, but returns only the nodes where the resource is promoted. */
   static List<String> promotedOn(Resource resource) {
     List<String> nodes = new ArrayList<>();
     of(resource)
@@ -57,8 +58,8 @@ final class ActiveNodes {
   }
 
   /**
-   * Whether all of a resource runs on a node: every member of a group, an instance of a clone. What
-   * failed does not count: it is not known to serve.
+   * Returns whether a resource is fully active on a node: all members of a group, or any instance
+   * of a clone. Failed resources do not count, because they may not be providing service.
    *
    * @param promoted whether only the promoted role counts
    */
@@ -74,7 +75,7 @@ final class ActiveNodes {
         : children.stream().anyMatch(c -> runsOn(c, node, promoted));
   }
 
-  /** The same as {@link #find}, but it has to be there. */
+  /** Like {@link #find}, but fails if the resource does not exist. */
   static Resource require(Cluster cluster, String id) throws CommandFailure {
     Resource resource = find(cluster, id);
     if (resource == null) {
@@ -85,7 +86,10 @@ final class ActiveNodes {
     return resource;
   }
 
-  /** A resource by id; for the child of a clone the clone. Null if there is none. */
+  /**
+   * Returns the resource with the given ID, or null if there is none. For the child of a clone,
+   * returns the clone.
+   */
   static Resource find(Cluster cluster, String id) {
     Resource exact = cluster.resource(id);
     if (exact != null) {

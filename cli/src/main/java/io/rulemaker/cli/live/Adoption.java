@@ -24,15 +24,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hands a running cluster from one manager to another: meanwhile nothing is started, stopped or
- * fenced, and afterwards everything has to be where it was.
+ * Hands over a running cluster from one cluster manager to another. Nothing is started, stopped or
+ * fenced during the handover, and afterwards every resource must be where it was.
  */
 public final class Adoption {
-  /** The options that hold everything as it is. */
+  /** The cluster properties that freeze the cluster during the handover. */
   private static final Map<String, String> HELD =
       Map.of("maintenance-mode", "true", "stonith-enabled", "false");
 
-  /** What an option was before is kept under its name with this before it. */
+  /** The prefix of the properties that store the values from before the handover. */
   private static final String FORMER = "before-adoption-";
 
   private static final String SET = "cluster_property_set";
@@ -41,7 +41,7 @@ public final class Adoption {
 
   private Adoption() {}
 
-  /** The configuration of a document, changed so that all is held as it is. */
+  /** Returns the CIB's configuration with the properties that freeze the cluster. */
   public static Element held(Element cib) throws CommandFailure {
     ConfigurationEdit edit = new ConfigurationEdit(LiveSession.upgraded(cib));
     hold(edit);
@@ -74,7 +74,7 @@ public final class Adoption {
     return NameValueBlocks.all(configuration.childOrNew("crm_config"), SET);
   }
 
-  /** Has the cluster here hold everything as it is, and waits until it does. */
+  /** Freezes the local cluster and waits until the change has taken effect. */
   public static void hold(ActingSession session) throws CommandFailure {
     ChangeOptions options = new ChangeOptions();
     options.wait = true;
@@ -88,10 +88,11 @@ public final class Adoption {
   }
 
   /**
-   * What a cluster would do if it were not held; empty if all can stay as it is. Fence devices do
-   * not count: no process belongs to them, and each manager makes them known to itself.
+   * Returns the actions that the cluster would take if it were unfrozen; empty if nothing would
+   * change. Fence devices are ignored, because they have no process and each cluster manager
+   * registers them itself.
    *
-   * @param cib with status
+   * @param cib the CIB, including the status
    */
   public static List<String> actions(Element cib) throws CommandFailure {
     Element free = LiveSession.upgraded(cib);
@@ -114,9 +115,9 @@ public final class Adoption {
   }
 
   /**
-   * What does not run where it ran.
+   * Returns a line for each resource whose location or role has changed.
    *
-   * @param former the document of the manager of before, with its status
+   * @param former the previous cluster manager's CIB, including the status
    */
   public static List<String> moved(Element former, Element now) throws CommandFailure {
     Map<String, Map<String, Role>> before = places(LiveSession.observe(former));
@@ -132,16 +133,17 @@ public final class Adoption {
     return lines;
   }
 
-  /** Asks a manager what it knows. */
+  /** Queries a cluster manager for its state. */
   public interface Look {
-    /** The document with its status. */
+    /** Returns the current CIB, including the status. */
     Element now() throws CommandFailure;
   }
 
   /**
-   * The same, with patience: a manager that has just begun still looks for what runs.
+   * Polls until no resource differs from its former location or the timeout expires, and returns
+   * the remaining differences. A cluster manager that has just started is still probing.
    *
-   * @param seconds how long it may take
+   * @param seconds the timeout
    */
   public static List<String> moved(Element former, Look look, int seconds) throws CommandFailure {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
@@ -154,7 +156,10 @@ public final class Adoption {
     }
   }
 
-  /** By id of a primitive where it runs, all instances together; which one is where is all one. */
+  /**
+   * Returns the roles by node for each primitive ID. Clone instances are merged, because it does
+   * not matter which instance runs where.
+   */
   private static Map<String, Map<String, Role>> places(Cluster cluster) {
     Map<String, Map<String, Role>> places = new TreeMap<>();
     for (Resource resource : cluster.resources) {
@@ -171,7 +176,7 @@ public final class Adoption {
     return places;
   }
 
-  /** The attributes that agents and people gave to nodes, such as promotion scores. */
+  /** Returns the transient node attributes set by agents and users, such as promotion scores. */
   public static Map<String, Map<String, String>> attributes(Element cib) {
     Map<String, Map<String, String>> all = new LinkedHashMap<>();
     for (Element state : cib.childOrNew("status").children("node_state")) {
@@ -184,11 +189,11 @@ public final class Adoption {
   }
 
   /**
-   * Lets the cluster go on, if everything is where it was and stays there.
+   * Unfreezes the cluster if every resource is where it was and would stay there.
    *
-   * @param former the document of the manager of before
-   * @param force whether it goes on all the same
-   * @param seconds how long it may take until all that runs is found
+   * @param former the previous cluster manager's CIB
+   * @param force whether to unfreeze even if these checks fail
+   * @param seconds how long to wait for probes to find all active resources
    */
   public static void finish(ActingSession session, Element former, boolean force, int seconds)
       throws CommandFailure {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Operations of a new resource as its agent advises them, as pcs writes them: a file system may
- * need a minute to start, where others get 20 seconds.
+ * Adds the operations that an agent recommends to a new resource, as pcs does. For example, a file
+ * system may need a minute to start, while the default timeout is 20 seconds.
  */
 final class AdvisedOperations {
-  /** What the cluster has an agent do. */
+  /** The agent actions that the cluster invokes. */
   private static final Set<String> USED =
       Set.of(
           "start",
@@ -29,10 +29,10 @@ final class AdvisedOperations {
   private AdvisedOperations() {}
 
   /**
-   * Adds the operations that a resource lacks.
+   * Adds the recommended operations that a resource lacks.
    *
-   * @param typed the words of the command that made it; a monitor that is not among them is only a
-   *     default, and gives way to those of the agent
+   * @param typed the arguments of the command that created the resource; a monitor not specified
+   *     there is only a default and is replaced by the agent's monitors
    */
   static void complete(InstalledAgents agents, Element resource, List<String> typed) {
     AgentId agent =
@@ -43,11 +43,11 @@ final class AdvisedOperations {
     try {
       complete(resource, typed, agents.metadata(agent).actions());
     } catch (MetadataException e) {
-      return; // the check of agents, which follows, says so
+      return; // the subsequent agent check reports the error
     }
   }
 
-  /** The same with what an agent says of its actions. */
+  /** Adds the operations that a resource lacks, given the actions from the agent's metadata. */
   static void complete(Element resource, List<String> typed, List<Operation> advised) {
     Element operations = resource.childOrNew("operations");
     boolean monitors = advised.stream().anyMatch(each -> isMonitor(each.name()));

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Compares the agents in a change of the configuration with those of this node. Differences are
- * warnings: other nodes may have other agents.
+ * Checks the agents used by a configuration change against the agents installed on this node.
+ * Mismatches are only warnings, because other nodes may have different agents.
  */
 final class AgentCheck {
-  /** How long the agents of one change may take to be asked, all together, in ms. */
+  /** The total time in milliseconds allowed for querying the agents of one change. */
   private static final long PATIENCE_MS = 10_000;
 
-  /** Parameters of every OCF agent, which none declares: those of tracing. */
+  /** The tracing parameters, which every OCF agent accepts without declaring them. */
   private static final Set<String> OF_EVERY_AGENT = Set.of("trace_ra", "trace_file", "trace_dir");
 
-  /** What the cluster itself tells a fence agent. */
+  /** Parameters that the cluster itself passes to a fence agent. */
   private static final Set<String> TOLD_BY_CLUSTER = Set.of("action", "nodename", "port", "plug");
 
   private final InstalledAgents agents;
@@ -41,10 +41,10 @@ final class AgentCheck {
   }
 
   /**
-   * What is worth a warning of what a change brings.
+   * Returns warnings about the agents of new or changed resources.
    *
-   * @param before the element {@code <configuration>} in force
-   * @param after the one that is to be
+   * @param before the current {@code <configuration>} element
+   * @param after the proposed {@code <configuration>} element
    */
   static List<Problem> problems(InstalledAgents agents, Element before, Element after) {
     Set<AgentUse> old = new HashSet<>(before == null ? List.of() : AgentUse.of(before));
@@ -98,7 +98,7 @@ final class AgentCheck {
       }
     }
     if (use.template() || use.given().contains("pcmk_host_argument")) {
-      return; // what is missing comes from primitives, or is told by the cluster
+      return; // missing parameters may come from the primitives or from the cluster
     }
     for (Parameter parameter : metadata.parameters()) {
       if (isMissing(parameter, use) && !(fences && TOLD_BY_CLUSTER.contains(parameter.name()))) {

@@ -13,13 +13,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** The agents of this machine, and what they take. */
+/** Shows the agents installed on this machine and their parameters. */
 @Command(
     name = "agent",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Shows which agents this machine has, and what parameters they take.",
+    description = "Show the agents installed on this machine and their parameters.",
     exitCodeList = {LiveExitCodes.DONE, LiveExitCodes.USAGE, LiveExitCodes.NO_SUCH_THING})
 public final class AgentsCommand {
   private final Console console;
@@ -28,7 +28,7 @@ public final class AgentsCommand {
     this.console = console;
   }
 
-  @Command(name = "classes", description = "Shows the classes of agents, and OCF's providers.")
+  @Command(name = "classes", description = "List the agent classes and OCF providers.")
   void classes() {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       for (String standard : InstalledAgents.STANDARDS) {
@@ -40,7 +40,7 @@ public final class AgentsCommand {
 
   @Command(
       name = "providers",
-      description = "Shows the providers of OCF agents, or of one of them.")
+      description = "List all OCF providers, or those that provide a given agent.")
   void providers(@Parameters(arity = "0..1", paramLabel = "AGENT") String type) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       for (String provider : agents.providers()) {
@@ -54,7 +54,8 @@ public final class AgentsCommand {
   @Command(
       name = "list",
       description =
-          "Shows the agents of a class (ocf, lsb, systemd, stonith), or whose name has a text.")
+          "List the agents of a class (ocf, lsb, systemd, stonith), or the OCF agents"
+              + " whose name contains the given text.")
   void list(
       @Parameters(index = "0", arity = "0..1", paramLabel = "CLASS[:PROVIDER]") String named,
       @Parameters(index = "1", arity = "0..1", paramLabel = "PROVIDER") String of)
@@ -80,7 +81,7 @@ public final class AgentsCommand {
     }
   }
 
-  /** Shows the OCF agents that have a text in their name; returns whether there are any. */
+  /** Prints the OCF agents whose name contains the text, and returns whether there were any. */
   private boolean find(String text) {
     boolean found = false;
     try (InstalledAgents agents = InstalledAgents.standard()) {
@@ -99,7 +100,7 @@ public final class AgentsCommand {
   @Command(
       name = "info",
       aliases = {"meta", "describe"},
-      description = "Shows what an agent does, and its parameters with their defaults.")
+      description = "Show an agent's description, parameters and defaults.")
   void info(@Parameters(paramLabel = "AGENT") String name) throws CommandFailure {
     AgentId agent;
     try {

@@ -3,7 +3,10 @@ package io.rulemaker.cli.live;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/** What is documented of each command that asks a member, and changes no configuration. */
+/**
+ * Base class with the shared help settings of commands that query a member without changing the
+ * configuration.
+ */
 @Command(
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,

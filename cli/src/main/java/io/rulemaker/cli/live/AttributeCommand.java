@@ -13,12 +13,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Attributes of a node, which agents and rules use. */
+/** Shows and sets node attributes, which agents and rules use. */
 @Command(
     name = "attribute",
     description = {
-      "Shows attributes of a node, or sets them; NAME= removes. Without --permanent those that"
-          + " vanish when the node leaves."
+      "Show or set node attributes; NAME= removes one. Without --permanent, uses"
+          + " transient attributes, which are cleared when the node leaves."
     })
 public final class AttributeCommand extends ChangingCommand implements Callable<Integer> {
   @Mixin private ChangeSession session;
@@ -27,10 +27,12 @@ public final class AttributeCommand extends ChangingCommand implements Callable<
   @Option(
       names = {"-N", "--node"},
       paramLabel = "NODE",
-      description = "Of that node (default: this one).")
+      description = "Use the attributes of this node (default: the local node).")
   private String node;
 
-  @Option(names = "--permanent", description = "Those in the configuration, which stay.")
+  @Option(
+      names = "--permanent",
+      description = "Use permanent attributes, which are stored in the configuration.")
   private boolean permanent;
 
   @Parameters(arity = "0..*", paramLabel = "NAME[=VALUE]")
@@ -43,7 +45,10 @@ public final class AttributeCommand extends ChangingCommand implements Callable<
         : transientOnes();
   }
 
-  /** Attributes in the status, which vanish when the node leaves. */
+  /**
+   * Shows or sets transient attributes, which are stored in the status and cleared when the node
+   * leaves.
+   */
   private int transientOnes() throws CommandFailure {
     List<String> arguments = pairs == null ? List.of() : pairs;
     Reply.State state = session.state();

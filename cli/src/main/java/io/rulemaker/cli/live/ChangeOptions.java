@@ -9,27 +9,32 @@ import picocli.CommandLine.Option;
 public final class ChangeOptions {
   @Option(
       names = {"-f", "--force"},
-      description = "Send it even if it makes errors.")
+      description = "Apply the change even if validation fails.")
   boolean force;
 
-  @Option(names = "--wait", description = "Wait until the cluster has done what follows from it.")
+  @Option(
+      names = "--wait",
+      description = "Wait until the cluster has completed the resulting actions.")
   boolean wait;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "600",
-      description = "With --wait, give up after so long (default: ${DEFAULT-VALUE}).")
+      description = "With --wait, time out after this many seconds (default: ${DEFAULT-VALUE}).")
   int timeoutSeconds;
 
   @Option(
       names = "--undo-after",
       paramLabel = "TIME",
       description =
-          "Take it back after so long (10m, 90s), unless 'configure confirm' comes before.")
+          "Revert the change after this duration (10m, 90s) unless it is confirmed with"
+              + " 'configure confirm'.")
   String undoAfter;
 
-  /** The time in ms after which a change is taken back; 0 if it stays. */
+  /**
+   * Returns the delay in milliseconds after which the change is reverted, or 0 if it is permanent.
+   */
   long undoAfterMs() throws CommandFailure {
     if (undoAfter == null) {
       return 0;

@@ -3,7 +3,10 @@ package io.rulemaker.cli.live;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/** What is documented of each command that changes the configuration, and of its subcommands. */
+/**
+ * Base class with the shared help settings of commands that change the configuration, and of their
+ * subcommands.
+ */
 @Command(
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,

@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** The operator's policies in the running cluster: part of its replicated configuration. */
+/**
+ * Manages the user policies of the running cluster, which are part of its replicated configuration.
+ */
 @Command(
     name = "policy",
     scope = ScopeType.INHERIT,
@@ -41,14 +43,19 @@ final class ClusterPolicies {
   @Command(
       name = "load",
       description = {
-        "Puts policies in force on all nodes at once, in place of those of the same file name.",
-        "--dry-run says what the cluster would do by them.",
-        "--shadow only lets them decide beside the others, without effect, until 'policy promote':"
-            + " 'policy shadow' shows what they would have done."
+        "Activate policies on all nodes at once. Replaces any policies with the same"
+            + " file name.",
+        "With --dry-run, show what the cluster would do with these policies.",
+        "With --shadow, the policies are evaluated alongside the active ones but have"
+            + " no effect until 'policy promote'. 'policy shadow' shows what they would have"
+            + " done."
       })
   static int load(
       @Mixin ChangeSession session,
-      @Option(names = "--shadow", description = "Without effect, to see what they would do.")
+      @Option(
+              names = "--shadow",
+              description =
+                  "Load in shadow mode: evaluate the policies without applying their decisions.")
           boolean shadow,
       @Parameters(arity = "1..*", paramLabel = "FILE|FOLDER") List<Path> files)
       throws CommandFailure {
@@ -66,7 +73,10 @@ final class ClusterPolicies {
         });
   }
 
-  /** The policies of files, each called by the name of its file: folders differ between hosts. */
+  /**
+   * Reads policy files and names each policy by its file name alone, because directories differ
+   * between hosts.
+   */
   private static List<PolicySource> read(List<Path> files) throws CommandFailure {
     try {
       List<PolicySource> sources =
@@ -102,9 +112,10 @@ final class ClusterPolicies {
   @Command(
       name = "try",
       description = {
-        "Decides the running cluster, and past situations, with and without policies that are not"
-            + " in force, and shows what differs. Nothing is changed.",
-        "A line with - is what the policies in force bring about, one with + what those would."
+        "Compare decisions with and without the given policies. Evaluates the running"
+            + " cluster and, optionally, past inputs. Changes nothing.",
+        "Lines with - result from the active policies; lines with + would result from"
+            + " the given ones."
       })
   static void tryOut(
       @Mixin LiveSession session,
@@ -112,8 +123,8 @@ final class ClusterPolicies {
               names = "--inputs",
               paramLabel = "FOLDER",
               description =
-                  "The kept inputs of past decisions, such as /var/lib/rulemaker/pengine of the"
-                      + " node that led.")
+                  "Also evaluate the saved scheduler inputs in this directory, such as"
+                      + " /var/lib/rulemaker/pengine on the node that was the leader.")
           Path inputs,
       @Parameters(arity = "1..*", paramLabel = "FILE|FOLDER") List<Path> files)
       throws CommandFailure {
@@ -137,7 +148,7 @@ final class ClusterPolicies {
 
   @Command(
       name = "list",
-      description = "Lists the policies of the cluster, and the built-in rules that they change.")
+      description = "List the cluster's policies and the built-in rules they override.")
   static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
     Reply.State state = session.state();
     List<PolicySource> policies = ConfiguredPolicies.of(state.cib());
@@ -171,7 +182,10 @@ final class ClusterPolicies {
         () -> ConfiguredPolicies.section(policies));
   }
 
-  /** The rules of a policy; empty if only a newer version of this program understands it. */
+  /**
+   * Compiles a policy; returns empty if that fails, because the policy requires a newer version of
+   * Rulemaker.
+   */
   private static Optional<UserPolicies> compiled(PolicySource policy) {
     try {
       return Optional.of(UserPolicies.compile(List.of(policy)));
@@ -180,7 +194,7 @@ final class ClusterPolicies {
     }
   }
 
-  @Command(name = "show", description = "Shows the text of policies; without names, of all.")
+  @Command(name = "show", description = "Show the source of the named policies (default: all).")
   static void show(
       @Mixin LiveSession session,
       @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names)
@@ -204,7 +218,7 @@ final class ClusterPolicies {
 
   @Command(
       name = "diff",
-      description = "Shows how files differ from the policies of the same name in the cluster.",
+      description = "Compare policy files with the cluster's policies of the same name.",
       exitCodeList = {
         "0:they are the same",
         "1:they differ",
@@ -238,17 +252,15 @@ final class ClusterPolicies {
   @Command(
       name = "shadow",
       description = {
-        "Shows which decisions would have been different with the policies in shadow mode.",
-        "A line with - is what the policies in force brought about, one with + what those would"
-            + " have."
+        "Show the decisions that the shadow policies would have changed.",
+        "Lines with - resulted from the active policies; lines with + would have"
+            + " resulted from the shadow policies."
       })
   static void shadow(@Mixin LiveSession session) throws CommandFailure {
     ShadowText.lines(session.state()).forEach(session::line);
   }
 
-  @Command(
-      name = "promote",
-      description = "Puts policies in force that are in shadow mode; without names, all of them.")
+  @Command(name = "promote", description = "Activate the named shadow policies (default: all).")
   static int promote(
       @Mixin ChangeSession session,
       @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names)
@@ -276,8 +288,9 @@ final class ClusterPolicies {
   @Command(
       name = "remove",
       description = {
-        "Takes policies out of force, on all nodes at once.",
-        "Of one that is in shadow mode, too, only that ends: the one in force stays."
+        "Remove policies from all nodes at once.",
+        "If a policy also exists in shadow mode, only the shadow version is removed and"
+            + " the active one remains."
       })
   static int remove(
       @Mixin ChangeSession session,
@@ -299,9 +312,7 @@ final class ClusterPolicies {
         });
   }
 
-  @Command(
-      name = "history",
-      description = "Lists the changes of the policies, the newest first, with their versions.")
+  @Command(name = "history", description = "List policy changes with their versions, newest first.")
   static void history(@Mixin LiveSession session) throws CommandFailure {
     List<Reply.Past> versions = ConfigureHistory.versions(session);
     for (int i = 0; i < versions.size(); i++) {
@@ -316,8 +327,8 @@ final class ClusterPolicies {
   @Command(
       name = "rollback",
       description = {
-        "Puts the policies back to what they were before their last change, or in an earlier"
-            + " version; the rest of the configuration stays."
+        "Revert the last policy change, or restore the policies of an earlier version."
+            + " The rest of the configuration is unchanged."
       })
   static int rollback(
       @Mixin ChangeSession session,
@@ -336,7 +347,7 @@ final class ClusterPolicies {
         });
   }
 
-  /** The newest version with other policies. */
+  /** Returns the newest configuration version whose policies differ from the current ones. */
   private static String changedIn(LiveSession session, List<PolicySource> now)
       throws CommandFailure {
     for (Reply.Past version : ConfigureHistory.versions(session)) {

@@ -12,13 +12,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The third vote of two members. */
+/** Manages the witness, which provides the third vote in a two-member cluster. */
 @Command(
     name = "witness",
     synopsisSubcommandLabel = "COMMAND",
     description =
-        "The third vote of two servers, on a third machine where 'rulemaker witness run' runs: when"
-            + " they lose each other, one of them goes on, and never both. 'status' shows it.")
+        "Manage the witness, the third vote in a two-node cluster. It runs on a third"
+            + " machine ('rulemaker witness run'). If the two nodes are partitioned, one of"
+            + " them continues, never both. 'status' shows the witness.")
 public final class ClusterWitnessCommand extends ChangingCommand {
   private static final String OPTION = "witness";
   private static final int LIMIT_MS = 5_000;
@@ -30,8 +31,8 @@ public final class ClusterWitnessCommand extends ChangingCommand {
   @Command(
       name = "add",
       description =
-          "Gives a vote to the witness on a host, in place of the one before. All members have to"
-              + " be in touch.")
+          "Add the witness on a host, replacing any previous witness. All members must be"
+              + " connected.")
   static void add(
       @Mixin ChangeSession session,
       @Parameters(
@@ -52,7 +53,7 @@ public final class ClusterWitnessCommand extends ChangingCommand {
     session.line("It has a vote: when the two lose each other, one of them goes on.");
   }
 
-  @Command(name = "remove", description = "Takes its vote from the witness.")
+  @Command(name = "remove", description = "Remove the witness and its vote.")
   static int remove(@Mixin ChangeSession session) throws CommandFailure {
     requireAll(session.state());
     session.line("Without a witness watchdogs fence no node: two members need fence devices then.");
@@ -63,7 +64,10 @@ public final class ClusterWitnessCommand extends ChangingCommand {
         });
   }
 
-  /** Returns the number of members, if all are in touch: others would rely on the old witness. */
+  /**
+   * Verifies that all members are connected and returns their number. A disconnected member would
+   * still rely on the old witness.
+   */
   private static long requireAll(Reply.State state) throws CommandFailure {
     List<String> members =
         LiveSession.nodes(state.cib()).stream()
@@ -81,10 +85,10 @@ public final class ClusterWitnessCommand extends ChangingCommand {
   }
 
   /**
-   * Asks the witness on a host for its certificate.
+   * Connects to the witness on a host to get its certificate.
    *
-   * @param members how many the cluster has
-   * @throws CommandFailure if they need no witness, or none answers there
+   * @param members the number of cluster members
+   * @throws CommandFailure if the cluster needs no witness, or no witness responds at that address
    */
   public static WitnessAddress lookUp(String host, long members) throws CommandFailure {
     if (members % 2 == 1) {

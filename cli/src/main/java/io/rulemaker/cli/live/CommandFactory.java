@@ -4,14 +4,14 @@ import io.rulemaker.cli.console.Console;
 import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 
-/** Gives every command the console it writes to, and the cluster it is for. */
+/** Creates command objects, injecting the console and the cluster source. */
 public record CommandFactory(Console console, LiveSource live) implements CommandLine.IFactory {
   @Override
   public <K> K create(Class<K> type) throws Exception {
     for (Constructor<?> constructor : type.getDeclaredConstructors()) {
       Class<?>[] wanted = constructor.getParameterTypes();
       if (wanted.length > 0 && wanted[0] == Console.class) {
-        constructor.setAccessible(true); // commands are of no use to others
+        constructor.setAccessible(true); // command constructors need not be public
         return type.cast(
             wanted.length == 1
                 ? constructor.newInstance(console)

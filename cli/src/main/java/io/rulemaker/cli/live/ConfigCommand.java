@@ -11,17 +11,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The configuration as users of pcs know it. */
+/** Shows the configuration in the format of pcs. */
 @Command(
     name = "config",
     description = {
-      "Shows the configuration as pcs does: all, or a section of it.",
-      "'rulemaker configure show' has it in the language of crmsh, or as XML."
+      "Show the configuration, or one section of it, in pcs format.",
+      "Use 'rulemaker configure show' for crmsh syntax or XML."
     })
 public final class ConfigCommand extends AskingCommand implements Callable<Integer> {
   @Mixin private LiveSession session;
 
-  @Option(names = "--full", description = "Show constraints with their ids.")
+  @Option(names = "--full", description = "Show constraint IDs.")
   private boolean ids;
 
   @Parameters(
@@ -29,14 +29,14 @@ public final class ConfigCommand extends AskingCommand implements Callable<Integ
       arity = "0..1",
       paramLabel = "SECTION",
       description =
-          "resource, stonith, level, group, constraint, location, order, colocation, ticket,"
-              + " property, defaults, op-defaults, alert or tag.")
+          "Section to show: resource, stonith, level, group, constraint, location, order,"
+              + " colocation, ticket, property, defaults, op-defaults, alert or tag.")
   private String section;
 
   @Parameters(
       index = "1..*",
       paramLabel = "NAME",
-      description = "Only these resources, devices or properties.")
+      description = "Show only these resources, devices or properties.")
   private List<String> names = List.of();
 
   @Override

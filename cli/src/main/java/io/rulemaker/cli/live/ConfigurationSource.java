@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a user wrote: XML, or statements of the crmsh language. */
+/** Configuration text supplied by a user: XML or crmsh statements. */
 record ConfigurationSource(String name, String text) {
   private static final Pattern XML =
       Pattern.compile("(?s)\\s*(?:<\\?.*?\\?>|<!--.*?-->|\\s)*<([\\w-]+).*");
@@ -39,7 +39,10 @@ record ConfigurationSource(String name, String text) {
     return new ConfigurationSource(name, text);
   }
 
-  /** Reads a file, or standard input if it is called {@code -}; XML in its place is what it is. */
+  /**
+   * Reads a file, or standard input if the name is {@code -}. An argument that is itself XML is
+   * used as the text.
+   */
   static ConfigurationSource read(String file) throws CommandFailure {
     if (file.stripLeading().startsWith("<")) {
       return new ConfigurationSource("the text", file);
@@ -57,7 +60,7 @@ record ConfigurationSource(String name, String text) {
     }
   }
 
-  /** The root of the XML; null if this is no XML. */
+  /** Returns the XML root element, or null if the text is not XML. */
   Element xml() throws CommandFailure {
     Matcher root = XML.matcher(text);
     if (!root.matches()) {
@@ -70,7 +73,10 @@ record ConfigurationSource(String name, String text) {
     }
   }
 
-  /** The root of the XML, which this has to be for an option or command. */
+  /**
+   * Returns the XML root element, and fails if the text is not XML as the given option or command
+   * requires.
+   */
   Element requireXml(String wanting, int exitCode) throws CommandFailure {
     Element root = xml();
     if (root == null) {
@@ -80,9 +86,9 @@ record ConfigurationSource(String name, String text) {
   }
 
   /**
-   * The configuration in the XML, brought to the newest schema.
+   * Returns the configuration in the XML, upgraded to the latest schema.
    *
-   * @return a new element {@code <configuration>}; null if this is no XML
+   * @return a new {@code <configuration>} element; null if the text is not XML
    */
   Element configuration() throws CommandFailure {
     Element root = xml();
@@ -113,10 +119,10 @@ record ConfigurationSource(String name, String text) {
   }
 
   /**
-   * What the XML says of one section.
+   * Restricts the XML to one section.
    *
-   * @param scope the name of a section, or {@code configuration} for all
-   * @return a configuration that holds this section alone, or what belongs in it
+   * @param scope the name of a section, or {@code configuration} for all sections
+   * @return a source that contains only that section, or an element of it
    */
   ConfigurationSource within(String scope) throws CommandFailure {
     Element configuration = configuration();
@@ -133,7 +139,10 @@ record ConfigurationSource(String name, String text) {
     return isPart() ? this : new ConfigurationSource(name, CibWriter.write(section));
   }
 
-  /** What the XML covers: all, one section, or one thing; empty for statements of crmsh. */
+  /**
+   * Describes what the XML covers: the whole configuration, one section or one element. Returns an
+   * empty string for crmsh statements.
+   */
   String extent() throws CommandFailure {
     Element root = xml();
     if (root == null) {
@@ -142,12 +151,12 @@ record ConfigurationSource(String name, String text) {
     return isPart() ? "<" + root.name() + (isSection() ? ">" : " id=" + root.id() + ">") : "all";
   }
 
-  /** Whether the XML is one section of a configuration. */
+  /** Returns whether the XML is one section of a configuration. */
   boolean isSection() {
     return SECTIONS.contains(root());
   }
 
-  /** Whether the XML is a section, or what belongs in one. */
+  /** Returns whether the XML is a section or an element that belongs in one. */
   boolean isPart() {
     return isSection() || CrmshLoader.sectionOf(root()) != null;
   }
@@ -157,7 +166,7 @@ record ConfigurationSource(String name, String text) {
     return root.matches() ? root.group(1) : "";
   }
 
-  /** Carries out the statements on a configuration. */
+  /** Applies the crmsh statements to a configuration. */
   void applyTo(Element configuration) throws EditException {
     new CrmshLoader(configuration, true).load(text);
   }

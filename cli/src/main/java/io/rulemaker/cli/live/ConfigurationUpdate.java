@@ -23,11 +23,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One change of the configuration in force: read, edit, verify, send. If another client changed it
- * meanwhile, the edit is repeated on the new version, so that neither change is lost.
+ * A change to the active configuration: read, edit, validate, send. If another client changes the
+ * configuration concurrently, the edit is retried on the new version, so that neither change is
+ * lost.
  */
 final class ConfigurationUpdate {
-  /** Enough for a burst of scripts; beyond it something changes the configuration all the time. */
+  /**
+   * The maximum number of attempts. This covers a burst of scripts; more conflicts mean that
+   * something is changing the configuration continuously.
+   */
   private static final int ATTEMPTS = 10;
 
   private final ActingSession session;
@@ -39,9 +43,9 @@ final class ConfigurationUpdate {
   }
 
   /**
-   * A change that first shows what the cluster would do, and asks for a confirmation.
+   * Creates an update that first shows what the cluster would do and then asks for confirmation.
    *
-   * @param question the question; null for no confirmation
+   * @param question the confirmation prompt; null to skip confirmation
    */
   ConfigurationUpdate(ActingSession session, ChangeOptions options, String question) {
     this.session = session;
@@ -49,23 +53,23 @@ final class ConfigurationUpdate {
     this.question = question;
   }
 
-  /** What is to be changed. */
+  /** An edit of the configuration. */
   interface Edit {
     /**
-     * Changes the configuration; may be called again if the first try met another change.
+     * Edits the configuration. May be called again if an attempt conflicts with another change.
      *
-     * @return what it does, for people
+     * @return a human-readable description of the change
      */
     String apply(ConfigurationEdit edit, Reply.State state) throws EditException, CommandFailure;
   }
 
-  /** A whole configuration in place of the one in force. */
+  /** Produces a complete configuration that replaces the active one. */
   interface Replacement {
-    /** The new element {@code <configuration>}. */
+    /** Returns the new {@code <configuration>} element. */
     Element make(Reply.State state) throws EditException, CommandFailure;
   }
 
-  /** Makes a change, and says so. */
+  /** Applies an edit, retrying on conflicts, and reports the result. */
   int make(Edit edit) throws CommandFailure {
     for (int attempt = 1; ; attempt++) {
       Reply.State state = session.state();
@@ -98,7 +102,10 @@ final class ConfigurationUpdate {
     }
   }
 
-  /** A file that is empty by mistake would stop every service. */
+  /**
+   * Rejects the removal of all resources unless forced, because an accidentally empty file would
+   * stop every service.
+   */
   private void askBeforeAllIsRemoved(Element old, Element configuration) throws CommandFailure {
     int resources = resources(old);
     if (resources > 0 && resources(configuration) == 0 && !options.force && !session.isPreview()) {
@@ -115,7 +122,7 @@ final class ConfigurationUpdate {
     return section == null ? 0 : section.children().size();
   }
 
-  /** Sends a change; returns whether that was all, false if it is to be made again. */
+  /** Sends a change. Returns true when done, or false if it conflicted and must be retried. */
   private boolean send(
       Reply.State state, Element configuration, String what, Set<String> named, int attempt)
       throws CommandFailure {
@@ -166,7 +173,8 @@ final class ConfigurationUpdate {
   }
 
   /**
-   * With {@code --wait}: until the cluster did what follows, and only if that is what was asked.
+   * With {@code --wait}, waits until the cluster has converged, and fails unless it reached the
+   * requested state.
    */
   private void settle(CibVersion version, ExpectedState asked) throws CommandFailure {
     if (options.wait) {
@@ -179,7 +187,7 @@ final class ConfigurationUpdate {
     return LiveSession.upgraded(DocumentCluster.with(cib, configuration));
   }
 
-  /** Refuses errors that the change brings; those that were there before hinder no other change. */
+  /** Rejects a change that introduces errors. Pre-existing errors do not block other changes. */
   static void verify(Console console, Element before, Element after, boolean force)
       throws CommandFailure {
     Set<Problem> known = new HashSet<>(Verification.verify(LiveSession.upgraded(before)));
@@ -190,7 +198,8 @@ final class ConfigurationUpdate {
     boolean sameOptions = options != null && changed != null && options.sameAs(changed);
     Problem worst = null;
     for (Problem problem : problems) {
-      // With the first resource, problems of the cluster's default options are only warnings.
+      // Problems in unchanged cluster properties, such as those exposed by adding the first
+      // resource, are only warnings.
       boolean ofOptions = String.valueOf(problem.where()).startsWith("<crm_config");
       if (problem.severity() == Severity.ERROR && !force && !(ofOptions && sameOptions)) {
         worst = worst == null ? problem : worst;
@@ -209,7 +218,10 @@ final class ConfigurationUpdate {
     }
   }
 
-  /** Only on the node that is asked: what is installed elsewhere is not known here. */
+  /**
+   * Checks the agents, but only if the member runs on this machine; agents installed elsewhere
+   * cannot be inspected.
+   */
   private void checkAgents(Element before, Element after) {
     if (!session.asksThisMachine()) {
       return;
@@ -220,7 +232,7 @@ final class ConfigurationUpdate {
     }
   }
 
-  /** Policies with which no decision can be made now, or that would never rest, are refused. */
+  /** Rejects policies that currently fail to produce a decision or that would never converge. */
   private void tryPolicies(Reply.State state, Element changed) throws CommandFailure {
     if (options.force
         || session.asksDraft()

@@ -31,20 +31,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The configuration as a whole. */
+/** Commands that operate on the whole configuration. */
 @Command(
     name = "configure",
-    description = "Shows and changes the configuration, as XML or in the language of crmsh.")
+    description = "Show and change the configuration, as XML or in crmsh syntax.")
 final class ConfigureCommand extends ChangingCommand {
 
   @Command(
       name = "show",
       description = {
-        "Shows the configuration, or what has these ids, in the language of crmsh; 'primitive',"
-            + " 'property', 'rsc_defaults' and so on show all statements of that kind,"
-            + " 'related:NAME' those that name a resource or an agent; 'obscure:passw*' hides the"
-            + " values of such names.",
-        "XML is the whole document with its version, without status."
+        "Show the configuration, or selected objects, in crmsh syntax. Select objects"
+            + " by ID. 'primitive', 'property', 'rsc_defaults' and so on select all statements"
+            + " of that kind. 'related:NAME' selects those that refer to a resource or agent."
+            + " 'obscure:passw*' hides the values of matching names.",
+        "XML output is the whole CIB with its version, but without the status."
       })
   static void show(
       @Mixin LiveSession session,
@@ -86,7 +86,10 @@ final class ConfigureCommand extends ChangingCommand {
     }
   }
 
-  /** {@code obscure:passw*} hides the values of such names; returns whether it says that. */
+  /**
+   * Handles {@code obscure:passw*} by masking the values of matching names. Returns whether the
+   * word was such a directive.
+   */
   private static boolean hide(Element configuration, String word) {
     if (!word.startsWith("obscure:")) {
       return false;
@@ -102,7 +105,7 @@ final class ConfigureCommand extends ChangingCommand {
     return true;
   }
 
-  /** All statements that are wanted; lines that go on begin with a tab. */
+  /** Returns the statements that match the filter; continuation lines begin with a tab. */
   private static List<String> statements(Element configuration, Predicate<String> wanted) {
     return Pattern.compile("\\n(?!\\s)")
         .splitAsStream(new CrmshPrinter(configuration).all().stripTrailing())
@@ -110,7 +113,7 @@ final class ConfigureCommand extends ChangingCommand {
         .toList();
   }
 
-  /** What has an id, or the node of that name. */
+  /** Returns the element with the given ID, or else the node with that name. */
   private static Element find(Element cib, String id) throws CommandFailure {
     ConfigurationTree tree = new ConfigurationEdit(cib).tree();
     Element element = tree.find(id);
@@ -128,7 +131,10 @@ final class ConfigureCommand extends ChangingCommand {
     return new ConfigurationEdit(cib).result();
   }
 
-  /** The sections of a configuration, in their order, with nothing in them; policies stay. */
+  /**
+   * Returns a configuration with the same sections in the same order, all empty except for the
+   * policies.
+   */
   private static Element empty(Element cib) {
     Element empty = new Element("configuration");
     ConfiguredPolicies.keep(configuration(cib), empty);
@@ -136,7 +142,7 @@ final class ConfigureCommand extends ChangingCommand {
     return empty;
   }
 
-  /** A configuration with a section, or with one thing in it, in the place of what was there. */
+  /** Returns the configuration with one section, or one element of a section, replaced. */
   private static Element withPart(Element configuration, Element part, boolean section)
       throws EditException {
     if (section) {
@@ -155,16 +161,18 @@ final class ConfigureCommand extends ChangingCommand {
   @Command(
       name = "load",
       description = {
-        "Adds what a file says, and replaces what has the same id; the rest stays.",
-        "The file is XML, or statements in the language of crmsh; - is standard input. XML may also"
-            + " be given in its place."
+        "Load a file into the configuration. Adds new objects, replaces objects with"
+            + " the same ID and keeps the rest.",
+        "The file contains XML or crmsh statements; - means standard input. XML can"
+            + " also be passed directly instead of a file name."
       })
   static int load(
       @Mixin ChangeSession session,
       @Option(
               names = "--merge",
               description =
-                  "XML: change only the attributes that it names; what has the same id stays.")
+                  "For XML, change only the specified attributes instead of replacing objects"
+                      + " with the same ID.")
           boolean merge,
       @Parameters(paramLabel = "FILE") String file)
       throws CommandFailure {
@@ -193,9 +201,10 @@ final class ConfigureCommand extends ChangingCommand {
   @Command(
       name = "replace",
       description = {
-        "Puts what a file says in place of the configuration; nodes stay known. If it is XML of one"
-            + " section, such as <resources>, the others stay.",
-        "The file is XML, or statements in the language of crmsh; - is standard input."
+        "Replace the configuration with the contents of a file. Existing nodes are"
+            + " kept. If the file is the XML of one section, such as <resources>, the other"
+            + " sections are kept.",
+        "The file contains XML or crmsh statements; - means standard input."
       })
   static int replace(
       @Mixin ChangeSession session,
@@ -203,12 +212,12 @@ final class ConfigureCommand extends ChangingCommand {
               names = "--base",
               paramLabel = "FILE",
               description =
-                  "The CIB from which this one was made: only what differs from it is changed.")
+                  "Apply only the differences from this CIB, from which the file was derived.")
           String base,
       @Option(
               names = "--scope",
               paramLabel = "SECTION",
-              description = "Only this section, such as constraints; the file is XML.")
+              description = "Replace only this section, such as constraints. The file must be XML.")
           String scope,
       @Parameters(paramLabel = "FILE") String file)
       throws CommandFailure {
@@ -258,12 +267,15 @@ final class ConfigureCommand extends ChangingCommand {
   @Command(
       name = "patch",
       description = {
-        "Applies a difference as crm_diff writes it (<diff format=\"2\">); - is standard input.",
-        "It is refused (exit code 103) if the configuration is not the one that the patch was made from."
+        "Apply a patch in crm_diff format (<diff format=\"2\">); - means standard input.",
+        "The patch is rejected (exit code 103) if it was created from a different"
+            + " configuration version."
       })
   static int patch(
       @Mixin ChangeSession session,
-      @Option(names = "--any-version", description = "Apply it to whatever holds, if it fits.")
+      @Option(
+              names = "--any-version",
+              description = "Apply the patch without checking the CIB version.")
           boolean anyVersion,
       @Parameters(paramLabel = "FILE") String file)
       throws CommandFailure {
@@ -291,8 +303,8 @@ final class ConfigureCommand extends ChangingCommand {
   @Command(
       name = "save",
       description = {
-        "Writes the configuration to a file (- is standard output): statements of crmsh, or the"
-            + " whole CIB with its status."
+        "Save the configuration to a file (- for standard output). Writes crmsh"
+            + " statements, or the whole CIB including the status."
       })
   static void save(
       @Mixin LiveSession session,
@@ -322,12 +334,13 @@ final class ConfigureCommand extends ChangingCommand {
   @Command(
       name = "edit",
       description = {
-        "Opens the configuration in an editor ($VISUAL, $EDITOR or vi), and replaces it by what"
-            + " was saved. What changed meanwhile is not overwritten. With ids only what has them."
+        "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
+            + " replaces the configuration; concurrent changes are not overwritten. Given IDs,"
+            + " edit only those objects."
       })
   static int edit(
       @Mixin ChangeSession session,
-      @Option(names = "--xml", description = "As XML.") boolean xml,
+      @Option(names = "--xml", description = "Edit the configuration as XML.") boolean xml,
       @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids)
       throws CommandFailure {
     Reply.State state = session.state();
@@ -390,8 +403,7 @@ final class ConfigureCommand extends ChangingCommand {
 
   @Command(
       name = "verify",
-      description =
-          "Says what is wrong with the configuration in force; ends with 1 if there are errors.")
+      description = "Validate the active configuration; exit with 1 if it has errors.")
   static int verify(@Mixin LiveSession session) throws CommandFailure {
     List<Problem> problems = Verification.review(LiveSession.upgraded(session.state().cib()));
     problems.forEach(problem -> session.line(problem.toString()));

@@ -19,14 +19,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Earlier versions of the configuration, as the member that is asked has them on its disk. */
+/** Commands for earlier configuration versions, as stored on the disk of the contacted member. */
 @Command(name = "configure")
 final class ConfigureHistory extends ChangingCommand {
 
   @Command(
       name = "history",
       description =
-          "Lists the changes of the configuration, the newest first: version, time, what, by whom.")
+          "List configuration changes, newest first. Shows the version, time, description"
+              + " and author.")
   static void history(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
     List<Reply.Past> versions = versions(session);
     output.show(
@@ -44,7 +45,7 @@ final class ConfigureHistory extends ChangingCommand {
         });
   }
 
-  /** A change, for people. */
+  /** Formats a change as a human-readable line. */
   static String line(Reply.Past version) {
     return "%s  %s  %s (%s)"
         .formatted(version.version(), version.written(), version.what(), version.origin());
@@ -62,8 +63,9 @@ final class ConfigureHistory extends ChangingCommand {
   @Command(
       name = "diff",
       description = {
-        "Shows what the last change of the configuration changed; what changed since a version; or"
-            + " between two of them."
+        "Show the differences between configuration versions. Without arguments, shows"
+            + " the last change; with one version, all changes since then; with two, the"
+            + " changes between them."
       })
   static void diff(
       @Mixin LiveSession session,
@@ -114,8 +116,8 @@ final class ConfigureHistory extends ChangingCommand {
   @Command(
       name = "undo",
       description = {
-        "Puts the configuration back to what it was before the last change, or in an earlier"
-            + " version. Another 'undo' takes that back."
+        "Revert the last configuration change, or restore an earlier version. Running"
+            + " 'undo' again reverts the undo."
       })
   static int undo(
       @Mixin ChangeSession session,
@@ -134,17 +136,17 @@ final class ConfigureHistory extends ChangingCommand {
 
   @Command(
       name = "confirm",
-      description = "Keeps a change that was made with --undo-after and would be taken back.")
+      description = "Confirm a change made with --undo-after so that it is not reverted.")
   static void confirm(@Mixin ActingSession session) throws CommandFailure {
     session.carryOut(new ConfirmChange(), "the change stays");
   }
 
-  /** All versions that the member has, the newest first. */
+  /** Returns all configuration versions stored by the member, newest first. */
   static List<Reply.Past> versions(LiveSession session) throws CommandFailure {
     return ask(session, null);
   }
 
-  /** The version before the newest one. */
+  /** Returns the version before the newest one. */
   private static String previous(LiveSession session) throws CommandFailure {
     List<Reply.Past> versions = versions(session);
     if (versions.size() < 2) {
@@ -154,7 +156,7 @@ final class ConfigureHistory extends ChangingCommand {
     return versions.get(1).version();
   }
 
-  /** The configuration as it was in a version. */
+  /** Returns the configuration of the given version. */
   static Element version(LiveSession session, String version) throws CommandFailure {
     List<Reply.Past> found = ask(session, version);
     if (found.isEmpty()) {

@@ -10,17 +10,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Changes of the configuration that need no more than ids. */
+/** Configuration commands that address objects by ID alone. */
 @Command(name = "configure")
 final class ConfigureIds extends ChangingCommand {
-  /** What stays when all else is deleted: the nodes are members, and not only configured. */
+  /** The sections that {@code erase} keeps: nodes are cluster members, not just configuration. */
   private static final Set<String> KEPT = Set.of("nodes");
 
   @Command(
       name = "delete",
       description = {
-        "Deletes what has these ids, with constraints that name nothing else. Deleted groups and"
-            + " clones leave what they hold."
+        "Delete objects by ID. Also deletes constraints that refer to nothing else."
+            + " Deleting a group or clone keeps the resources in it."
       })
   static int delete(
       @Mixin ChangeSession session, @Parameters(arity = "1..*", paramLabel = "ID") List<String> ids)
@@ -38,8 +38,9 @@ final class ConfigureIds extends ChangingCommand {
   @Command(
       name = "rename",
       description = {
-        "Gives something another id, there and wherever it is named.",
-        "A resource has to be stopped first: under its new id it is another one."
+        "Change the ID of an object and all references to it.",
+        "A resource must be stopped first, because the cluster treats it as a different"
+            + " resource under its new ID."
       })
   static int rename(
       @Mixin ChangeSession session,
@@ -64,8 +65,7 @@ final class ConfigureIds extends ChangingCommand {
   @Command(
       name = "set",
       description =
-          "Changes a value that is set already: 'set vip.ip 10.0.0.2', 'set"
-              + " vip.monitor.interval 20s'.")
+          "Change an existing value: 'set vip.ip 10.0.0.2', 'set vip.monitor.interval 20s'.")
   static int set(
       @Mixin ChangeSession session,
       @Parameters(index = "0", paramLabel = "ID.[OPERATION.]NAME") String path,
@@ -80,7 +80,7 @@ final class ConfigureIds extends ChangingCommand {
 
   @Command(
       name = "erase",
-      description = "Deletes all but the nodes; asks for --force if there are resources.")
+      description = "Delete everything except the nodes; needs --force if resources exist.")
   static int erase(@Mixin ChangeSession session) throws CommandFailure {
     return session.replace(
         "the configuration is empty",

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Changes of single XML objects, as {@code cibadmin} makes them. */
+/** Commands that change individual XML objects, as {@code cibadmin} does. */
 @Command(name = "configure")
 final class ConfigureObjects extends ChangingCommand {
   private static final String CIBADMIN = "cibadmin";
@@ -21,7 +21,7 @@ final class ConfigureObjects extends ChangingCommand {
   @Command(
       name = "create-object",
       hidden = true,
-      description = "Adds what XML says; refused if there is something with its id.")
+      description = "Add an XML object; fail if its ID already exists.")
   static int create(
       @Mixin ChangeSession session,
       @Option(names = "--scope", paramLabel = "SECTION") String scope,
@@ -39,11 +39,12 @@ final class ConfigureObjects extends ChangingCommand {
   @Command(
       name = "modify-object",
       hidden = true,
-      description = "Changes only what XML names; refused if there is nothing with its id.")
+      description = "Change only the attributes given in the XML; fail if the ID does not exist.")
   static int modify(
       @Mixin ChangeSession session,
       @Option(names = "--scope", paramLabel = "SECTION") String scope,
-      @Option(names = "--allow-create", description = "Create what is missing.") boolean create,
+      @Option(names = "--allow-create", description = "Create the object if it does not exist.")
+          boolean create,
       @Parameters(paramLabel = "FILE") String file)
       throws CommandFailure {
     ConfigurationSource source = ConfigurationSource.read(file);
@@ -55,18 +56,18 @@ final class ConfigureObjects extends ChangingCommand {
         });
   }
 
-  /** What becomes of what has the id already. */
+  /** How to handle an object whose ID already exists. */
   private enum Existing {
     REFUSE,
     CHANGE,
     REQUIRE
   }
 
-  /** Puts an object, or all that a section or document holds, into a configuration. */
+  /** Adds an object, or all objects in a section or CIB, to a configuration. */
   private static void put(ConfigurationEdit edit, Element given, String scope, Existing existing)
       throws EditException {
     if (given.is("status")) {
-      return; // it is what happened, and comes with every whole document
+      return; // every full CIB includes the status, which is not configuration
     }
     if (given.id() == null && !given.is("node")) {
       for (Element child : given.children()) {
@@ -105,12 +106,13 @@ final class ConfigureObjects extends ChangingCommand {
   @Command(
       name = "delete-object",
       hidden = true,
-      description = "Deletes the first element that matches an XPath, or the tag and attributes.")
+      description = "Delete the first element that matches an XPath, or a tag and attributes.")
   static int delete(
       @Mixin ChangeSession session,
       @Option(names = "--scope", paramLabel = "SECTION") String scope,
       @Option(names = "--xpath", paramLabel = "PATH") String path,
-      @Option(names = "--all", description = "All that match the path.") boolean all,
+      @Option(names = "--all", description = "Delete all elements that match the XPath.")
+          boolean all,
       @Parameters(arity = "0..1", paramLabel = "FILE") String file)
       throws CommandFailure {
     if ((path == null) == (file == null)) {

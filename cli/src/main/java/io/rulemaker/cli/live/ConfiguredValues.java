@@ -11,7 +11,7 @@ import io.rulemaker.engine.member.Reply;
 import java.util.List;
 import java.util.Map;
 
-/** Values by name that nodes and resources have in the configuration. */
+/** The kinds of name-value pairs that nodes and resources have in the configuration. */
 enum ConfiguredValues {
   NODE_ATTRIBUTES("node", "instance_attributes", ConfigurationEdit::nodeAttribute),
   NODE_UTILIZATION("node", "utilization", ConfigurationEdit::nodeUtilization),
@@ -35,10 +35,10 @@ enum ConfiguredValues {
   }
 
   /**
-   * Sets values, or shows them if the arguments only ask.
+   * Sets values, or shows them if the arguments contain no assignment.
    *
-   * @param owner a resource, or a node; null for the node of the member that is asked
-   * @param pairs {@code NAME=VALUE}, {@code NAME}; null for all
+   * @param owner the resource or node; null for the node of the contacted member
+   * @param pairs {@code NAME=VALUE} to set or {@code NAME} to show; null to show all
    */
   int showOrSet(ChangeSession session, Output output, String owner, List<String> pairs)
       throws CommandFailure {
@@ -51,7 +51,8 @@ enum ConfiguredValues {
       return ExitCodes.OK;
     }
     Map<String, String> values = Pairs.parse(arguments);
-    // Parameters may be passwords, and every user who may read the status sees this text.
+    // Omit parameter values: they may be passwords, and this text is visible to every user who can
+    // read the status.
     String what = this == PARAMETERS ? Pairs.names(values) : Pairs.text(values);
     return session.change(
         (edit, state) -> {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** One statement of the crmsh language as a command: {@code configure primitive …} (L-40). */
+/** Runs one crmsh statement as a command, such as {@code configure primitive …} (L-40). */
 public final class DefineCommand extends ChangingCommand implements Callable<Integer> {
   private static final Map<String, String> FORMS =
       Map.ofEntries(
@@ -55,10 +55,10 @@ public final class DefineCommand extends ChangingCommand implements Callable<Int
   @Parameters(arity = "1..*", paramLabel = "WORD")
   private List<String> words;
 
-  /** The command of a verb. */
+  /** Creates the command for a crmsh verb. */
   static CommandLine make(String verb, IFactory factory) {
     CommandLine command = new CommandLine(DefineCommand.class, factory);
-    // Scores such as -inf: begin like options.
+    // Scores such as -inf: look like options.
     command.setUnmatchedOptionsArePositionalParams(true);
     CommandSpec spec = command.getCommandSpec();
     spec.name(verb);

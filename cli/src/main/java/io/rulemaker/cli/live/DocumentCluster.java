@@ -9,20 +9,20 @@ import io.rulemaker.engine.value.Booleans;
 import java.util.List;
 
 /**
- * A cluster that is only a document: it shows what stands there and takes changes, so that every
- * command for a running cluster works on a file, or on changes that are not sent yet.
+ * A cluster backed only by a CIB. It answers queries and accepts configuration changes, so that the
+ * commands for a running cluster also work on a file or on uncommitted changes.
  */
 abstract class DocumentCluster implements Live {
   private final String name;
 
-  /** What stands there; null until it is known. */
+  /** The current CIB; null until it is loaded. */
   Element cib;
 
   DocumentCluster(String name) {
     this.name = name;
   }
 
-  /** A copy of a document with another configuration. */
+  /** Returns a copy of a CIB with its configuration replaced. */
   static Element with(Element cib, Element configuration) {
     Element changed = cib.copy();
     changed.removeChildren(child -> child.is("configuration"));
@@ -30,7 +30,7 @@ abstract class DocumentCluster implements Live {
     return changed;
   }
 
-  /** Keeps the changed document. */
+  /** Stores the changed CIB. */
   abstract void store() throws CommandFailure;
 
   @Override

@@ -10,21 +10,21 @@ import io.rulemaker.engine.member.Reply;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Changes of the configuration that are collected, and sent as one when they are complete. */
+/** Uncommitted configuration changes, which are accumulated and then sent as a single change. */
 public final class Draft extends DocumentCluster {
   private final Live live;
   private Element held;
   private List<String> before;
   private boolean changed;
 
-  /** Begins with what holds now. */
+  /** Creates a draft of the active configuration. */
   public Draft(Live live) throws CommandFailure {
     super("what is to be committed");
     this.live = live;
     begin();
   }
 
-  /** Forgets all changes, and begins anew with what holds now. */
+  /** Discards all changes and starts again from the active configuration. */
   public void begin() throws CommandFailure {
     Reply.State state = LiveSession.expect(Reply.State.class, live.ask(new Command.Query()));
     LiveSession.requireConfiguration(state);
@@ -34,7 +34,7 @@ public final class Draft extends DocumentCluster {
     changed = false;
   }
 
-  /** The statements of crmsh that are new or changed. */
+  /** Returns the crmsh statements that are new or changed. */
   public List<String> changes() {
     List<String> statements = new ArrayList<>(statements());
     statements.removeAll(before);
@@ -46,7 +46,7 @@ public final class Draft extends DocumentCluster {
     return List.of(new CrmshPrinter(configuration).all().stripTrailing().split("\\n(?!\\s)"));
   }
 
-  /** Whether something is to be committed. */
+  /** Returns whether there are uncommitted changes. */
   public boolean changed() {
     return changed;
   }
@@ -62,11 +62,11 @@ public final class Draft extends DocumentCluster {
   }
 
   /**
-   * Sends all changes as one; refused if another client changed the configuration meanwhile, or if
-   * they cause errors.
+   * Sends all changes as one. Fails if another client has changed the configuration in the
+   * meantime, or if the changes introduce errors.
    *
-   * @param console takes new problems
-   * @param force whether errors are sent, too
+   * @param console receives the new problems
+   * @param force whether to send the changes even if they introduce errors
    */
   public void commit(Console console, boolean force) throws CommandFailure {
     if (!changed) {

@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Lets a user edit a text in the editor they like. */
+/** Lets the user edit text in their preferred editor. */
 final class Editor {
   private Editor() {}
 
   /**
-   * Opens an editor and waits until it is left.
+   * Opens an editor and waits for it to exit.
    *
-   * @param suffix of the file, by which editors know the language
-   * @return the text as it was saved
+   * @param suffix the file suffix, from which editors detect the syntax
+   * @return the saved text
    */
   static String edit(String text, String suffix) throws CommandFailure {
     Path file = null;
@@ -32,7 +32,7 @@ final class Editor {
     }
   }
 
-  /** Keeps a text that cannot be used now; returns where. */
+  /** Saves text that cannot be applied now to a temporary file, and returns its path. */
   static Path keep(String text, String suffix) throws CommandFailure {
     try {
       return Files.writeString(Files.createTempFile("rulemaker-kept-", suffix), text);
@@ -44,7 +44,7 @@ final class Editor {
 
   private static void run(Path file) throws IOException, CommandFailure {
     String editor = firstOf("VISUAL", "EDITOR");
-    // Through a shell, because people put options into these variables.
+    // Run through a shell, because these variables may contain options.
     List<String> command = List.of("sh", "-c", editor + " \"$1\"", "edit", file.toString());
     try {
       int code = new ProcessBuilder(command).inheritIO().start().waitFor();

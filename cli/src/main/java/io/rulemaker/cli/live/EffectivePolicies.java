@@ -13,15 +13,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** By which policies a command decides: the built-in ones, and those of operators beside them. */
+/** Assembles the policies that a command evaluates: the built-in policies plus user policies. */
 public final class EffectivePolicies {
   private EffectivePolicies() {}
 
   /**
-   * The policies that are in force after a change: those of the changed configuration, and what the
-   * member that is asked has in files of its own.
+   * Returns the policies that would be active after a change: those in the changed configuration,
+   * plus those that the contacted member loads from local files.
    *
-   * @param changed the document after the change
+   * @param changed the CIB after the change
    */
   static PolicySet after(Reply.State state, Element changed) throws CommandFailure {
     List<PolicySource> before = ConfiguredPolicies.of(state.cib());
@@ -38,10 +38,10 @@ public final class EffectivePolicies {
   }
 
   /**
-   * Puts policies together.
+   * Combines the built-in policies with user policies.
    *
-   * @param inForce those of the running cluster that is asked about; none for a recorded one
-   * @param files more of them, files or folders, to be tried
+   * @param inForce the active policies of the running cluster; empty for a recorded cluster
+   * @param files additional policy files or directories to try
    */
   public static PolicySet of(List<PolicySource> inForce, List<Path> files) throws CommandFailure {
     if (inForce.isEmpty() && files.isEmpty()) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.engine.cib.Element;
 
-/** An element of XML as JSON: its tag, its attributes, and what it holds. */
+/** Converts an XML element to JSON, with its tag, attributes and children. */
 final class ElementJson {
   private ElementJson() {}
 

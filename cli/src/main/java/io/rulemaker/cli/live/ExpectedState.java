@@ -25,20 +25,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The requests of a change, compared with the result ({@code --wait}): named or changed resources
- * run, or are stopped if requested; moved ones are on their new node; nodes in standby are empty.
+ * The state that a change is expected to produce, checked by {@code --wait}: named or changed
+ * resources are running, or stopped if so requested; moved resources are on their new node; standby
+ * nodes have no active resources.
  */
 record ExpectedState(Set<String> resources, List<Element> places, Set<String> nodes) {
-  /** That resources run as they are configured. */
+  /** Returns the expectation that the given resources are in their configured state. */
   static ExpectedState of(Set<String> resources) {
     return new ExpectedState(resources, List.of(), Set.of());
   }
 
   /**
-   * What a change of the configuration asks for.
+   * Returns the expected result of a configuration change.
    *
-   * @param named resources that the operator named, which need not differ; if there are none, what
-   *     differs counts
+   * @param named the resources that the operator named, whether or not they changed; if empty, the
+   *     changed resources are used
    */
   static ExpectedState by(Element before, Element after, Set<String> named) {
     Set<String> resources = new LinkedHashSet<>(named);
@@ -53,7 +54,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     return new ExpectedState(resources, places, nodes);
   }
 
-  /** What a section holds after a change and did not hold before. */
+  /** Returns the elements of a section that are in {@code after} but not in {@code before}. */
   private static List<Element> changed(Element before, Element after, String section) {
     Set<String> known = new HashSet<>();
     Element old = before == null ? null : before.child(section);
@@ -69,9 +70,9 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
   }
 
   /**
-   * Fails with the reason if something is not as it was asked for.
+   * Fails with the reasons if any expectation is not met.
    *
-   * @param state of a cluster that has nothing more to do
+   * @param state the state of the cluster after it has converged
    */
   void require(Reply.State state) throws CommandFailure {
     Explained explained =
@@ -103,7 +104,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     }
   }
 
-  /** What is not as it should be with a resource; null if nothing. */
+  /** Describes how a resource deviates from its expected state; returns null if it does not. */
   private static String unmet(Explained explained, Resource resource) {
     List<String> active = new ArrayList<>(ActiveNodes.of(resource).keySet());
     if (resource.seen.removed() || toBeStopped(resource)) {
@@ -120,7 +121,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     return resource.id + what + why(explained, resource, null);
   }
 
-  /** Whether instances of a clone failed where none of them runs now. */
+  /** Returns whether a clone has failed on an online node where no instance is now active. */
   private static boolean failedElsewhere(
       Explained explained, Resource resource, List<String> active) {
     Cluster cluster = explained.decision().cluster();
@@ -139,13 +140,16 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     return false;
   }
 
-  /** Whether all of a resource runs that should; of a clone, an instance. */
+  /**
+   * Returns whether every part of a resource that should run is running; for a clone, one instance
+   * is enough.
+   */
   private static boolean runs(Resource resource) {
     if (resource instanceof Primitive primitive) {
       return !primitive.hasFailed() && !primitive.seen.activeOn.isEmpty();
     }
     if (resource instanceof Group) {
-      // Nothing behind a stopped member runs.
+      // Group members after a stopped member do not run.
       return resource.children().stream()
           .takeWhile(child -> !toBeStopped(child))
           .allMatch(ExpectedState::runs);
@@ -156,7 +160,10 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     return promoted && resource.children().stream().anyMatch(ExpectedState::runs);
   }
 
-  /** A place without reserve that a resource did not take, or did not leave; null if it did. */
+  /**
+   * Describes how a resource violates a mandatory (INFINITY or -INFINITY) location constraint;
+   * returns null if it does not.
+   */
   private static String misplaced(Explained explained, Element constraint) {
     Element rule = constraint.child("rule");
     Element expression = rule == null ? null : rule.child("expression");
@@ -186,7 +193,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
         : name + " is to be in standby, and still runs " + node.active;
   }
 
-  /** Why, as a clause: what failed, or else what the decision says. */
+  /** Returns the reason as a clause: the failed operations, or else the scheduler's explanation. */
   private static String why(Explained explained, Resource resource, Node place) {
     List<String> reasons = texts(failures(explained.decision().cluster(), resource));
     if (reasons.isEmpty() && place != null) {
@@ -214,7 +221,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
         .toList();
   }
 
-  /** How operations failed; what ended alike on several nodes is said once. */
+  /** Describes failed operations, merging identical failures on several nodes into one entry. */
   private static List<String> texts(List<FailedOperationEntry> failures) {
     record Ending(String operation, String how) {}
     Map<Ending, Set<String>> nodes = new LinkedHashMap<>();

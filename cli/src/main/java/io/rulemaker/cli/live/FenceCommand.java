@@ -24,13 +24,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** Fencing by hand, and what was fenced. */
+/** Commands for manual fencing and the fencing history. */
 @picocli.CommandLine.Command(
     name = "fence",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Shows what was fenced, fences nodes, and takes an operator's word for it.",
+    description = "Show the fencing history, fence nodes, or confirm a node is down.",
     exitCodeList = {
       LiveExitCodes.DONE,
       LiveExitCodes.NOT_SO,
@@ -45,19 +45,22 @@ import picocli.CommandLine.ScopeType;
 final class FenceCommand {
   private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
 
-  /** Time between TERM and KILL for an agent that exceeded its time-out, in ms. */
+  /** The delay in milliseconds between TERM and KILL for an agent that has timed out. */
   private static final long KILL_GRACE_MS = 5_000;
 
-  /** For how long a command waits for the next leader, when the leader is fenced. */
+  /** How long the command waits for a new leader after the leader itself is fenced. */
   private static final int NEXT_LEADER_SECONDS = 60;
 
   private static final long PAUSE_MS = 200;
 
-  @picocli.CommandLine.Command(name = "history", description = "Shows the newest fencings.")
+  @picocli.CommandLine.Command(name = "history", description = "Show recent fencing operations.")
   static void history(
       @Mixin LiveSession session,
       @Mixin Output output,
-      @Parameters(arity = "0..1", paramLabel = "NODE", description = "Only of that node.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "NODE",
+              description = "Show only operations on this node.")
           String node)
       throws CommandFailure {
     List<Reply.Fencing> fencings =
@@ -73,14 +76,15 @@ final class FenceCommand {
 
   @picocli.CommandLine.Command(
       name = "node",
-      description = "Fences a node now, whatever the policies say.")
+      description = "Fence a node immediately, regardless of the policies.")
   static int node(
       @Mixin ActingSession session,
       @Parameters(paramLabel = "NODE") String node,
       @Option(
               names = "--action",
               paramLabel = "ACTION",
-              description = "off, reboot or on (default: the option fencing-action).")
+              description =
+                  "Fencing action: off, reboot or on (default: the fencing-action property).")
           String action)
       throws CommandFailure {
     return fence(session, node, action);
@@ -108,9 +112,10 @@ final class FenceCommand {
   }
 
   /**
-   * Waits until the next leader knows the result of the fencing of a leader, which cannot tell it.
+   * Waits for the new leader to report the result of fencing the previous leader, which cannot
+   * report it itself.
    *
-   * @param before the fencings known before this one was asked for
+   * @param before the fencing history before this request
    */
   private static void requireDone(LiveSession session, String node, List<Reply.Fencing> before)
       throws CommandFailure {
@@ -139,8 +144,9 @@ final class FenceCommand {
   @picocli.CommandLine.Command(
       name = "check",
       description = {
-        "Asks the fence devices that this host may use for the power state of every node. Nothing"
-            + " is switched. 'status' shows how old the last proof is.",
+        "Verify the fence devices without fencing any node. Queries the power state of"
+            + " every node through the devices that this host may use. 'status' shows the time"
+            + " since the last successful check.",
         "Exits with 1 if fencing is disabled or a node cannot be fenced."
       })
   static int check(@Mixin LiveSession session) throws CommandFailure {
@@ -176,7 +182,7 @@ final class FenceCommand {
         answers.forEach(answer -> session.line(line(node, answer)));
         boolean possible = !reach.isOutOfReach(node);
         boolean verified = possible && DeviceCheck.proves(devices, node.name, answers);
-        // A host is usually banned from the device that switches it.
+        // A host is usually banned from the device that fences it.
         boolean others = possible && answers.isEmpty() && node.name.equals(state.node());
         if (others) {
           session.line(node.name + ": its device is for the other hosts; check there, too");
@@ -224,13 +230,17 @@ final class FenceCommand {
   @picocli.CommandLine.Command(
       name = "confirm",
       description = {
-        "Takes your word that a node is down, as if it had been fenced.",
-        "If it is not, its resources run twice and data is lost: look before you say so."
+        "Confirm that a node is down, so that it is treated as fenced.",
+        "Verify this first: if the node is still running, its resources will be active"
+            + " twice and data will be lost."
       })
   static void confirm(
       @Mixin ActingSession session,
       @Parameters(paramLabel = "NODE") String node,
-      @Option(names = "--force", description = "Yes, I have seen that it is off.") boolean sure)
+      @Option(
+              names = "--force",
+              description = "Confirm that you have verified that the node is powered off.")
+          boolean sure)
       throws CommandFailure {
     Reply.State state = session.state();
     NodeCommand.requireNode(state, node);

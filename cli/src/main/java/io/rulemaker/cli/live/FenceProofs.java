@@ -10,17 +10,20 @@ import io.rulemaker.fencing.sbd.SbdProblems;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** When it was last seen that a device can switch a node: by a check, or by a fencing. */
+/**
+ * Determines when a device was last verified to be able to fence each node, by a check or by a
+ * fencing operation.
+ */
 public final class FenceProofs {
   /**
-   * The transient attribute with the last check of a node: {@code SECONDS:DIGEST} with the {@link
-   * FencingDigest} of the devices that passed it, or {@code SECONDS:failed}.
+   * The transient attribute that records a node's last check: {@code SECONDS:DIGEST}, with the
+   * {@link FencingDigest} of the devices that passed, or {@code SECONDS:failed}.
    */
   static final String ATTRIBUTE = "fence-proof";
 
   private FenceProofs() {}
 
-  /** The outcome of a check or of a fencing. */
+  /** The outcome of a check or a fencing operation. */
   private record Evidence(long atSeconds, boolean proves) {}
 
   /** Returns the attribute's value for a check that passed. */
@@ -34,9 +37,10 @@ public final class FenceProofs {
   }
 
   /**
-   * The last proof for each node that is to be fenced by devices, in epoch seconds; 0 if there is
-   * none. A change of the devices, a failed check and a failed fencing each void earlier proofs.
-   * Empty without fencing.
+   * Returns the time of the last verification, in seconds since the Unix epoch, for each node that
+   * is fenced by devices; 0 if there is none. A change to the devices, a failed check or a failed
+   * fencing operation invalidates earlier verifications. The map is empty if fencing is disabled or
+   * unavailable.
    */
   public static Map<String, Long> of(Reply.State state, Cluster cluster) {
     Map<String, Long> proofs = new TreeMap<>();
@@ -50,7 +54,7 @@ public final class FenceProofs {
         }
       }
     }
-    // Whatever worked earlier is no evidence while the node cannot be fenced.
+    // Earlier successes do not count while the node cannot be fenced.
     SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> proofs.replace(node, 0L));
     return proofs;
   }
@@ -74,7 +78,7 @@ public final class FenceProofs {
     return last;
   }
 
-  /** How old a proof is, in words. */
+  /** Formats the age of a verification for display. */
   static String age(long provenAt, long now) {
     long minutes = Math.max(0, now - provenAt) / 60;
     if (provenAt == 0) {

@@ -12,8 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * A CIB in a file, for {@code -f FILE} and the variable {@code CIB_file}. Texts of crmsh and pcs
- * can be read there, too, but not be changed.
+ * A cluster backed by a CIB file, for {@code -f FILE} and the {@code CIB_file} environment
+ * variable. Files in crmsh or pcs syntax can also be read, but not changed.
  */
 public final class FileCluster extends DocumentCluster {
   private final Path file;
@@ -31,7 +31,7 @@ public final class FileCluster extends DocumentCluster {
 
   @Override
   public boolean isOnThisMachine() {
-    return true; // its agents are those that can be asked
+    return true; // agent checks use the agents of this machine
   }
 
   @Override

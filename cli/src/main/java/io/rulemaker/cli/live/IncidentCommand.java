@@ -13,18 +13,18 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Failures of the last time, and what came of them. */
+/** Shows recent incidents and their impact. */
 @picocli.CommandLine.Command(
     name = "incident",
     description = {
-      "Shows what failed, what was lost for how long, and what the cluster decided. Each member"
-          + " keeps the last 100 incidents."
+      "Show recent incidents: failures, downtime and the cluster's response. Each"
+          + " member keeps the last 100 incidents."
     })
 final class IncidentCommand extends AskingCommand {
 
   @picocli.CommandLine.Command(
       name = "list",
-      description = "Lists them: those that are not over, then the newest first.")
+      description = "List incidents: ongoing ones first, then the newest first.")
   static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
     Reply.Account account = account(session, null);
     List<Incident> incidents = account.incidents();
@@ -48,11 +48,14 @@ final class IncidentCommand extends AskingCommand {
 
   @picocli.CommandLine.Command(
       name = "show",
-      description = "Tells one; by default one that is not over, or the newest.")
+      description = "Show an incident (default: an ongoing one, or else the newest).")
   static void show(
       @Mixin LiveSession session,
       @Mixin Output output,
-      @Parameters(arity = "0..1", paramLabel = "INCIDENT", description = "As 'list' calls it.")
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "INCIDENT",
+              description = "Incident ID, as shown by 'list'.")
           String id)
       throws CommandFailure {
     Reply.Account account = account(session, id);
@@ -71,7 +74,7 @@ final class IncidentCommand extends AskingCommand {
         () -> xml(incident));
   }
 
-  /** Says that this member may not know the newest incident, because it was away itself. */
+  /** Warns that this member may have missed the newest incident because it was down itself. */
   private static void tellAbsence(LiveSession session, Reply.Account account) {
     boolean knows = account.incidents().stream().anyMatch(each -> each.toMs() >= account.sinceMs());
     if (!knows) {

@@ -19,14 +19,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The agents of this machine, for authors of a configuration: OCF, LSB and fence agents. */
+/** The OCF, LSB and fence agents installed on this machine, for use by configuration commands. */
 public final class InstalledAgents implements AutoCloseable {
-  /** How long one agent may take to say what it is, in ms. */
+  /** The timeout in milliseconds for fetching one agent's metadata. */
   private static final long METADATA_MS = 5_000;
 
   private static final long KILL_GRACE_MS = 1_000;
 
-  /** The classes of agents. */
+  /** The agent classes. */
   static final List<String> STANDARDS = List.of("lsb", "ocf", "service", "systemd", "stonith");
 
   private static final List<Path> UNITS =
@@ -39,9 +39,9 @@ public final class InstalledAgents implements AutoCloseable {
   private final FenceAgents fenceAgents;
 
   /**
-   * The agents in some places.
+   * Creates an instance for the agents in the given locations.
    *
-   * @param fenceAgents folder of the fence agents
+   * @param fenceAgents the directory of the fence agents
    */
   InstalledAgents(AgentSettings settings, Path fenceAgents) {
     this.settings = settings;
@@ -50,7 +50,7 @@ public final class InstalledAgents implements AutoCloseable {
     this.fenceAgents = new FenceAgents(fenceAgents, processes);
   }
 
-  /** The agents in the places that every distribution uses. */
+  /** Returns an instance for the default agent directories. */
   public static InstalledAgents standard() {
     return new InstalledAgents(AgentSettings.standard(), Path.of("/usr/sbin"));
   }
@@ -61,9 +61,9 @@ public final class InstalledAgents implements AutoCloseable {
   }
 
   /**
-   * The agents of a class.
+   * Returns the names of the agents of a class.
    *
-   * @param provider of OCF agents
+   * @param provider the provider; used only for OCF agents
    */
   List<String> list(String standard, String provider) {
     return switch (standard) {
@@ -91,7 +91,10 @@ public final class InstalledAgents implements AutoCloseable {
     };
   }
 
-  /** The names in a folder, sorted; none if there is no such folder. */
+  /**
+   * Returns the sorted names of the matching entries in a directory; empty if the directory does
+   * not exist.
+   */
   private static List<String> names(Path folder, Predicate<Path> wanted) {
     try (Stream<Path> files = Files.list(folder)) {
       return files
@@ -104,7 +107,10 @@ public final class InstalledAgents implements AutoCloseable {
     }
   }
 
-  /** Whether an agent is missing. Of units of systemd and the like only systemd knows: false. */
+  /**
+   * Returns whether an agent is not installed. Always false for systemd units and similar classes,
+   * which only systemd can check.
+   */
   public boolean lacks(AgentId agent) {
     return switch (agent.standard()) {
       case "ocf", "lsb" -> !settings.has(agent);
@@ -113,15 +119,16 @@ public final class InstalledAgents implements AutoCloseable {
     };
   }
 
-  /** Whether an agent says what parameters it takes. */
+  /** Returns whether the agent's class has metadata that declares parameters. */
   boolean describes(AgentId agent) {
     return agent.standard().equals("ocf") || agent.standard().equals("stonith");
   }
 
   /**
-   * What an agent says of itself; it is asked, which takes a moment.
+   * Runs an agent to fetch its metadata, blocking until it responds.
    *
-   * @throws MetadataException if it says nothing usable, or not in time; one line for the user
+   * @throws MetadataException if the agent times out or provides no usable metadata; the message is
+   *     a single line for the user
    */
   AgentMetadata metadata(AgentId agent) throws MetadataException {
     CompletableFuture<AgentMetadata> answer =

@@ -21,31 +21,36 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Other systems that are told of events, or tell of some. */
+/**
+ * Manages integrations: external systems that receive cluster events or send messages to the
+ * cluster.
+ */
 @Command(
     name = "integration",
     description = {
-      "Tells other systems of failures, decisions and incidents, and takes in what they tell as"
-          + " attributes of nodes."
+      "Manage integrations with external systems. They receive failures, decisions"
+          + " and incidents, or send messages that become node attributes."
     })
 final class IntegrationCommand extends ChangingCommand {
 
   @Command(
       name = "add",
       description = {
-        "Adds an integration, or replaces the one of that name.",
-        "KIND and its parameters: webhook url= [user= password= | token=]; kafka brokers= topic="
-            + " [settings of Kafka's own, such as security.protocol=]; mqtt server= topic= [user="
-            + " password=]; mail server= from= to= [user= password=]; syslog server=.",
-        "events= chooses among failure, news, decision, incident (default: all)."
+        "Add an integration, or replace the one with the same name.",
+        "KIND and its parameters: webhook url= [user= password= | token=]; kafka"
+            + " brokers= topic= [Kafka client settings, such as security.protocol=]; mqtt"
+            + " server= topic= [user= password=]; mail server= from= to= [user= password=];"
+            + " syslog server=.",
+        "events= selects from failure, news, decision, incident (default: all)."
       })
   static int add(
       @Mixin ChangeSession session,
       @Option(
               names = "--receive",
               description =
-                  "It tells the cluster: webhook (over the service's own https), kafka or mqtt;"
-                      + " node=, name=, value= say where in a message that stands, such as /host.")
+                  "Receive messages instead of sending events: webhook (through the node's HTTPS"
+                      + " server), kafka or mqtt. node=, name= and value= locate these fields in a"
+                      + " message, such as /host.")
           boolean receive,
       @Parameters(index = "0", paramLabel = "NAME") String id,
       @Parameters(index = "1", paramLabel = "KIND") String kind,
@@ -75,7 +80,9 @@ final class IntegrationCommand extends ChangingCommand {
         });
   }
 
-  @Command(name = "list", description = "Shows them, without secrets, and what is wrong.")
+  @Command(
+      name = "list",
+      description = "List the integrations and their problems, with secrets hidden.")
   static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
     Reply.State state = session.state();
     Map<String, String> problems = Integrations.problems(state.cib());
@@ -120,7 +127,7 @@ final class IntegrationCommand extends ChangingCommand {
         + (problem.isEmpty() ? "" : " FAILS: " + problem);
   }
 
-  @Command(name = "remove", description = "Takes one away.")
+  @Command(name = "remove", description = "Remove an integration.")
   static int remove(@Mixin ChangeSession session, @Parameters(paramLabel = "NAME") String id)
       throws CommandFailure {
     return session.change(
@@ -140,7 +147,7 @@ final class IntegrationCommand extends ChangingCommand {
 
   @Command(
       name = "test",
-      description = "Sends an event of kind 'test' from this machine, and says how that went.")
+      description = "Send a 'test' event from this machine and report the result.")
   static void test(@Mixin LiveSession session, @Parameters(paramLabel = "NAME") String id)
       throws CommandFailure {
     Integration integration =

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The links from a node to the others, as it sees them itself, in all forms of output. */
+/** Formats a node's view of its links to other nodes, in all output formats. */
 final class LinkLines {
   private LinkLines() {}
 
-  /** Returns the nodes for which a node waits, with the reason for each address, a line each. */
+  /** Returns one line for each address of a node that this node is waiting for, with the reason. */
   static List<String> awaited(Reply.State state) {
     return state.links().stream()
         .filter(PeerLink::awaited)
@@ -22,14 +22,14 @@ final class LinkLines {
         .toList();
   }
 
-  /** Links in one line. */
+  /** Formats links as a single line. */
   static String inOne(List<PeerLink> links) {
     return links.stream()
         .map(link -> "link " + link.number() + " to " + link.node() + " (" + link.address() + ")")
         .collect(Collectors.joining(", "));
   }
 
-  /** A line for each link: its number, then whom it leads to. */
+  /** Formats a table with each link number followed by its peers. */
   static List<String> table(Reply.State state) {
     List<String> lines = new ArrayList<>();
     lines.add("Links of " + state.node() + ", as it sees them:");
@@ -56,7 +56,7 @@ final class LinkLines {
     return Instant.ofEpochMilli(link.sinceMs()).toString();
   }
 
-  /** An object for each link. */
+  /** Returns a JSON array with one object per link. */
   static ArrayNode json(ObjectMapper mapper, List<PeerLink> links) {
     ArrayNode array = mapper.createArrayNode();
     for (PeerLink link : links) {
@@ -72,7 +72,7 @@ final class LinkLines {
     return array;
   }
 
-  /** The element {@code links}. */
+  /** Returns the {@code links} XML element. */
   static Element xml(Reply.State state) {
     Element links = new Element("links").set("seen-by", state.node());
     for (PeerLink link : state.links()) {

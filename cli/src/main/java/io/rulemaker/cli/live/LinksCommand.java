@@ -8,14 +8,15 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows which links to the other nodes work. */
+/** Shows the state of the links to other nodes. */
 @Command(
     name = "links",
     description = {
-      "Shows, link by link, which other nodes in touch are heard on it, as this node sees it. There"
-          + " are several where node.yaml names several addresses of each member.",
-      "Of a member that is not in touch it says at which address it is waited for, and what came of"
-          + " the last attempt to reach it."
+      "Show the state of this node's links to the other nodes. For each link, shows"
+          + " which connected nodes are reachable over it. There are multiple links if"
+          + " node.yaml lists multiple addresses per member.",
+      "For a member that is not connected, shows the address at which it is expected"
+          + " and the result of the last connection attempt."
     })
 public final class LinksCommand extends AskingCommand implements Callable<Integer> {
   @Mixin private LiveSession session;

@@ -4,22 +4,25 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 
-/** A way to ask a member of the running cluster. */
+/** A connection to a member of the running cluster. */
 public interface Live extends AutoCloseable {
 
   /**
-   * Asks and waits for the answer.
+   * Sends a command and waits for the reply.
    *
-   * @throws CommandFailure if no answer came: the command may have been carried out or not
+   * @throws CommandFailure if no reply was received, in which case the command may or may not have
+   *     been executed
    */
   Reply ask(Command command) throws CommandFailure;
 
-  /** Whether the member runs on this machine, so that its agents are at hand. */
+  /** Returns whether the member runs on this machine, so that its agents can be inspected. */
   default boolean isOnThisMachine() {
     return false;
   }
 
-  /** Whether changes are only collected here, to be checked when all of them are sent. */
+  /**
+   * Returns whether changes are only accumulated, to be validated when they are committed together.
+   */
   default boolean isDraft() {
     return false;
   }

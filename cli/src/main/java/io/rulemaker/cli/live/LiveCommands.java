@@ -10,7 +10,7 @@ import picocli.CommandLine.IFactory;
 
 /** The commands for the running cluster. */
 public final class LiveCommands {
-  /** Their names, as help lists them. */
+  /** The command names, in the order shown in the help. */
   public static final List<String> NAMES =
       List.of(
           "status",
@@ -38,10 +38,12 @@ public final class LiveCommands {
   private LiveCommands() {}
 
   /**
-   * The classes that make up a command; those of other commands are not loaded. Subcommands are
-   * static methods: an instance method would be called on the object of the first class.
+   * Returns the classes that implement a command, without loading those of other commands.
+   * Subcommands must be static methods, because an instance method would be invoked on an instance
+   * of the first class.
    *
-   * @return the command itself, then classes whose subcommands it has, too; null if there is none
+   * @return the command's own class, followed by the classes that contribute subcommands; null if
+   *     there is none
    */
   public static List<Class<?>> classes(String name) {
     return switch (name) {
@@ -72,7 +74,7 @@ public final class LiveCommands {
     };
   }
 
-  /** A command that is no class of its own; null if it is one. */
+  /** Creates a command that has no dedicated class; returns null for commands that have one. */
   public static CommandLine make(String name, IFactory factory) {
     return switch (name) {
       case "constraint", "stonith", "alert", "acl", "tag" -> PcsCommand.subject(name, factory);
@@ -80,7 +82,7 @@ public final class LiveCommands {
     };
   }
 
-  /** A command with the subcommands of all classes that make it up. */
+  /** Builds a command with the subcommands of all the given classes. */
   public static CommandLine assemble(List<Class<?>> classes, IFactory factory) {
     CommandLine command = new CommandLine(classes.get(0), factory);
     for (Class<?> part : classes.subList(1, classes.size())) {
@@ -94,11 +96,12 @@ public final class LiveCommands {
   }
 
   /**
-   * Carries out a command in this process.
+   * Executes a command in this process.
    *
-   * @param words such as {@code resource move web n2}; the first one is one of {@link #NAMES}
-   * @param console for what it prints
-   * @param live the member that it asks, whomever the words name
+   * @param words the arguments, such as {@code resource move web n2}; the first must be one of
+   *     {@link #NAMES}
+   * @param console receives the output
+   * @param live the member to use, regardless of any member specified in the arguments
    * @return the exit code
    */
   public static int run(List<String> words, Console console, Live live) {

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.live;
 
-/** How the exit codes of commands for the running cluster are documented. */
+/** The help texts for the exit codes of live-cluster commands. */
 final class LiveExitCodes {
   static final String DONE = "0:done";
   static final String NOT_SO =

@@ -16,7 +16,7 @@ import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** What every command for the running cluster needs: a member that answers, and a console. */
+/** The session of a live-cluster command: a connection to a member, and a console. */
 public class LiveSession {
   private final Console console;
   private final LiveSource source;
@@ -24,7 +24,7 @@ public class LiveSession {
 
   @Mixin private final MemberOptions whom = new MemberOptions();
 
-  /** Called by the program's factory. */
+  /** Called by the CLI's command factory. */
   public LiveSession(Console console, LiveSource source) {
     this.console = console;
     this.source = source;
@@ -38,20 +38,20 @@ public class LiveSession {
     console.line(text);
   }
 
-  /** Writes a line at once, before what other programs write. */
+  /** Writes and flushes a line, so that it appears before the output of other programs. */
   public void say(String text) {
     console.line(text);
     console.flush();
   }
 
-  /** How things are. */
+  /** Queries and returns the current cluster state. */
   public Reply.State state() throws CommandFailure {
     Reply.State state = expect(Reply.State.class, ask(new Command.Query()));
     requireConfiguration(state);
     return state;
   }
 
-  /** Refuses the answer of a member that was just started. */
+  /** Fails if the member has just started and has no configuration yet. */
   static void requireConfiguration(Reply.State state) throws CommandFailure {
     if (state.cib() == null) {
       throw new CommandFailure(
@@ -59,7 +59,7 @@ public class LiveSession {
     }
   }
 
-  /** Asks for something; refusals are answers, too. */
+  /** Sends a command and returns the reply, which may be a rejection. */
   Reply ask(Command command) throws CommandFailure {
     try {
       if (live == null) {
@@ -67,27 +67,27 @@ public class LiveSession {
       }
       return live.ask(command);
     } catch (CommandFailure e) {
-      close(); // a late answer must not be taken for that to the next question
+      close(); // a late reply must not be mistaken for the reply to the next request
       throw e;
     }
   }
 
-  /** Connects to the member that the command line names. */
+  /** Connects to the member specified on the command line. */
   Live open() throws CommandFailure {
     return source.open(whom);
   }
 
-  /** The member that was asked last; null if none was. */
+  /** Returns the current connection to the member, or null if there is none. */
   final Live live() {
     return live;
   }
 
-  /** Whether the member that was asked last runs on this machine. */
+  /** Returns whether the connected member runs on this machine. */
   boolean asksThisMachine() {
     return live != null && live.isOnThisMachine();
   }
 
-  /** Whether changes are only collected, and sent later. */
+  /** Returns whether changes are only accumulated in a draft, to be sent later. */
   boolean asksDraft() {
     return live != null && live.isDraft();
   }
@@ -99,7 +99,7 @@ public class LiveSession {
     }
   }
 
-  /** An answer of the kind that belongs to the question; any other one is a refusal. */
+  /** Returns the reply as the expected type; any other reply is treated as a rejection. */
   static <T extends Reply> T expect(Class<T> kind, Reply reply) throws CommandFailure {
     if (!kind.isInstance(reply)) {
       throw refused(reply);
@@ -107,7 +107,7 @@ public class LiveSession {
     return kind.cast(reply);
   }
 
-  /** The failure that a refusal stands for. */
+  /** Converts a rejection to a command failure. */
   static CommandFailure refused(Reply reply) {
     if (!(reply instanceof Reply.Refused refused)) {
       return new CommandFailure(
@@ -124,7 +124,7 @@ public class LiveSession {
     return new CommandFailure(code, refused.text());
   }
 
-  /** The failure that an impossible edit stands for. */
+  /** Converts a failed edit to a command failure. */
   static CommandFailure impossible(EditException e) {
     int code =
         switch (e.kind()) {
@@ -135,7 +135,7 @@ public class LiveSession {
     return new CommandFailure(code, e.getMessage(), e);
   }
 
-  /** A copy of a document, brought to the newest schema. */
+  /** Returns a copy of a CIB, upgraded to the latest schema. */
   static Element upgraded(Element cib) throws CommandFailure {
     Element copy = cib.copy();
     try {
@@ -146,12 +146,12 @@ public class LiveSession {
     return copy;
   }
 
-  /** What the scheduler sees in a document, now. */
+  /** Returns the scheduler's view of a CIB at the current time. */
   static Cluster observe(Element cib) throws CommandFailure {
     return observe(cib, PolicySet.builtIn());
   }
 
-  /** What the scheduler sees in a document, now, by some policies. */
+  /** Returns the scheduler's view of a CIB at the current time, using the given policies. */
   static Cluster observe(Element cib, PolicySet policies) throws CommandFailure {
     return new Scheduler(policies).observe(new ClusterSnapshot(upgraded(cib), nowSeconds()));
   }
@@ -165,7 +165,7 @@ public class LiveSession {
     return System.currentTimeMillis() / 1000;
   }
 
-  /** A node as named, or the one this command runs on. */
+  /** Returns the given node name or, if it is null, the node of the contacted member. */
   static String nodeOrHere(String node, Reply.State state) {
     return node == null ? state.node() : node;
   }

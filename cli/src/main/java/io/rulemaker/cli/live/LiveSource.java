@@ -2,15 +2,15 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.cli.console.CommandFailure;
 
-/** Finds the member that commands talk to. */
+/** Locates and connects to the member that commands talk to. */
 @FunctionalInterface
 public interface LiveSource {
 
   /**
-   * Connects.
+   * Connects to a member.
    *
-   * @param whom to ask
-   * @throws CommandFailure if no member answers
+   * @param whom the options that select the member
+   * @throws CommandFailure if no member is reachable
    */
   Live open(MemberOptions whom) throws CommandFailure;
 }

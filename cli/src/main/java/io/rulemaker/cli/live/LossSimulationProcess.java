@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Simulates every single loss, in a process of its own. Takes the file that a decision was made
- * from and {@link RuntimeFacts} in JSON as arguments, and the policies in force from standard input
- * ({@link ShadowDecision#input}); writes a {@link Survival} to standard output.
+ * Simulates every single failure in a separate process. The arguments are the scheduler input file
+ * and the {@link RuntimeFacts} as JSON. Reads the active policies from standard input ({@link
+ * ShadowDecision#input}) and writes a {@link Survival} to standard output.
  */
 public final class LossSimulationProcess {
   private LossSimulationProcess() {}

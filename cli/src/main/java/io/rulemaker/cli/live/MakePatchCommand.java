@@ -44,7 +44,7 @@ public final class MakePatchCommand implements Callable<Integer> {
   @Option(names = "--no-version", description = "Omit the CIB versions from the patch.")
   private boolean noVersion;
 
-  /** Called by the program's factory. */
+  /** Called by the CLI's command factory. */
   public MakePatchCommand(Console console) {
     this.console = console;
   }

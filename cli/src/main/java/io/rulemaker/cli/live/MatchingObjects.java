@@ -20,11 +20,11 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
-/** Elements of a CIB as {@code cibadmin} names them: by an XPath, or by tag and attributes. */
+/** Selects CIB elements as {@code cibadmin} does: by XPath, or by tag and attributes. */
 public final class MatchingObjects {
   private MatchingObjects() {}
 
-  /** The elements at or below a root that match an XPath, in their order. */
+  /** Returns the elements at or below the root that match an XPath, in document order. */
   public static List<Element> find(Element root, String path) throws EditException {
     try {
       Document document =
@@ -50,7 +50,7 @@ public final class MatchingObjects {
     }
   }
 
-  /** The element at the same place in the document that the other one was written from. */
+  /** Returns the element that corresponds to a DOM element, by its position in the tree. */
   private static Element counterpart(Element root, org.w3c.dom.Element element) {
     if (!(element.getParentNode() instanceof org.w3c.dom.Element parent)) {
       return root;
@@ -62,7 +62,7 @@ public final class MatchingObjects {
     return counterpart(root, parent).children().get(position);
   }
 
-  /** The elements of a configuration that match an XPath for the whole CIB. */
+  /** Returns the configuration elements that match an XPath written for the whole CIB. */
   public static List<Element> find(ConfigurationEdit edit, String path) throws EditException {
     Element configuration = edit.result();
     Element cib = new Element("cib");
@@ -74,7 +74,10 @@ public final class MatchingObjects {
     }
   }
 
-  /** The elements below a root with the tag and all attributes of another one. */
+  /**
+   * Returns the elements under the root that have the same tag as {@code wanted} and all of its
+   * attributes.
+   */
   static List<Element> like(Element root, Element wanted) {
     List<Element> found = new ArrayList<>();
     root.walk(
@@ -89,8 +92,9 @@ public final class MatchingObjects {
   }
 
   /**
-   * Takes an element out of a configuration. A resource or node takes with it what is for it alone,
-   * as it does with {@code configure delete}. What is gone already is skipped.
+   * Deletes an element from a configuration. Deleting a resource or node also deletes objects that
+   * refer only to it, as {@code configure delete} does. An element that is already deleted is
+   * skipped.
    */
   public static void delete(ConfigurationEdit edit, Element element) throws EditException {
     Element top = element;

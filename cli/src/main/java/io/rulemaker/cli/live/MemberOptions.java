@@ -3,14 +3,16 @@ package io.rulemaker.cli.live;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** Options that name the member to ask: by default that on this machine, over its socket. */
+/**
+ * Options that select the member to connect to. The default is the local member, over its socket.
+ */
 public final class MemberOptions {
   @Option(
       names = "--socket",
       paramLabel = "PATH",
       description = {
-        "The socket of the member to ask (default: that of the node service here, or what"
-            + " RULEMAKER_SOCKET names)."
+        "Connect to the member at this socket (default: RULEMAKER_SOCKET, or else the"
+            + " socket of the local node service)."
       })
   private Path socket;
 
@@ -18,8 +20,8 @@ public final class MemberOptions {
       names = "--server",
       paramLabel = "URL",
       description = {
-        "Ask a member over HTTPS, such as https://s1:7801 (default: what RULEMAKER_SERVER names, if"
-            + " anything)."
+        "Connect to a member over HTTPS, such as https://s1:7801 (default:"
+            + " RULEMAKER_SERVER, if set)."
       })
   private String server;
 
@@ -27,47 +29,47 @@ public final class MemberOptions {
       names = "--trust",
       paramLabel = "FILE",
       description = {
-        "Certificates (PEM) that --server may show (default: RULEMAKER_TRUST, or else those that"
-            + " this machine trusts)."
+        "Trust these PEM certificates for --server (default: RULEMAKER_TRUST, or else"
+            + " the certificates that this machine trusts)."
       })
   private Path trust;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description = "The user for --server (default: RULEMAKER_USER).")
+      description = "User name for --server (default: RULEMAKER_USER).")
   private String user;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
       description = {
-        "The file with the token that 'rulemaker cluster user add' printed (default:"
+        "File containing the token printed by 'rulemaker cluster user add' (default:"
             + " RULEMAKER_TOKEN_FILE)."
       })
   private Path tokenFile;
 
-  /** The socket as named; null if it was not. */
+  /** Returns the socket path, or null if not specified. */
   public Path socket() {
     return socket;
   }
 
-  /** The server as named; null if it was not. */
+  /** Returns the server URL, or null if not specified. */
   public String server() {
     return server;
   }
 
-  /** The file of trusted certificates as named; null if it was not. */
+  /** Returns the file of trusted certificates, or null if not specified. */
   public Path trust() {
     return trust;
   }
 
-  /** The user as named; null if it was not. */
+  /** Returns the user name, or null if not specified. */
   public String user() {
     return user;
   }
 
-  /** The file of the token as named; null if it was not. */
+  /** Returns the token file, or null if not specified. */
   public Path tokenFile() {
     return tokenFile;
   }

@@ -17,9 +17,10 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     name = "remove",
     description = {
-      "Removes a member from the running cluster: its vote first, then its resources move away, and"
-          + " its service ends. Nothing else moves, and no other service is restarted.",
-      "A host that is lost has to be fenced, or confirmed to be off: rulemaker fence confirm NODE."
+      "Remove a member from the running cluster. Its vote is removed first, then its"
+          + " resources are moved away and its service exits. No other resources move, and"
+          + " no other service is restarted.",
+      "A failed host must be fenced or confirmed to be off: rulemaker fence confirm NODE."
     })
 public final class MemberRemovalCommand extends ChangingCommand implements Callable<Integer> {
   private static final long PAUSE_MS = 500;
@@ -29,11 +30,13 @@ public final class MemberRemovalCommand extends ChangingCommand implements Calla
   @Option(
       names = "--replace",
       description =
-          "Keep what is configured for it (attributes, constraints), for a machine that takes its"
-              + " place under the same name.")
+          "Keep the member's configuration (attributes, constraints) for a replacement"
+              + " machine with the same name.")
   private boolean replace;
 
-  @Parameters(paramLabel = "NODE", description = "The member, on another host than this one.")
+  @Parameters(
+      paramLabel = "NODE",
+      description = "Name of the member to remove; must not be the local host.")
   private String node;
 
   @Override
@@ -61,7 +64,10 @@ public final class MemberRemovalCommand extends ChangingCommand implements Calla
             });
   }
 
-  /** Two that began as more are no {@code two_node}: without one of them nothing runs. */
+  /**
+   * Warns if two members remain without {@code two_node} or a witness, because then nothing runs if
+   * either is down.
+   */
   private void warnOfTwo(Reply.State state) {
     boolean strict =
         Members.of(state.cib())
@@ -74,7 +80,10 @@ public final class MemberRemovalCommand extends ChangingCommand implements Calla
     }
   }
 
-  /** Asks until it is done: the leader may change meanwhile, or be the member to remove. */
+  /**
+   * Repeats the request until the member is removed, because the leader may change in the meantime
+   * or be the member being removed.
+   */
   private void await() throws CommandFailure {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(session.options.timeoutSeconds);
     boolean begun = false;

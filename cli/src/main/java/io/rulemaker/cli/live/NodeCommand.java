@@ -21,19 +21,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Nodes of the running cluster: which serve, and with what attributes. */
+/** Commands that show and change the state and attributes of nodes in the running cluster. */
 @picocli.CommandLine.Command(
     name = "node",
-    description = "Shows nodes of the running cluster, and takes them out of service and back.")
+    description = "Show cluster nodes and manage their state and attributes.")
 final class NodeCommand extends ChangingCommand {
 
-  @picocli.CommandLine.Command(name = "list", description = "Shows all nodes with their state.")
+  @picocli.CommandLine.Command(name = "list", description = "List all nodes with their state.")
   static void list(
       @Mixin LiveSession session,
       @Mixin Output output,
-      @Option(names = "--by-state", description = "A line for each state, as pcs shows it.")
+      @Option(names = "--by-state", description = "Group the nodes by state, as pcs does.")
           boolean byState,
-      @Option(names = "--names", description = "Only the names.") boolean names)
+      @Option(names = "--names", description = "Show only the node names.") boolean names)
       throws CommandFailure {
     Cluster cluster = LiveSession.observe(session.state().cib());
     if (names) {
@@ -75,11 +75,13 @@ final class NodeCommand extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "standby",
-      description = "Takes nodes out of service: their resources move away, and stay away.")
+      description = "Put nodes in standby, moving all resources off them.")
   static int standby(
       @Mixin ChangeSession session,
       @Mixin NodeNames nodes,
-      @Option(names = "--until-restart", description = "Until the node itself starts anew.")
+      @Option(
+              names = "--until-restart",
+              description = "Keep the standby only until the node restarts.")
           boolean untilRestart)
       throws CommandFailure {
     if (untilRestart) {
@@ -94,7 +96,7 @@ final class NodeCommand extends ChangingCommand {
   @picocli.CommandLine.Command(
       name = "online",
       aliases = "unstandby",
-      description = "Takes nodes into service again after 'standby'.")
+      description = "Bring nodes out of standby.")
   static int online(@Mixin ChangeSession session, @Mixin NodeNames nodes) throws CommandFailure {
     Reply.State state = session.state();
     for (String node : named(state, nodes)) {
@@ -107,7 +109,9 @@ final class NodeCommand extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "maintenance",
-      description = "Leaves everything on nodes as it is: nothing is started, stopped, monitored.")
+      description =
+          "Put nodes in maintenance mode. Their resources are not started, stopped or"
+              + " monitored.")
   static int maintenance(@Mixin ChangeSession session, @Mixin NodeNames nodes)
       throws CommandFailure {
     return attribute(session, nodes, "maintenance", "true", " is in maintenance");
@@ -116,7 +120,7 @@ final class NodeCommand extends ChangingCommand {
   @picocli.CommandLine.Command(
       name = "ready",
       aliases = "unmaintenance",
-      description = "Ends the maintenance of nodes.")
+      description = "Take nodes out of maintenance mode.")
   static int ready(@Mixin ChangeSession session, @Mixin NodeNames nodes) throws CommandFailure {
     return attribute(session, nodes, "maintenance", null, " is managed again");
   }
@@ -124,8 +128,8 @@ final class NodeCommand extends ChangingCommand {
   @picocli.CommandLine.Command(
       name = "attribute",
       description = {
-        "Shows permanent attributes of a node, or sets them; NAME= removes.",
-        "Transient ones: 'rulemaker attribute'."
+        "Show or set a node's permanent attributes; NAME= removes one.",
+        "For transient attributes, use 'rulemaker attribute'."
       })
   static int attribute(
       @Mixin ChangeSession session,
@@ -138,7 +142,7 @@ final class NodeCommand extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "utilization",
-      description = "Shows how much of something a node has, or sets it; NAME= removes.")
+      description = "Show or set a node's utilization capacities; NAME= removes one.")
   static int utilization(
       @Mixin ChangeSession session,
       @Mixin Output output,
@@ -150,7 +154,7 @@ final class NodeCommand extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "delete",
-      description = "Forgets nodes that are no members any more, with what is configured for them.")
+      description = "Delete nodes that are no longer members, with their configuration.")
   static int delete(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "NODE") List<String> nodes)
@@ -165,7 +169,7 @@ final class NodeCommand extends ChangingCommand {
         });
   }
 
-  /** A member would be entered again at once. */
+  /** Rejects the deletion of a current member, which would immediately be added again. */
   static void refuseMember(Reply.State state, String node) throws CommandFailure {
     if (state.members().contains(node)) {
       throw new CommandFailure(
@@ -180,14 +184,15 @@ final class NodeCommand extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "fence",
-      description = "Fences a node now, whatever the policies say.")
+      description = "Fence a node immediately, regardless of the policies.")
   static int fence(
       @Mixin ActingSession session,
       @Parameters(paramLabel = "NODE") String node,
       @Option(
               names = "--action",
               paramLabel = "ACTION",
-              description = "off, reboot or on (default: the option fencing-action).")
+              description =
+                  "Fencing action: off, reboot or on (default: the fencing-action property).")
           String action)
       throws CommandFailure {
     return FenceCommand.fence(session, node, action);
@@ -201,7 +206,7 @@ final class NodeCommand extends ChangingCommand {
     return names;
   }
 
-  /** Refuses a node that is none. */
+  /** Fails if the node does not exist. */
   static void requireNode(Reply.State state, String node) throws CommandFailure {
     try {
       new ConfigurationEdit(state.cib()).tree().requirePlace(node);

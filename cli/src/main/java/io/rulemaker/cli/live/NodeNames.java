@@ -7,15 +7,18 @@ import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** For which nodes a command is: this one, those that are named, or all. */
+/** Selects the nodes that a command applies to: the local node, the named nodes, or all nodes. */
 final class NodeNames {
-  @Parameters(arity = "0..*", paramLabel = "NODE", description = "Default: this one.")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NODE",
+      description = "Names of the nodes (default: the local node).")
   private List<String> names;
 
-  @Option(names = "--all", description = "All nodes.")
+  @Option(names = "--all", description = "Apply to all nodes.")
   private boolean all;
 
-  /** Their names; those that were typed may be unknown. */
+  /** Returns the selected node names. Names given on the command line are not validated. */
   List<String> in(Reply.State state) throws CommandFailure {
     boolean named = names != null && !names.isEmpty();
     if (all && named) {

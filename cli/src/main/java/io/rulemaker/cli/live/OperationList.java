@@ -7,14 +7,14 @@ import io.rulemaker.engine.report.Outline;
 import java.util.Comparator;
 import java.util.List;
 
-/** What agents did last on each node, and what they repeat: {@code crm_mon -o}. */
+/** Lists the most recent and the recurring operations on each node, like {@code crm_mon -o}. */
 final class OperationList {
   private OperationList() {}
 
   /**
-   * Writes the section.
+   * Writes the operations section.
    *
-   * @param status the element {@code <status>}
+   * @param status the {@code <status>} element
    */
   static void write(Element status, Cluster cluster, Outline out) {
     out.spacer();

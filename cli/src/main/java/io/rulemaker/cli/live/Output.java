@@ -9,10 +9,10 @@ import io.rulemaker.engine.cib.Element;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** In which form a command shows something. */
+/** The output format option of a command. */
 public final class Output {
 
-  /** The forms. */
+  /** The supported output formats. */
   enum Format {
     TEXT,
     JSON,
@@ -22,10 +22,10 @@ public final class Output {
   @Option(
       names = "--output-as",
       paramLabel = "FORMAT",
-      description = "text (default), json or xml.")
+      description = "Output format: text (default), json or xml.")
   Format format = Format.TEXT;
 
-  /** Shows something in the form that was asked for; the other forms are not made. */
+  /** Prints the output in the requested format; the other formats are not computed. */
   void show(Console console, Runnable text, Supplier<Object> json, Supplier<Element> xml)
       throws CommandFailure {
     switch (format) {

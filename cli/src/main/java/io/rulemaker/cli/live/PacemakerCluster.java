@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The cluster that Pacemaker runs on this host. It is looked at for a second opinion, and changed
- * by its own tools.
+ * The Pacemaker cluster running on this host. It is read-only: Rulemaker can analyze it, but
+ * changes require Pacemaker's own tools.
  */
 public final class PacemakerCluster extends DocumentCluster {
   private static final Path PROGRAM = Path.of("/usr/sbin/cibadmin");
@@ -25,7 +25,10 @@ public final class PacemakerCluster extends DocumentCluster {
     this.cib = cib;
   }
 
-  /** Whether Pacemaker is installed: a script of that name may be one of ours, which asks us. */
+  /**
+   * Returns whether Pacemaker is installed. Only a binary counts, because a script of the same name
+   * may be our own wrapper, which calls Rulemaker.
+   */
   public static boolean possible() {
     try (InputStream program = Files.newInputStream(PROGRAM)) {
       return java.util.Arrays.equals(program.readNBytes(ELF.length), ELF);
@@ -35,9 +38,9 @@ public final class PacemakerCluster extends DocumentCluster {
   }
 
   /**
-   * Asks Pacemaker how things are.
+   * Queries Pacemaker for its CIB.
    *
-   * @throws CommandFailure if it does not run here
+   * @throws CommandFailure if Pacemaker is not running on this host
    */
   public static PacemakerCluster read() throws CommandFailure {
     try {
@@ -61,7 +64,7 @@ public final class PacemakerCluster extends DocumentCluster {
     }
   }
 
-  /** The whole document. */
+  /** Returns the complete CIB. */
   public Element document() {
     return cib;
   }

@@ -8,11 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Arguments such as {@code NAME=VALUE}, which set or remove, and {@code NAME}, which ask. */
+/**
+ * Handles {@code NAME=VALUE} arguments, which set or remove a value, and {@code NAME} arguments,
+ * which query one.
+ */
 final class Pairs {
   private Pairs() {}
 
-  /** Whether arguments set something: none does if they only ask. */
+  /** Returns whether the arguments are assignments rather than queries; fails if they are mixed. */
   static boolean set(List<String> arguments) throws CommandFailure {
     long assignments = arguments.stream().filter(a -> a.indexOf('=') > 0).count();
     if (assignments > 0 && assignments < arguments.size()) {
@@ -23,7 +26,7 @@ final class Pairs {
     return assignments > 0;
   }
 
-  /** The values by name; null for those that are to be removed ({@code NAME=}). */
+  /** Returns the values by name, with null for those to be removed ({@code NAME=}). */
   static Map<String, String> parse(List<String> arguments) throws CommandFailure {
     Map<String, String> values = new LinkedHashMap<>();
     for (String argument : arguments) {
@@ -38,14 +41,14 @@ final class Pairs {
     return values;
   }
 
-  /** What a change of values is called. */
+  /** Returns a description of the changed values. */
   static String text(Map<String, String> values) {
     List<String> parts = new ArrayList<>();
     values.forEach((name, value) -> parts.add(value == null ? "no " + name : name + "=" + value));
     return String.join(", ", parts);
   }
 
-  /** The same without the values. */
+  /** Returns a description of the changes that omits the values. */
   static String names(Map<String, String> values) {
     List<String> parts = new ArrayList<>();
     values.forEach((name, value) -> parts.add((value == null ? "no " : "another ") + name));
@@ -53,9 +56,10 @@ final class Pairs {
   }
 
   /**
-   * Shows values, all or those asked for; one value that was asked for is shown alone, for scripts.
+   * Shows all values or the requested ones. A single requested value is printed without its name,
+   * for use in scripts.
    *
-   * @param whose for a message that there is no such name
+   * @param whose the owner of the values, for the error message about an unknown name
    */
   static void show(
       LiveSession session, Output output, String whose, Map<String, String> all, List<String> names)

@@ -15,9 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** A change of the configuration in the words of pcs: {@code resource create …} and the like. */
+/** A configuration change in pcs syntax, such as {@code resource create …}. */
 public final class PcsCommand extends ChangingCommand implements Callable<Integer> {
-  /** What {@code resource} takes in these words, with its form. */
+  /** The pcs-style subcommands of {@code resource}, with their syntax descriptions. */
   private static final Map<String, String> RESOURCE = new LinkedHashMap<>();
 
   static {
@@ -69,12 +69,12 @@ public final class PcsCommand extends ChangingCommand implements Callable<Intege
   @Parameters(arity = "0..*", paramLabel = "WORD")
   private List<String> words = List.of();
 
-  /** The command {@code constraint} or {@code stonith}. */
+  /** Creates a top-level pcs-style command, such as {@code constraint} or {@code stonith}. */
   static CommandLine subject(String name, IFactory factory) {
     return make(name, SUBJECTS.get(name), factory);
   }
 
-  /** Adds what {@code resource} takes in the words of pcs. */
+  /** Adds the pcs-style subcommands to {@code resource}. */
   static void addTo(CommandLine resource, IFactory factory) {
     RESOURCE.forEach((verb, form) -> resource.addSubcommand(verb, make(verb, form, factory)));
   }
@@ -105,7 +105,7 @@ public final class PcsCommand extends ChangingCommand implements Callable<Intege
         });
   }
 
-  /** Adds to the new resource the operations that its agent advises. */
+  /** Adds the operations recommended by its agent to the new resource. */
   private void advise(ConfigurationEdit edit, ConfigurationEdit before) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       words.stream()

@@ -13,7 +13,7 @@ import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.UserPolicies;
 import java.util.List;
 
-/** Tells on standard error what looks wrong about policies of the user's, for a given cluster. */
+/** Prints warnings to standard error about user policies that look wrong for a given cluster. */
 public record PolicyAdvice(Console console) implements SimulationListener {
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
@@ -34,9 +34,9 @@ public record PolicyAdvice(Console console) implements SimulationListener {
   }
 
   /**
-   * Tells about the policies with which a cluster was observed.
+   * Prints warnings about the policies with which a cluster was observed.
    *
-   * @return how many lines it took
+   * @return the number of warnings printed
    */
   public int tell(Cluster cluster) {
     return cluster.policies.user().map(user -> tell(user, cluster)).orElse(0);

@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Decides situations by two sets of policies, and shows where these differ. */
+/** Schedules the same inputs with two policy sets and shows where the decisions differ. */
 public final class PolicyTrial {
   private final LiveSession session;
   private final Scheduler former;
@@ -26,10 +26,10 @@ public final class PolicyTrial {
   private int different;
 
   /**
-   * A trial.
+   * Creates a comparison.
    *
-   * @param former the policies in force
-   * @param other those that are tried
+   * @param former the active policies
+   * @param other the policies to try
    */
   PolicyTrial(LiveSession session, PolicySet former, PolicySet other) {
     this.session = session;
@@ -38,11 +38,11 @@ public final class PolicyTrial {
   }
 
   /**
-   * Decides a situation twice.
+   * Schedules one input with both policy sets and prints any differences.
    *
-   * @param title for people
-   * @param cib of any schema
-   * @param now epoch seconds
+   * @param title the heading printed above the differences
+   * @param cib the input CIB, in any schema version
+   * @param now the scheduling time in seconds since the Unix epoch
    */
   void decide(String title, Element cib, long now) throws CommandFailure {
     DecisionDifference difference =
@@ -62,7 +62,7 @@ public final class PolicyTrial {
     return scheduler.schedule(snapshot).summary().lines();
   }
 
-  /** Decides the inputs of past decisions that a folder has, the oldest first. */
+  /** Compares the decisions for the saved scheduler inputs in a directory, oldest first. */
   void decideInputs(Path folder) throws CommandFailure {
     try {
       for (Path file : inputs(folder)) {
@@ -75,7 +75,10 @@ public final class PolicyTrial {
     }
   }
 
-  /** The inputs in a folder, the oldest first; beside them stand the numbers of the next ones. */
+  /**
+   * Returns the scheduler input files in a directory, oldest first, skipping the sequence number
+   * files.
+   */
   public static List<Path> inputs(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
@@ -85,7 +88,10 @@ public final class PolicyTrial {
     }
   }
 
-  /** When an input was decided, epoch seconds: as recorded in it, or else when it was written. */
+  /**
+   * Returns the scheduling time of an input in seconds since the Unix epoch: the recorded time, or
+   * else the file's modification time.
+   */
   public static long decidedAt(Element cib, Path file) {
     String recorded = cib.get("execution-date", "");
     return recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) : writtenAt(file) / 1000;
@@ -95,7 +101,7 @@ public final class PolicyTrial {
     return file.toFile().lastModified();
   }
 
-  /** Says how many decisions differ. */
+  /** Prints the number of decisions that differ. */
   void sum() {
     session.line(
         different

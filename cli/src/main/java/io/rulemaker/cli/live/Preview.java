@@ -12,8 +12,8 @@ import io.rulemaker.engine.survive.ChangeSimulation;
 import java.util.List;
 
 /**
- * Simulates commands on a copy of the member's state. The member itself is only asked for that
- * state, so that no preview of a command can change anything.
+ * Simulates commands on a copy of the member's state. Only read-only requests reach the member, so
+ * a preview cannot change anything.
  */
 public final class Preview implements Live {
   private final Live live;
@@ -23,20 +23,20 @@ public final class Preview implements Live {
   private int explained;
 
   /**
-   * Begins with what holds when the first question is asked.
+   * Creates a preview that starts from the cluster state at the time of the first request.
    *
-   * @param live the member to look at
+   * @param live the member whose state is read
    */
   public Preview(Live live) {
     this.live = live;
   }
 
-  /** What would follow from all that was asked for; null if nothing was. */
+  /** Returns the simulation of all changes requested so far, or null if there were none. */
   public ChangeSimulation changeSimulation() {
     return changeSimulation;
   }
 
-  /** The actions that the cluster would take, without those that were returned before. */
+  /** Returns the actions that the cluster would take, excluding those returned by earlier calls. */
   List<String> news() {
     List<String> all = changeSimulation == null ? List.of() : changeSimulation.actions();
     List<String> news = all.subList(told, all.size());
@@ -44,7 +44,7 @@ public final class Preview implements Live {
     return news;
   }
 
-  /** Why, without what was returned before. */
+  /** Returns the reasons for the actions, excluding those returned by earlier calls. */
   List<String> reasons() {
     List<String> all = changeSimulation == null ? List.of() : changeSimulation.reasons();
     List<String> news = all.subList(explained, all.size());
@@ -52,7 +52,7 @@ public final class Preview implements Live {
     return news;
   }
 
-  /** Warns if the cluster would survive less than it does now. */
+  /** Warns if the changes would reduce the cluster's fault tolerance. */
   void warn(Console console) throws CommandFailure {
     if (changeSimulation != null) {
       console.flush();
@@ -99,7 +99,7 @@ public final class Preview implements Live {
           "[" + word.node() + "] is a member and answers, so it is not down; stop it first");
     }
     if (command instanceof Command.RemoveMember wish && !state.members().contains(wish.node())) {
-      return new Reply.Done(""); // it runs nothing
+      return new Reply.Done(""); // a disconnected member runs no resources
     }
     if (changeSimulation == null) {
       changeSimulation =
@@ -119,7 +119,7 @@ public final class Preview implements Live {
     return new Reply.Done("");
   }
 
-  /** What happens when a command is carried out. */
+  /** Returns the event that executing a command would produce. */
   private static Event event(Command command) {
     if (command instanceof Command.ChangeConfiguration change) {
       return new Event.ConfigurationChanged(change.configuration(), change.what(), change.origin());

@@ -9,16 +9,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Options of the cluster. */
+/** Shows and sets cluster properties. */
 @Command(
     name = "property",
-    description = "Shows and sets options of the running cluster, such as stonith-enabled.")
+    description = "Show and set cluster properties, such as stonith-enabled.")
 final class PropertyCommand extends ChangingCommand {
 
   @Command(
       name = "list",
       aliases = {"show", "get"},
-      description = "Shows the options that are set; one that is named alone, for scripts.")
+      description =
+          "Show the configured properties. Given a single name, print only its value, for"
+              + " use in scripts.")
   static void list(
       @Mixin LiveSession session,
       @Mixin Output output,
@@ -31,7 +33,7 @@ final class PropertyCommand extends ChangingCommand {
     Pairs.show(session, output, "the cluster", all, names == null ? List.of() : names);
   }
 
-  @Command(name = "set", description = "Sets options.")
+  @Command(name = "set", description = "Set cluster properties.")
   static int set(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "NAME=VALUE") List<String> pairs)
@@ -44,7 +46,7 @@ final class PropertyCommand extends ChangingCommand {
         });
   }
 
-  @Command(name = "unset", description = "Removes options: their defaults hold again.")
+  @Command(name = "unset", description = "Remove cluster properties, restoring their defaults.")
   static int unset(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "NAME") List<String> names)

@@ -16,10 +16,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Shows the members in touch, and whether they have quorum. */
+/** Shows the connected members and whether they have quorum. */
 @Command(
     name = "quorum",
-    description = "Shows the members in touch, their leader, and whether they have quorum.")
+    description = "Show the connected members, the leader and the quorum state.")
 public final class QuorumCommand extends AskingCommand implements Callable<Integer> {
   @Mixin private LiveSession session;
 
@@ -47,7 +47,7 @@ public final class QuorumCommand extends AskingCommand implements Callable<Integ
     return ExitCodes.OK;
   }
 
-  /** As corosync-quorumtool shows them. */
+  /** Prints the vote counts in the format of corosync-quorumtool. */
   private void votes(Reply.State state) {
     Element nodes = state.cib().childOrNew("configuration").childOrNew("nodes");
     Set<String> known = new TreeSet<>();

@@ -16,13 +16,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** Configurations for common applications: what there is, and putting one in force. */
+/** Lists, shows and applies recipes: configuration templates for common applications. */
 @Command(
     name = "recipe",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Configures a common application by a few values.",
+    description = "Configure a common application from a recipe and a few values.",
     exitCodeList = {
       LiveExitCodes.DONE,
       LiveExitCodes.NOT_SO,
@@ -43,7 +43,7 @@ public final class RecipeCommand {
     this.console = console;
   }
 
-  @Command(name = "list", description = "Shows the recipes, and which values they need.")
+  @Command(name = "list", description = "List the recipes and their required parameters.")
   void list() throws CommandFailure {
     for (String name : Recipe.NAMES) {
       Recipe recipe = Recipe.read(name);
@@ -60,9 +60,10 @@ public final class RecipeCommand {
   @Command(
       name = "show",
       aliases = "info",
-      description = "Shows the parameters of a recipe with their defaults, and its configuration.")
+      description = "Show a recipe's parameters, defaults and configuration.")
   void show(
-      @Parameters(paramLabel = "RECIPE", description = "A name, or a file NAME.yml.") String name)
+      @Parameters(paramLabel = "RECIPE", description = "Recipe name, or a file NAME.yml.")
+          String name)
       throws CommandFailure {
     Recipe recipe = Recipe.read(name);
     console.line(recipe.title());
@@ -88,20 +89,20 @@ public final class RecipeCommand {
   @Command(
       name = "apply",
       description = {
-        "Shows the configuration that a recipe makes, and what the cluster would do; after a"
-            + " confirmation it puts it in force. What it made is changed like everything else:"
-            + " 'configure edit', 'configure delete'."
+        "Apply a recipe. Shows the generated configuration and what the cluster would"
+            + " do, then asks for confirmation. Afterwards, change the result like any other"
+            + " configuration: 'configure edit', 'configure delete'."
       })
   static int apply(
       @Mixin ChangeSession session,
       @Option(
               names = {"-y", "--yes"},
-              description = "Do it without asking.")
+              description = "Apply without asking for confirmation.")
           boolean yes,
       @Parameters(
               index = "0",
               paramLabel = "RECIPE",
-              description = "A name that 'recipe list' shows, or a file NAME.yml.")
+              description = "Recipe name as shown by 'recipe list', or a file NAME.yml.")
           String name,
       @Parameters(index = "1..*", paramLabel = "NAME=VALUE") List<String> given)
       throws CommandFailure {

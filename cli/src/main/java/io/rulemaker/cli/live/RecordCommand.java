@@ -25,16 +25,17 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Records what the running cluster goes through, for {@code replay}. */
+/** Records the events and decisions of the running cluster for {@code replay}. */
 @picocli.CommandLine.Command(
     name = "record",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Records the events and decisions of the running cluster, also after a change of the leader,"
-          + " until it is interrupted. 'rulemaker replay FILE' decides the recording again.",
-      "The file holds the configuration and the parameters of resources, passwords among them, as"
-          + " the cluster has them; only its owner may read it."
+      "Record the cluster's events and decisions until interrupted. Recording"
+          + " continues across leader changes. 'rulemaker replay FILE' replays the"
+          + " recording.",
+      "The file contains the configuration and unredacted resource parameters,"
+          + " including passwords. Only its owner can read it."
     },
     exitCodeList = {
       "0:done, or interrupted by the user",
@@ -46,7 +47,10 @@ import picocli.CommandLine.Option;
       "124:the time was over before anything could be recorded"
     })
 final class RecordCommand implements Callable<Integer> {
-  /** Between two questions when there is no news, in ms; lines are kept much longer. */
+  /**
+   * The polling interval in milliseconds when there are no new events; the member retains lines for
+   * much longer.
+   */
   private static final long PAUSE_MS = 250;
 
   private static final long END_MS = 5_000;
@@ -57,16 +61,16 @@ final class RecordCommand implements Callable<Integer> {
       names = {"-o", "--out"},
       required = true,
       paramLabel = "FILE",
-      description = "The file to write, a new one; packed if its name ends in .gz.")
+      description = "File to write; must not exist. Compressed if its name ends in .gz.")
   private Path file;
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
-      description = "End after this time, such as 90s, 10m or PT1H.")
+      description = "Stop recording after this duration, such as 90s, 10m or PT1H.")
   private String duration;
 
-  @Option(names = "--until-idle", description = "End when the cluster has nothing left to do.")
+  @Option(names = "--until-idle", description = "Stop recording when the cluster is idle.")
   private boolean untilIdle;
 
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -103,7 +107,7 @@ final class RecordCommand implements Callable<Integer> {
       try {
         Runtime.getRuntime().removeShutdownHook(ending);
       } catch (IllegalStateException e) {
-        return ExitCodes.OK; // interrupted just now: the hook ends the process
+        return ExitCodes.OK; // shutdown has just begun: the hook will exit the process
       }
     }
     return segments == 0 && !interrupted ? ExitCodes.TIMEOUT : ExitCodes.OK;
@@ -118,12 +122,15 @@ final class RecordCommand implements Callable<Integer> {
         String.join(" ", new Version().getVersion()));
   }
 
-  /** The user's interruption is the usual end, not the death by a signal. */
+  /**
+   * The shutdown hook. An interrupt is the normal way to stop recording, so it exits with code 0
+   * instead of a signal status.
+   */
   private void end() {
     interrupted = true;
     try {
       if (closed.await(END_MS, TimeUnit.MILLISECONDS)) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MS); // for the last line
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MS); // let the summary line be printed
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -166,13 +173,13 @@ final class RecordCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns new events; null if no member can answer now. */
+  /** Returns the new events, or null if no member can respond at the moment. */
   private Reply.Recorded next() throws CommandFailure {
     Reply reply;
     try {
       reply = session.ask(new Command.Record(epoch, last));
     } catch (CommandFailure e) {
-      complain(e.getMessage()); // the service here may be back soon, and the cluster lives on
+      complain(e.getMessage()); // the local service may be back soon, and the cluster keeps running
       return null;
     }
     if (reply instanceof Reply.Recorded page) {

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Brings back quorum after most or all members have lost their disks. */
+/** Restores quorum after most or all members have lost their data. */
 @picocli.CommandLine.Command(
     name = "recover",
     exitCodeList = {

@@ -28,15 +28,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** One archive with what all hosts know of a time that is over. */
+/** Collects diagnostic data for a time range from all hosts into one archive. */
 @Command(
     name = "report",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Collects logs, inputs of decisions, what agents printed, and the states of all hosts into"
-          + " one archive. Passwords, keys and parameters that agents call private are taken out.",
-      "A time is 2h (so long ago), 14:30, 2026-11-21, or '2026-11-21 14:30'."
+      "Collect diagnostic data from all hosts into one archive. Includes logs,"
+          + " scheduler inputs, agent output and host state. Passwords, keys and private"
+          + " agent parameters are redacted.",
+      "TIME is a duration before now (2h), or 14:30, 2026-11-21 or '2026-11-21 14:30'."
     },
     exitCodeList = {
       "0:done, and all hosts that are up are in it",
@@ -56,20 +57,20 @@ final class ReportCommand implements Callable<Integer> {
       names = {"-f", "--from"},
       paramLabel = "TIME",
       defaultValue = "1h",
-      description = "Where it begins (default: an hour ago).")
+      description = "Start of the time range (default: one hour ago).")
   private String from;
 
   @Option(
       names = {"-t", "--to"},
       paramLabel = "TIME",
       defaultValue = "0s",
-      description = "Where it ends (default: now).")
+      description = "End of the time range (default: now).")
   private String to;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "The archive (default: rulemaker-report-TIME.tar.gz).")
+      description = "Archive to write (default: rulemaker-report-TIME.tar.gz).")
   private Path file;
 
   @Override
@@ -124,7 +125,7 @@ final class ReportCommand implements Callable<Integer> {
     return hosts;
   }
 
-  /** Fetches the archive of a host; returns why it cannot be had, or null. */
+  /** Fetches a host's archive; returns null on success, or the reason for the failure. */
   private String fetch(Collect begin, Path part) throws CommandFailure, IOException {
     long offset = 0;
     try (OutputStream out = Files.newOutputStream(part)) {
@@ -143,7 +144,7 @@ final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  /** A time as people write it, in ms since the epoch. */
+  /** Parses a relative or absolute time to milliseconds since the Unix epoch. */
   static long time(String text, LocalDateTime now) throws CommandFailure {
     OptionalLong ago =
         text.matches("\\d+(ms|s|m|min|h|d)?")

@@ -28,21 +28,21 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What resources there are, where they run, and what is configured for them. */
+/** Commands that list resources and show their location and configuration. */
 @Command(
     name = "resource",
-    description = "Shows, moves, starts, stops and sets resources of the running cluster.")
+    description = "Show, move, start, stop and configure cluster resources.")
 final class ResourceCommand extends ChangingCommand {
 
-  @Command(name = "list", description = "Shows all resources with their state.")
+  @Command(name = "list", description = "List all resources with their state.")
   static void list(
       @Mixin LiveSession session,
       @Mixin Output output,
-      @Option(names = "--ids", description = "Only the ids of primitives and their instances.")
+      @Option(names = "--ids", description = "Show only the IDs of primitives and their instances.")
           boolean ids,
-      @Option(names = "--services", description = "Only those that are no fence devices.")
+      @Option(names = "--services", description = "Show only resources that are not fence devices.")
           boolean services,
-      @Option(names = "--devices", description = "Only fence devices.") boolean devices)
+      @Option(names = "--devices", description = "Show only fence devices.") boolean devices)
       throws CommandFailure {
     Cluster cluster = LiveSession.observe(session.state().cib());
     if (services || devices) {
@@ -71,18 +71,25 @@ final class ResourceCommand extends ChangingCommand {
       name = "where",
       aliases = "locate",
       description = {
-        "Says where a resource runs.",
-        "For scripts: --here and --on say nothing, and end with 0 if all of it runs there (every"
-            + " member of a group, an instance of a clone), else with 1."
+        "Show where a resource is running.",
+        "For scripts, --here and --on print nothing and exit with 0 if the resource is"
+            + " fully active on that node (all members of a group, any instance of a clone),"
+            + " otherwise with 1."
       })
   static int where(
       @Mixin LiveSession session,
       @Mixin Output output,
       @Parameters(paramLabel = "RESOURCE") String id,
-      @Option(names = "--here", description = "Does it run on this node?") boolean here,
-      @Option(names = "--on", paramLabel = "NODE", description = "Does it run on that node?")
+      @Option(
+              names = "--here",
+              description = "Test whether the resource is running on the local node.")
+          boolean here,
+      @Option(
+              names = "--on",
+              paramLabel = "NODE",
+              description = "Test whether the resource is running on this node.")
           String on,
-      @Option(names = "--promoted", description = "Only the promoted role counts.")
+      @Option(names = "--promoted", description = "Consider only the promoted role.")
           boolean promoted)
       throws CommandFailure {
     Reply.State state = session.state();
@@ -99,7 +106,8 @@ final class ResourceCommand extends ChangingCommand {
         session.console(),
         () -> {
           if (places.isEmpty()) {
-            // Scripts take the last word of what is printed for a node.
+            // Use standard error, because scripts take the last word of the output as the node
+            // name.
             session.console().error("resource " + id + " is NOT running");
           }
           places.forEach(
@@ -118,10 +126,14 @@ final class ResourceCommand extends ChangingCommand {
 
   @Command(
       name = "failcount",
-      description = "Shows how often resources failed, by node; 'resource cleanup' forgets it.")
+      description = "Show resource fail counts by node; 'resource cleanup' resets them.")
   static void failures(
       @Mixin LiveSession session,
-      @Option(names = "--on", paramLabel = "NODE", description = "Only on that node.") String on,
+      @Option(
+              names = "--on",
+              paramLabel = "NODE",
+              description = "Show only fail counts on this node.")
+          String on,
       @Parameters(arity = "0..1", paramLabel = "RESOURCE") String id)
       throws CommandFailure {
     Cluster cluster = LiveSession.observe(session.state().cib());
@@ -168,15 +180,13 @@ final class ResourceCommand extends ChangingCommand {
     return xml;
   }
 
-  @Command(name = "show", description = "Shows how a resource is configured.")
+  @Command(name = "show", description = "Show the configuration of a resource.")
   static void show(@Mixin LiveSession session, @Parameters(paramLabel = "RESOURCE") String id)
       throws CommandFailure {
     session.line(CibWriter.write(configured(session.state(), id)).stripTrailing());
   }
 
-  @Command(
-      name = "param",
-      description = "Shows parameters of a resource, or sets them; NAME= removes.")
+  @Command(name = "param", description = "Show or set a resource's parameters; NAME= removes one.")
   static int param(
       @Mixin ChangeSession session,
       @Mixin Output output,
@@ -188,7 +198,7 @@ final class ResourceCommand extends ChangingCommand {
 
   @Command(
       name = "meta",
-      description = "Shows meta-attributes of a resource, or sets them; NAME= removes.")
+      description = "Show or set a resource's meta attributes; NAME= removes one.")
   static int meta(
       @Mixin ChangeSession session,
       @Mixin Output output,
@@ -200,7 +210,7 @@ final class ResourceCommand extends ChangingCommand {
 
   @Command(
       name = "utilization",
-      description = "Shows how much of something a resource takes, or sets it; NAME= removes.")
+      description = "Show or set a resource's utilization; NAME= removes one.")
   static int utilization(
       @Mixin ChangeSession session,
       @Mixin Output output,

@@ -20,7 +20,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Moves and bans of resources, by location constraints that every tool knows (L-39). */
+/**
+ * Commands that move and ban resources, using the location constraints that other tools also
+ * recognize (L-39).
+ */
 @Command(name = "resource")
 final class ResourcePlacement extends ChangingCommand {
   private static final DateTimeFormatter TIME =
@@ -29,8 +32,9 @@ final class ResourcePlacement extends ChangingCommand {
   @Command(
       name = "move",
       description = {
-        "Moves a resource to a node, or away from where it runs if no node is named.",
-        "It stays a preference without reserve (cli-prefer-RESOURCE) or a ban until 'clear'."
+        "Move a resource to a node, or away from its current node.",
+        "The resulting INFINITY preference (cli-prefer-RESOURCE) or ban remains until"
+            + " 'clear' removes it."
       })
   static int move(
       @Mixin ChangeSession session,
@@ -39,11 +43,11 @@ final class ResourcePlacement extends ChangingCommand {
       @Option(
               names = {"-u", "--lifetime"},
               paramLabel = "PT1H",
-              description = "End by itself after that.")
+              description = "Expire the constraint after this duration.")
           String lifetime,
       @Option(
               names = {"--promoted", "--master"},
-              description = "Move the promoted instance only.")
+              description = "Move only the promoted instance.")
           boolean promoted)
       throws CommandFailure {
     String until = until(lifetime);
@@ -79,8 +83,8 @@ final class ResourcePlacement extends ChangingCommand {
   @Command(
       name = "ban",
       description = {
-        "Keeps a resource off a node, or off where it runs if no node is named,",
-        "by a constraint (cli-ban-RESOURCE-on-NODE) until 'clear'."
+        "Ban a resource from a node (default: its current node).",
+        "The constraint (cli-ban-RESOURCE-on-NODE) remains until 'clear' removes it."
       })
   static int ban(
       @Mixin ChangeSession session,
@@ -89,11 +93,11 @@ final class ResourcePlacement extends ChangingCommand {
       @Option(
               names = {"-u", "--lifetime"},
               paramLabel = "PT1H",
-              description = "End by itself after that.")
+              description = "Expire the constraint after this duration.")
           String lifetime,
       @Option(
               names = {"--promoted", "--master"},
-              description = "Only do not promote it there.")
+              description = "Ban only the promoted role.")
           boolean promoted)
       throws CommandFailure {
     String until = until(lifetime);
@@ -110,13 +114,20 @@ final class ResourcePlacement extends ChangingCommand {
         });
   }
 
-  @Command(name = "clear", aliases = "unmove", description = "Takes back moves and bans.")
+  @Command(
+      name = "clear",
+      aliases = "unmove",
+      description = "Remove the constraints created by 'move' and 'ban'.")
   static int clear(
       @Mixin ChangeSession session,
       @Parameters(index = "0", paramLabel = "RESOURCE") String id,
-      @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Only there.")
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "NODE",
+              description = "Remove only the constraints for this node.")
           String node,
-      @Option(names = "--expired", description = "Only those whose lifetime is over.")
+      @Option(names = "--expired", description = "Remove only expired constraints.")
           boolean expired)
       throws CommandFailure {
     String expiredAt = expired ? TIME.format(Instant.now()) : null;
@@ -133,7 +144,7 @@ final class ResourcePlacement extends ChangingCommand {
     return promoted ? "Promoted" : "Started";
   }
 
-  /** Where a resource runs now, which must be somewhere. */
+  /** Returns the node where a resource is active; fails unless there is exactly one. */
   private static List<String> current(Element cib, String id, boolean promoted)
       throws CommandFailure {
     Resource resource = ActiveNodes.require(LiveSession.observe(cib), id);
@@ -153,7 +164,7 @@ final class ResourcePlacement extends ChangingCommand {
     return until == null ? " until 'rulemaker resource clear " + id + "'" : before + until;
   }
 
-  /** When a lifetime that begins now ends; null if there is none. */
+  /** Returns the expiry time for a lifetime that starts now, or null if no lifetime is given. */
   static String until(String lifetime) throws CommandFailure {
     if (lifetime == null) {
       return null;

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is to become of resources: started, stopped, promoted, left alone, looked at anew. */
+/** Commands that request a resource state: start, stop, promote, unmanage, refresh and so on. */
 @picocli.CommandLine.Command(name = "resource")
 final class ResourceRequests extends ChangingCommand {
   private static final String TARGET_ROLE = "target-role";
@@ -31,7 +31,7 @@ final class ResourceRequests extends ChangingCommand {
   @picocli.CommandLine.Command(
       name = "start",
       aliases = "enable",
-      description = "Lets resources run that were stopped.")
+      description = "Allow stopped resources to run.")
   static int start(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "RESOURCE") List<String> ids)
@@ -42,7 +42,7 @@ final class ResourceRequests extends ChangingCommand {
   @picocli.CommandLine.Command(
       name = "stop",
       aliases = "disable",
-      description = "Stops resources until they are started.")
+      description = "Stop resources and keep them stopped until they are started again.")
   static int stop(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "RESOURCE") List<String> ids)
@@ -52,7 +52,7 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "promote",
-      description = "Lets the cluster promote instances of a promotable clone.")
+      description = "Allow instances of a promotable clone to be promoted.")
   static int promote(@Mixin ChangeSession session, @Parameters(paramLabel = "RESOURCE") String id)
       throws CommandFailure {
     return request(session, List.of(id), TARGET_ROLE, "Promoted", "Promoted", " may be promoted");
@@ -60,7 +60,7 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "demote",
-      description = "Demotes a promotable clone: it runs, but nowhere promoted.")
+      description = "Demote a promotable clone, keeping all instances unpromoted.")
   static int demote(@Mixin ChangeSession session, @Parameters(paramLabel = "RESOURCE") String id)
       throws CommandFailure {
     return request(
@@ -69,7 +69,7 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "manage",
-      description = "Lets the cluster manage resources again.")
+      description = "Return resources to cluster management.")
   static int manage(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "RESOURCE") List<String> ids)
@@ -79,7 +79,8 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "unmanage",
-      description = "Leaves resources as they are: neither started nor stopped, still monitored.")
+      description =
+          "Stop managing resources. They are still monitored, but are not started or stopped.")
   static int unmanage(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "RESOURCE") List<String> ids)
@@ -88,10 +89,10 @@ final class ResourceRequests extends ChangingCommand {
   }
 
   /**
-   * Tells resources something.
+   * Sets a meta attribute on resources.
    *
-   * @param value to write; null to go back to what holds without
-   * @param explicit to write in place of null if {@code rsc_defaults} say otherwise
+   * @param value the value to set; null to remove the attribute and restore the default
+   * @param explicit the value to set instead of null if {@code rsc_defaults} defines the attribute
    */
   private static int request(
       ChangeSession session,
@@ -115,7 +116,10 @@ final class ResourceRequests extends ChangingCommand {
         });
   }
 
-  /** What a resource is part of may say the opposite; empty if it does not. */
+  /**
+   * Returns a note if a parent of the resource has a setting that overrides the request; otherwise
+   * an empty string.
+   */
   private static String held(ConfigurationEdit edit, String id, String name) throws EditException {
     Element around = edit.tree().resource(id).parent();
     for (; ConfigurationTree.isResource(around); around = around.parent()) {
@@ -135,7 +139,7 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "restart",
-      description = "Stops a resource with all that depends on it, and starts it again; waits.")
+      description = "Restart a resource and its dependents, and wait for completion.")
   static void restart(
       @Mixin ChangeSession session,
       @Parameters(index = "0", paramLabel = "RESOURCE") String id,
@@ -143,7 +147,7 @@ final class ResourceRequests extends ChangingCommand {
               index = "1",
               arity = "0..1",
               paramLabel = "NODE",
-              description = "Refuse it if it runs elsewhere, too.")
+              description = "Fail unless the resource runs only on this node.")
           String node)
       throws CommandFailure {
     Reply.State before = session.state();
@@ -173,7 +177,7 @@ final class ResourceRequests extends ChangingCommand {
             return told + " is to stop";
           });
     } finally {
-      // Started again even if it did not stop in time: the user requested a restart.
+      // Start it again even if the stop timed out, because the user requested a restart.
       if (!roles.isEmpty()) {
         startAgain(session, id, roles);
       }
@@ -191,7 +195,7 @@ final class ResourceRequests extends ChangingCommand {
         });
   }
 
-  /** The target role that each resource has of its own; null if none. */
+  /** Returns the target role set directly on each resource, or null where there is none. */
   private static Map<String, String> targetRoles(ConfigurationEdit edit) {
     Map<String, String> roles = new LinkedHashMap<>();
     for (Element resource : edit.tree().resources()) {
@@ -202,7 +206,7 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "wait",
-      description = "Waits until the cluster has nothing more to do.")
+      description = "Wait until the cluster has no pending actions.")
   static void settle(
       @Mixin LiveSession session,
       @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "3600") int seconds)
@@ -212,43 +216,56 @@ final class ResourceRequests extends ChangingCommand {
 
   @picocli.CommandLine.Command(
       name = "cleanup",
-      description = "Forgets failures, so that a resource is tried again where it failed.")
+      description = "Clear failures so that a resource is retried where it failed.")
   static int cleanup(@Mixin ActingSession session, @Mixin Forgotten what) throws CommandFailure {
     return forget(session, what, true);
   }
 
   @picocli.CommandLine.Command(
       name = "refresh",
-      description = "Forgets all history, so that the cluster looks anew what runs where.")
+      description = "Clear the operation history so that resources are probed again.")
   static int refresh(@Mixin ActingSession session, @Mixin Forgotten what) throws CommandFailure {
     return forget(session, what, false);
   }
 
-  /** Whose history is forgotten. */
+  /** Options that select the history to clear. */
   static final class Forgotten {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "RESOURCE", description = "Or all.")
+    @Parameters(
+        index = "0",
+        arity = "0..1",
+        paramLabel = "RESOURCE",
+        description = "Resource to clear (default: all).")
     private String id;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Only there.")
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "Clear only the history on this node.")
     private String place;
 
-    @Option(names = "--node", paramLabel = "NODE", description = "The same, for all resources.")
+    @Option(
+        names = "--node",
+        paramLabel = "NODE",
+        description = "Like NODE, but can be used without naming a resource.")
     private String node;
 
-    @Option(names = "--wait", description = "Wait until the cluster has done what follows.")
+    @Option(
+        names = "--wait",
+        description = "Wait until the cluster has completed the resulting actions.")
     private boolean wait;
 
     @Option(
         names = "--timeout",
         paramLabel = "SECONDS",
         defaultValue = "600",
-        description = "With --wait, give up after so long (default: ${DEFAULT-VALUE}).")
+        description = "With --wait, time out after this many seconds (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
     @Option(
         names = {"-f", "--force"},
         hidden = true,
-        description = "Nothing: it is never refused.")
+        description = "Ignored; this command never needs to be forced.")
     private boolean force;
 
     private String node() throws CommandFailure {
@@ -290,7 +307,7 @@ final class ResourceRequests extends ChangingCommand {
     return ExitCodes.OK;
   }
 
-  /** What failed, by the status. */
+  /** Returns the IDs of the resources that have failed operations in the status. */
   private static Set<String> failed(Element cib) throws CommandFailure {
     Set<String> ids = new LinkedHashSet<>();
     LiveSession.observe(cib)
@@ -299,7 +316,10 @@ final class ResourceRequests extends ChangingCommand {
     return ids;
   }
 
-  /** Whether a resource that is not configured any more has history left. */
+  /**
+   * Returns whether the cluster still knows a resource, which includes a removed resource that has
+   * history left.
+   */
   private static boolean removed(Element cib, String id) throws CommandFailure {
     return ActiveNodes.find(LiveSession.observe(cib), id) != null;
   }

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A condition that does no harm yet, but turns the next failure into an outage or a split brain.
- * The status, the console, the metrics and the health endpoint all show the same warnings.
+ * A condition that is harmless for now, but would turn the next failure into an outage or a split
+ * brain. The status, the web console, the metrics and the health endpoint all show the same
+ * warnings.
  *
  * @param node the affected node; null if the whole cluster is affected
- * @param message the condition, its consequence and its remedy, in one line
+ * @param message the condition, its consequence and its fix, in one line
  */
 public record SafetyWarning(Kind kind, String node, String message) {
   /** The private node attribute that holds the reason why the data directory is not writable. */
@@ -33,7 +34,7 @@ public record SafetyWarning(Kind kind, String node, String message) {
     DATA_DIRECTORY_UNWRITABLE,
     SBD_NOT_READY;
 
-    /** Returns the stable identifier for programs, such as {@code sbd-not-ready}. */
+    /** Returns the stable machine-readable identifier, such as {@code sbd-not-ready}. */
     public String id() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -51,7 +52,10 @@ public record SafetyWarning(Kind kind, String node, String message) {
     return warnings;
   }
 
-  /** Returns the warnings that are known without the cost of observing all resources. */
+  /**
+   * Returns all warnings except those about SBD, which require an expensive observation of all
+   * resources.
+   */
   public static List<SafetyWarning> withoutSbd(Reply.State state) {
     List<SafetyWarning> warnings = new ArrayList<>();
     if (!ClusterProperties.of(state.cib(), LiveSession.nowSeconds()).fencingEnabled()) {

@@ -5,14 +5,14 @@ import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.member.Reply;
 
-/** Waits until the cluster has nothing more to do. */
+/** Waits until the cluster has converged and has no pending actions. */
 record Settling(LiveSession session, int timeoutSeconds) {
   private static final long PAUSE_MS = 100;
 
   /**
-   * Waits until the cluster settled on a version of the configuration or a later one.
+   * Waits until the cluster has converged on the given configuration version or a later one.
    *
-   * @return how things are then
+   * @return the cluster state at that point
    */
   Reply.State after(CibVersion version) throws CommandFailure {
     long deadline = System.nanoTime() + timeoutSeconds * 1_000_000_000L;
@@ -23,7 +23,8 @@ record Settling(LiveSession session, int timeoutSeconds) {
           state.leader() != null
               && state.settled()
               && CibVersion.of(state.cib()).compareTo(version) >= 0;
-      // Twice in a row: between an event and what follows from it a member may seem at rest.
+      // Require two idle polls in a row: a member can appear idle between an event and the
+      // resulting actions.
       if (settled && before) {
         return state;
       }
@@ -39,7 +40,7 @@ record Settling(LiveSession session, int timeoutSeconds) {
     }
   }
 
-  /** Waits before the cluster is asked again. */
+  /** Sleeps between polls of the cluster. */
   static void pause(long ms) throws CommandFailure {
     try {
       Thread.sleep(ms);

@@ -25,15 +25,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides once by the policies in force and once by those in shadow mode, in a process of its own:
- * whatever comes of it, the service goes on. Takes the file that a decision was made from as
- * argument, and the policies that decided from standard input ({@link #input}); writes the
- * difference to standard output, a line each.
+ * Schedules one input with the active policies and again with the shadow policies. Runs in a
+ * separate process, so that a failure cannot affect the service. Takes the scheduler input file as
+ * its argument, reads the active policies from standard input ({@link #input}), and writes the
+ * differences to standard output, one per line.
  */
 public final class ShadowDecision {
   private ShadowDecision() {}
 
-  /** Policies that decided, as this program reads them: a document with nothing else. */
+  /** Returns the standard input for this process: a CIB that contains only the active policies. */
   public static String input(List<PolicySource> inForce) {
     Element cib = new Element("cib");
     Element configuration = cib.add(new Element("configuration"));
@@ -41,13 +41,13 @@ public final class ShadowDecision {
     return CibWriter.write(cib);
   }
 
-  /** The policies that came over standard input. */
+  /** Reads the active policies from standard input. */
   static List<PolicySource> inForce() throws IOException, CibException {
     String policies = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
     return ConfiguredPolicies.of(CibReader.parse(policies, "policies in force"));
   }
 
-  /** Decides. */
+  /** Runs the comparison and prints the differences. */
   public static void main(String[] args) throws IOException, CibException {
     List<PolicySource> inForce = inForce();
     Element cib = ClusterReader.read(Path.of(args[0]), Status.NONE);
@@ -56,7 +56,10 @@ public final class ShadowDecision {
     out.flush();
   }
 
-  /** What would be different; a reason if the policies in shadow mode would be set aside. */
+  /**
+   * Returns the differences between the two decisions, and the reason if the shadow policies would
+   * be rejected or disabled.
+   */
   static List<String> difference(List<PolicySource> inForce, Element cib) {
     ClusterSnapshot snapshot =
         new ClusterSnapshot(cib, Long.parseLong(cib.get("execution-date", "0")));

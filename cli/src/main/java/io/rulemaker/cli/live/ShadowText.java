@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the policies in shadow mode would have done, for people. */
+/** Formats a human-readable report of what the shadow policies would have done. */
 final class ShadowText {
   private ShadowText() {}
 
-  /** Which policies are in shadow mode, and how often they differed; empty if there are none. */
+  /**
+   * Returns one line that names the shadow policies and how often their decisions differed; empty
+   * if there are none.
+   */
   static Optional<String> inOne(Reply.State state) {
     List<PolicySource> shadows = ConfiguredPolicies.shadows(state.cib());
     if (shadows.isEmpty()) {
@@ -32,7 +35,10 @@ final class ShadowText {
             .formatted(names, known.different(), known.decisions(), time(known.sinceMs()), missed));
   }
 
-  /** The same with the newest differences, each with its time and what would have been done. */
+  /**
+   * Returns the summary line followed by the most recent differences, each with its time and
+   * actions.
+   */
   static List<String> lines(Reply.State state) {
     List<String> lines = new ArrayList<>();
     lines.add(inOne(state).orElse("no policy is in shadow mode"));
@@ -46,7 +52,7 @@ final class ShadowText {
     return lines;
   }
 
-  /** What is known of these very policies; null if nothing is. */
+  /** Returns the results for exactly these shadow policies, or null if there are none. */
   private static Reply.Shadow known(Reply.State state, List<PolicySource> shadows) {
     Reply.Shadow known = state.findings().shadow();
     return known != null && known.policies().equals(PolicyStore.nameOf(shadows)) ? known : null;

@@ -14,12 +14,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows how the running cluster is. */
+/** Shows the status of the running cluster. */
 @Command(
     name = "status",
     description = {
-      "Shows the state of the running cluster: leader, quorum, nodes, resources, failed actions,"
-          + " fencings."
+      "Show the status of the running cluster. Includes the leader, quorum, nodes,"
+          + " resources, failed actions and fencing history."
     })
 public final class StatusCommand extends AskingCommand implements Callable<Integer> {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
@@ -32,36 +32,37 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
       arity = "0..1",
       fallbackValue = "2",
       paramLabel = "SECONDS",
-      description = "Show it again and again, every 2 seconds or as named, until interrupted.")
+      description = "Refresh the status at this interval (default: 2 seconds) until interrupted.")
   private Integer watchSeconds;
 
   @Option(
       names = {"-A", "--show-attrs"},
-      description = "Show node attributes, too.")
+      description = "Also show node attributes.")
   private boolean attributes;
 
   @Option(
       names = {"-f", "--failcounts"},
-      description = "Show fail counts, too.")
+      description = "Also show fail counts.")
   private boolean failCounts;
 
   @Option(
       names = {"-n", "--by-node"},
-      description = "Show each resource below the node where it runs.")
+      description = "Group resources by the node on which they run.")
   private boolean byNode;
 
   @Option(
       names = {"-o", "--operations"},
-      description = "Show what agents did last on each node, too.")
+      description = "Also show the most recent operations on each node.")
   private boolean operations;
 
   @Option(
       names = {"-s", "--simple"},
       description =
-          "One line for monitoring systems: 'CLUSTER OK: …', or 'CLUSTER WARN: …' and exit code 1.")
+          "Print one line for monitoring systems: 'CLUSTER OK: …', or 'CLUSTER WARN: …'"
+              + " with exit code 1.")
   private boolean simple;
 
-  @Option(names = "--notes", description = "Show the newest notes of the leader, too.")
+  @Option(names = "--notes", description = "Also show the leader's most recent notes.")
   private boolean notes;
 
   @Override
@@ -109,7 +110,10 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
     return sections;
   }
 
-  /** Shows it until interrupted. A member that does not answer now may do so later. */
+  /**
+   * Shows the status repeatedly until interrupted. Errors do not end the loop, because the member
+   * may respond again later.
+   */
   private int watch() {
     boolean terminal = System.console() != null;
     while (!Thread.currentThread().isInterrupted()) {

@@ -16,7 +16,9 @@ import io.rulemaker.engine.survive.Survival;
 import java.time.Instant;
 import java.util.List;
 
-/** The status of the running cluster as JSON, and as XML in the shape of {@code crm_mon}. */
+/**
+ * Renders the status of the running cluster as JSON, and as XML in the format of {@code crm_mon}.
+ */
 final class StatusDocuments {
   private StatusDocuments() {}
 
@@ -124,7 +126,10 @@ final class StatusDocuments {
     return summary;
   }
 
-  /** The fence handlers of DRBD read this to see whether their own node is already banned. */
+  /**
+   * Returns the {@code bans} element. DRBD's fence handlers read it to check whether their own node
+   * is already banned.
+   */
   private static Element bans(Cluster cluster) {
     Element bans = new Element("bans");
     for (LocationBan ban : LocationBan.of(cluster)) {
@@ -138,7 +143,7 @@ final class StatusDocuments {
     return bans;
   }
 
-  /** The element {@code fence_history}. */
+  /** Returns the {@code fence_history} element. */
   static Element fencings(List<Reply.Fencing> fencings) {
     Element history = new Element("fence_history").set("status", "0");
     for (Reply.Fencing fencing : fencings) {

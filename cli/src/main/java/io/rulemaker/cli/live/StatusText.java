@@ -36,14 +36,14 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The status of the running cluster as text, laid out as {@code crm_mon -1} does it.
+ * Renders the status of the running cluster as text, in the layout of {@code crm_mon -1}.
  *
- * @param notes whether to show the newest notes of the leader
- * @param byNode whether each resource stands below its node
+ * @param notes whether to show the leader's most recent notes
+ * @param byNode whether to group resources by node
  */
 record StatusText(
     Reply.State state, Cluster cluster, Set<Section> sections, boolean notes, boolean byNode) {
-  /** What {@link #simple} begins with if nothing is wrong. */
+  /** The prefix of the {@link #simple} line when the cluster is healthy. */
   static final String WELL = "CLUSTER OK: ";
 
   private static final DateTimeFormatter TIME =
@@ -97,7 +97,10 @@ record StatusText(
     }
   }
 
-  /** Without quorum: names the missing members, and what to do if one is gone for good. */
+  /**
+   * If there is no quorum, returns a hint that names the missing members and explains what to do if
+   * one is permanently lost.
+   */
   private Optional<String> awaited() {
     if (state.quorate() || state.leader() == null) {
       return Optional.empty();
@@ -132,7 +135,10 @@ record StatusText(
                 + " --force', and its services start here");
   }
 
-  /** Returns how to see which hosts have power; empty without a fence device to ask. */
+  /**
+   * Returns a hint on how to check which hosts are powered on; empty if no fence device is
+   * configured.
+   */
   private String powerCheck() {
     boolean device =
         cluster.resources.stream()
@@ -141,7 +147,10 @@ record StatusText(
     return device ? " ('rulemaker fence check' tells which hosts have power)" : "";
   }
 
-  /** Returns the lost nodes whose last fencing failed: the cluster waits for an operator. */
+  /**
+   * Returns a hint for each failed node whose last fencing attempt failed, which requires operator
+   * intervention.
+   */
   private List<String> unfenced() {
     Map<String, String> outcomes = new HashMap<>();
     state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));
@@ -227,7 +236,10 @@ record StatusText(
             + " configured");
   }
 
-  /** All in one line, as monitoring systems read it from {@code crm_mon --simple-status}. */
+  /**
+   * Returns the one-line status that monitoring systems expect from {@code crm_mon
+   * --simple-status}.
+   */
   static String simple(Reply.State state, Cluster cluster) {
     List<String> wrong = new ArrayList<>();
     if (state.leader() == null) {
@@ -246,7 +258,7 @@ record StatusText(
         wrong.add(warning.kind().id() + ": " + warning.node());
       }
     }
-    // Existing monitoring checks expect OK from a cluster that runs without fencing on purpose.
+    // Existing monitoring checks expect OK from a cluster that deliberately runs without fencing.
     String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
     return wrong.isEmpty()
         ? WELL
@@ -258,7 +270,7 @@ record StatusText(
         : "CLUSTER WARN: " + String.join(", ", wrong) + fencing;
   }
 
-  /** The changes of built-in rules that protected data, in the policies in force. */
+  /** Returns the overrides of data-protecting built-in rules in the active policies. */
   private static List<String> endangering(Reply.State state) {
     List<PolicySource> policies = new ArrayList<>(ConfiguredPolicies.of(state.cib()));
     state.policies().stream().filter(each -> !policies.contains(each)).forEach(policies::add);
@@ -283,8 +295,8 @@ record StatusText(
   }
 
   /**
-   * Writes a section of fencings, the newest first; nothing if there were none. A device that does
-   * not work fails again and again, in the same words: that is one line.
+   * Writes the fencing history section, newest first, or nothing if it is empty. Consecutive
+   * identical failures, as from a broken device, are collapsed into one line.
    */
   static void fencings(List<Reply.Fencing> fencings, Outline out) {
     if (fencings.isEmpty()) {
@@ -315,7 +327,7 @@ record StatusText(
             && Objects.equals(one.detail(), later.detail());
   }
 
-  /** A fencing in one line. */
+  /** Formats a fencing operation as one line. */
   static String line(Reply.Fencing fencing) {
     String detail = fencing.detail();
     return fencing.action()

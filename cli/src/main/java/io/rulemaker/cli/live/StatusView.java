@@ -12,16 +12,16 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * How the running cluster is, in every form in which it is shown. None of them holds parameters of
- * resources, which may be passwords.
+ * The status of the running cluster, in all output formats. No format includes resource parameters,
+ * which may be passwords.
  *
- * @param state what a member said
- * @param cluster what the scheduler sees in it
+ * @param state the state reported by a member
+ * @param cluster the scheduler's view of that state
  */
 public record StatusView(Reply.State state, Cluster cluster) {
 
   /**
-   * What the scheduler sees in a member's answer, now.
+   * Creates a view of a member's reported state at the current time.
    *
    * @throws CommandFailure if there is no configuration yet, or its schema is unknown
    */
@@ -35,8 +35,9 @@ public record StatusView(Reply.State state, Cluster cluster) {
   }
 
   /**
-   * Shows a member that the leader has not admitted yet as pending, whatever the document says; and
-   * without a leader no node is shown as one to be fenced.
+   * Adjusts how an offline node is displayed. A connected member that the leader has not admitted
+   * yet is shown as pending, regardless of the CIB. Without a leader, no member is shown as
+   * unclean.
    */
   private static void judge(Node node, Reply.State state) {
     boolean inTouch = state.members().contains(node.name);
@@ -46,7 +47,7 @@ public record StatusView(Reply.State state, Cluster cluster) {
     }
   }
 
-  /** The text of {@code rulemaker status}, with fail counts and notes. */
+  /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */
   public String text() {
     StringBuilder text = new StringBuilder();
     Set<Section> sections = EnumSet.of(Section.FAILED_ACTIONS, Section.MIGRATION_SUMMARY);
@@ -55,12 +56,12 @@ public record StatusView(Reply.State state, Cluster cluster) {
     return text.toString();
   }
 
-  /** Returns the status as a tree, to which callers may add. */
+  /** Returns the status as a JSON tree that callers may extend. */
   public ObjectNode document() {
     return StatusDocuments.json(state, cluster);
   }
 
-  /** The XML of {@code rulemaker status}. */
+  /** Returns the XML output of {@code rulemaker status}. */
   public String xml() {
     return CibWriter.write(StatusDocuments.xml(state, cluster));
   }

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 
 /** Finds the failures that a cluster no longer survives after a change. */
 public final class SurvivalWarnings {
-  /** Limit, because a user waits: the leader finds the others later, and the status shows them. */
+  /**
+   * The maximum number of failures to simulate while the user waits. The leader simulates the rest
+   * later, and the status shows the result.
+   */
   private static final int MOST_LOSSES = 100;
 
   private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -23,20 +26,21 @@ public final class SurvivalWarnings {
   private SurvivalWarnings() {}
 
   /**
-   * Plays what may fail before and after a change of the configuration.
+   * Simulates failures before and after a configuration change.
    *
-   * @param state before the change
-   * @param configuration the new element {@code configuration}
-   * @return a line for each loss that does more harm than before, the worst first
+   * @param state the cluster state before the change
+   * @param configuration the new {@code configuration} element
+   * @return warnings about the failures whose impact is worse than before, most severe first
    */
   public static List<String> after(Reply.State state, Element configuration) throws CommandFailure {
     return between(state, LiveSession.upgraded(DocumentCluster.with(state.cib(), configuration)));
   }
 
   /**
-   * Plays what may fail before and after something.
+   * Simulates failures before and after a change, and returns warnings about those with a worse
+   * impact.
    *
-   * @param changed the document after it, of the newest schema
+   * @param changed the CIB after the change, in the latest schema
    */
   static List<String> between(Reply.State state, Element changed) throws CommandFailure {
     long begin = System.nanoTime();

@@ -9,16 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Shows how two texts differ, in the form of {@code diff -u}, by that program. */
+/** Compares two texts by running {@code diff -u}. */
 final class TextDifference {
   private TextDifference() {}
 
   /**
-   * What differs.
+   * Returns the unified diff of two texts.
    *
-   * @param before the name of the first text, for people
-   * @param after the name of the second one
-   * @return lines; empty if the texts are the same
+   * @param before the label of the first text
+   * @param after the label of the second text
+   * @return the diff; empty if the texts are equal
    */
   static String between(String before, String first, String after, String second)
       throws CommandFailure {

@@ -16,13 +16,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tickets: the right of this site to run what depends on them. */
+/** Commands for tickets, which authorize this site to run the resources that depend on them. */
 @picocli.CommandLine.Command(
     name = "ticket",
-    description = "Shows and changes tickets: the right of this site to run what depends on them.")
+    description = "Manage tickets, which authorize this site to run dependent resources.")
 final class TicketCommand extends AskingCommand {
 
-  @picocli.CommandLine.Command(name = "list", description = "Shows all tickets.")
+  @picocli.CommandLine.Command(name = "list", description = "List all tickets.")
   static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
     List<Map<String, Object>> tickets = all(LiveSession.observe(session.state().cib()));
     output.show(
@@ -39,7 +39,7 @@ final class TicketCommand extends AskingCommand {
         () -> xml(tickets));
   }
 
-  /** All tickets with their state, as JSON shows them. */
+  /** Returns all tickets with their state, in the structure used for JSON output. */
   static List<Map<String, Object>> all(Cluster cluster) {
     List<Map<String, Object>> tickets = new ArrayList<>();
     for (Ticket ticket : known(cluster).values()) {
@@ -61,33 +61,35 @@ final class TicketCommand extends AskingCommand {
     return list;
   }
 
-  /** Which ticket is to change. */
+  /** Options that select the ticket to change. */
   static final class Changed {
     @Parameters(paramLabel = "TICKET")
     private String ticket;
 
-    @Option(names = "--force", description = "Even if nothing depends on it.")
+    @Option(
+        names = "--force",
+        description = "Change the ticket even if no constraint refers to it.")
     private boolean force;
   }
 
-  @picocli.CommandLine.Command(name = "grant", description = "Grants a ticket to this site.")
+  @picocli.CommandLine.Command(name = "grant", description = "Grant a ticket to this site.")
   static int grant(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
     return change(session, ticket, true, null, " is granted");
   }
 
-  @picocli.CommandLine.Command(name = "revoke", description = "Takes a ticket from this site.")
+  @picocli.CommandLine.Command(name = "revoke", description = "Revoke a ticket from this site.")
   static int revoke(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
     return change(session, ticket, false, null, " is revoked");
   }
 
   @picocli.CommandLine.Command(
       name = "standby",
-      description = "Stops what depends on a ticket in good order, and keeps the ticket.")
+      description = "Gracefully stop a ticket's resources without revoking the ticket.")
   static int standby(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
     return change(session, ticket, null, true, " is in standby");
   }
 
-  @picocli.CommandLine.Command(name = "activate", description = "Ends the standby of a ticket.")
+  @picocli.CommandLine.Command(name = "activate", description = "Take a ticket out of standby.")
   static int activate(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
     return change(session, ticket, null, false, " is active");
   }
@@ -109,7 +111,7 @@ final class TicketCommand extends AskingCommand {
     return ExitCodes.OK;
   }
 
-  /** Tickets that constraints name or that have a state, by name. */
+  /** Returns the tickets that have a state or that constraints refer to, by name. */
   private static Map<String, Ticket> known(Cluster cluster) {
     Map<String, Ticket> known = new TreeMap<>(cluster.tickets);
     Element constraints = cluster.document.configuration("constraints");

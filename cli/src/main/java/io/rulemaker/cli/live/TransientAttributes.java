@@ -4,11 +4,11 @@ import io.rulemaker.engine.admin.NameValueBlocks;
 import io.rulemaker.engine.cib.Element;
 import java.util.Map;
 
-/** Attributes of a node that live until it leaves. */
+/** Reads transient node attributes, which last until the node leaves the cluster. */
 final class TransientAttributes {
   private TransientAttributes() {}
 
-  /** All of a node, by name. */
+  /** Returns all transient attributes of a node, by name. */
   static Map<String, String> of(Element cib, String node) {
     Element status = cib.child("status");
     if (status != null) {

@@ -7,7 +7,10 @@ import java.util.List;
 
 /** Describes recovering members and the vote of the witness for {@code status}. */
 record VotingText(Reply.State state) {
-  /** Completes a sentence that begins with the address of a connected witness. */
+  /**
+   * Returns the state of a connected witness, as the rest of a sentence that begins with its
+   * address.
+   */
   String witness() {
     String refuses = "would NOT vote for " + state.node() + ": ";
     return switch (verdict()) {
@@ -19,7 +22,7 @@ record VotingText(Reply.State state) {
     };
   }
 
-  /** The problems that need an operator, one line each. */
+  /** Returns the problems that require operator action, one line each. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     List<String> recovering = state.voting().recovering();

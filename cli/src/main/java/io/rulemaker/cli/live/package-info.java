@@ -1,2 +1,2 @@
-/** Commands that look at the running cluster and change it, through a member on this node. */
+/** Commands that inspect and change the running cluster through one of its members. */
 package io.rulemaker.cli.live;

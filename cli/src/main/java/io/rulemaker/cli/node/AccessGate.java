@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the access control lists of the configuration, if {@code enable-acl} is on (L-37):
- * removes from answers what a user may not see, and adds the user to each other command. The
- * leader, which carries the command out, decides whether it is allowed.
+ * Applies the configuration's access control lists if {@code enable-acl} is set (L-37). Filters
+ * query replies down to the parts that the user may read, and attaches the user to every other
+ * command. The leader, which executes the command, decides whether it is allowed.
  */
 final class AccessGate {
   private static final Logger LOG = LoggerFactory.getLogger(AccessGate.class);
@@ -30,14 +30,14 @@ final class AccessGate {
   private static final List<String> SECTIONS =
       List.of("crm_config", "nodes", "resources", "constraints");
 
-  /** The digests of all parameters, hidden ones included. */
+  /** The attributes that hold digests of all parameters, including hidden ones. */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
   private final MemberRequests member;
   private final Clock clock;
   private final Function<String, Collection<String>> groups;
 
-  /** Makes a gate before a member; the groups of users are those of this machine. */
+  /** Creates a gate in front of a member, looking up user groups on this machine. */
   AccessGate(MemberRequests member, Clock clock) {
     this(member, clock, UserGroups::of);
   }
@@ -49,9 +49,9 @@ final class AccessGate {
   }
 
   /**
-   * Takes a command that came over HTTPS.
+   * Handles a command received over HTTPS.
    *
-   * @param user null to see only what every known user may see
+   * @param user the requesting user; null to see only data that every authenticated user may see
    */
   void ask(String user, Command command, Consumer<Reply> answer) {
     if (user == null) {
@@ -62,9 +62,9 @@ final class AccessGate {
   }
 
   /**
-   * Returns the access of a user.
+   * Returns the command handler for a user.
    *
-   * @param who the user's name for messages; null if it is obvious
+   * @param who the description of the user in messages; null if it is obvious
    */
   LocalServer.Asking of(String user, String who) {
     return (command, answer) -> {
@@ -73,7 +73,8 @@ final class AccessGate {
       } else if (AccessControl.isExempt(user)) {
         member.ask(who, command, answer);
       } else {
-        // Looks up groups and reads documents, so not on the member's or the client's thread.
+        // Group lookups and CIB processing are slow, so keep them off the member and client
+        // threads.
         CompletableFuture.runAsync(() -> restricted(user, who, command, answer));
       }
     };
@@ -100,12 +101,15 @@ final class AccessGate {
         member.ask(who, new Command.AskedBy(user, List.copyOf(known), signed), answer);
       }
     } catch (RuntimeException e) {
-      LOG.error("Whether [{}] may do what it asks for was not found out", user, e);
+      LOG.error("Failed to check the permissions of user [{}]", user, e);
       answer.accept(denied("whether [" + user + "] may do that was not found out; see the log"));
     }
   }
 
-  /** Earlier versions may contain what lists hide now, so they are shown only without lists. */
+  /**
+   * Serves the history only if ACLs are disabled, because earlier versions may contain data that
+   * the ACLs now hide.
+   */
   private void history(String who, Command command, Reply reply, Consumer<Reply> answer) {
     try {
       if (reply instanceof Reply.State state && state.cib() != null && !listsApply(state.cib())) {
@@ -113,7 +117,7 @@ final class AccessGate {
         return;
       }
     } catch (CibException | RuntimeException e) {
-      LOG.error("Whether the history may be seen was not found out", e);
+      LOG.error("Failed to check whether access to the history is allowed", e);
     }
     answer.accept(denied("with access control lists only root sees the history"));
   }
@@ -124,7 +128,7 @@ final class AccessGate {
     return AccessControl.enabled(new ClusterSnapshot(cib, clock.nowSeconds()));
   }
 
-  /** Returns the part of an answer that a user may see. */
+  /** Returns the part of a reply that the user may read. */
   private Reply seen(String user, Collection<String> known, Reply reply) {
     if (!(reply instanceof Reply.State state) || state.cib() == null) {
       return reply;
@@ -145,7 +149,7 @@ final class AccessGate {
                           + user
                           + "] may see nothing; see the section acls of the configuration"));
     } catch (CibException | RuntimeException e) {
-      LOG.error("What [{}] may see was not found out", user, e);
+      LOG.error("Failed to determine which parts of the CIB user [{}] may read", user, e);
       return denied("what [" + user + "] may see cannot be read; see the log");
     }
   }
@@ -155,9 +159,9 @@ final class AccessGate {
   }
 
   /**
-   * Removes notes, errors of policies and messages of fence devices, which may contain anything,
-   * unless the user may see all. Removes digests of parameters, too: they would tell whether a
-   * guess is right.
+   * Unless the user may read everything, removes notes, policy errors and fence device messages,
+   * which may contain arbitrary data. Also removes parameter digests, which could be used to
+   * confirm a guess.
    */
   private static Reply seen(Reply.State state, Element part, boolean all) {
     Element configuration = part.childOrNew("configuration");

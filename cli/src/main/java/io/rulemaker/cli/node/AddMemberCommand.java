@@ -17,14 +17,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Adds members to the running cluster, and invites them. */
+/** Adds members to the running cluster and creates invitations for them. */
 @Command(
     name = "add",
     mixinStandardHelpOptions = true,
     description = {
-      "Adds members to the running cluster, and prints for each the command by which it joins. It"
-          + " has a vote as soon as its service runs. Nothing is moved, and no service restarted.",
-      "A member that is there gets other addresses, which count when its service is restarted."
+      "Add members to the running cluster. Prints the join command for each. A new"
+          + " member gets a vote as soon as its service is running. No resources are moved"
+          + " and no services are restarted.",
+      "For an existing member, updates its addresses; they take effect when its"
+          + " service is restarted."
     })
 public final class AddMemberCommand extends Inviting {
   @Mixin private ActingSession session;
@@ -34,11 +36,15 @@ public final class AddMemberCommand extends Inviting {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description =
-          "The new members, with the address at which each listens, or one for each link. Without"
-              + " it the name is looked up; without a port it is that of this host.")
+          "The new members, each with its listen address, or one address per link. If the"
+              + " address is omitted, the name is resolved. The port defaults to that of this"
+              + " host.")
   private Map<String, String> members;
 
-  @Option(names = "--no-invite", description = "Only add them: they have key and node.yaml.")
+  @Option(
+      names = "--no-invite",
+      description =
+          "Add the members without inviting them; they already have the key and node.yaml.")
   private boolean uninvited;
 
   public AddMemberCommand(Console console) {

@@ -37,13 +37,12 @@ import picocli.CommandLine.ParentCommand;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Takes over a cluster that Corosync and Pacemaker run, and hands it back. Nothing is"
-          + " stopped.",
+      "Take over a running Pacemaker cluster, or hand it back. No resources are stopped.",
       "  on one host:    rulemaker cluster adopt --check, then without an option",
       "                  rulemaker cluster invite, for the others",
       "  on every host:  rulemaker cluster adopt --switch",
       "  on the first:   rulemaker cluster adopt --finish",
-      "The way back is the same with --back: --back --switch on every host, then --back --finish."
+      "To hand the cluster back, run --back --switch on every host, then --back --finish."
     },
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
@@ -55,16 +54,16 @@ import picocli.CommandLine.ParentCommand;
 public final class AdoptCommand implements Callable<Integer> {
   private static final String MAINTENANCE = "maintenance-mode";
 
-  /** The file beside node.yaml with the state of Pacemaker before the takeover. */
+  /** The file next to node.yaml that stores Pacemaker's CIB from before the takeover. */
   private static final String FORMER = "pacemaker.xml";
 
-  /** The file beside node.yaml with the state of this cluster when it was handed back. */
+  /** The file next to node.yaml that stores this cluster's CIB from when it was handed back. */
   private static final String LEFT = "handed-back.xml";
 
   private static final List<Path> SBD_SETTINGS =
       List.of(Path.of("/etc/default/sbd"), Path.of("/etc/sysconfig/sbd"));
 
-  /** Time for the new cluster manager to find the running resources, in s. */
+  /** The time in seconds allowed for the new cluster manager to probe the running resources. */
   private static final int PATIENCE_S = 60;
 
   @ParentCommand private ClusterCommand cluster;
@@ -72,59 +71,74 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @ArgGroup private Step step = new Step();
 
-  /** The step to do; without one this host is prepared. */
+  /** The step to run; if none is given, this host is prepared. */
   private static final class Step {
-    @Option(names = "--check", description = "Only say what would differ, and what cannot go on.")
+    @Option(
+        names = "--check",
+        description = "Only report the differences and the issues that block adoption.")
     private boolean check;
 
-    @Option(names = "--switch", description = "Hand this host over: one service ends, one begins.")
+    @Option(
+        names = "--switch",
+        description = "Switch this host: stop the old cluster service and start the new one.")
     private boolean change;
 
     @Option(
         names = "--finish",
-        description = "When all hosts are handed over: end the maintenance, if all can stay.")
+        description =
+            "After all hosts are switched, end maintenance mode if all resources can stay"
+                + " in place.")
     private boolean finish;
   }
 
-  @Option(names = "--back", description = "With --switch or --finish: back to Pacemaker.")
+  @Option(
+      names = "--back",
+      description = "With --switch or --finish, hand the cluster back to Pacemaker.")
   private boolean back;
 
-  @Option(names = "--force", description = "Go on although something cannot, or would move.")
+  @Option(
+      names = "--force",
+      description = "Proceed even if there are blockers or resources would move.")
   private boolean force;
 
   @Option(
       names = "--membership",
       paramLabel = "FILE",
       defaultValue = "/etc/corosync/corosync.conf",
-      description = "corosync.conf, or Heartbeat's ha.cf (default: ${DEFAULT-VALUE}).")
+      description = "Path to corosync.conf or Heartbeat's ha.cf (default: ${DEFAULT-VALUE}).")
   private Path membership;
 
   @Option(
       names = "--cib",
       paramLabel = "FILE",
-      description = "The CIB, if Pacemaker does not run here (default: it is asked).")
+      description =
+          "Read the CIB from this file if Pacemaker is not running on this host (default:"
+              + " query Pacemaker).")
   private Path file;
 
   @Option(
       names = "--sbd",
       paramLabel = "FILE",
-      description = "The settings of sbd (default: /etc/default/sbd or /etc/sysconfig/sbd).")
+      description = "Path to the sbd settings (default: /etc/default/sbd or /etc/sysconfig/sbd).")
   private Path sbd;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "This one (default: host name).")
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "Name of this node (default: the host name).")
   private String node;
 
   @Option(
       names = "--port",
       defaultValue = "7800",
-      description = "Where members listen (default: ${DEFAULT-VALUE}).")
+      description = "Port on which members listen (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
       defaultValue = "/var/lib/rulemaker",
-      description = "For what survives a restart (default: ${DEFAULT-VALUE}).")
+      description = "Directory for persistent data (default: ${DEFAULT-VALUE}).")
   private Path data;
 
   @Option(
@@ -132,15 +146,17 @@ public final class AdoptCommand implements Callable<Integer> {
       paramLabel = "COMMAND",
       defaultValue = "systemctl %s corosync pacemaker",
       description =
-          "What stops and starts Pacemaker; %%s is 'disable --now' or 'enable --now' (default:"
-              + " systemctl).")
+          "Command that stops and starts Pacemaker; %%s is replaced by 'disable --now' or"
+              + " 'enable --now' (default: systemctl).")
   private String pacemaker;
 
   @Option(
       names = "--rulemaker",
       paramLabel = "COMMAND",
       defaultValue = "systemctl %s rulemaker",
-      description = "The same for the service of this program.")
+      description =
+          "Command that stops and starts the Rulemaker service, in the same format as"
+              + " --pacemaker.")
   private String rulemaker;
 
   @Override
@@ -191,7 +207,7 @@ public final class AdoptCommand implements Callable<Integer> {
     }
   }
 
-  /** Lists what will be different; returns whether the takeover can go on. */
+  /** Prints what will differ after adoption, and returns whether the takeover can proceed. */
   private boolean check(Element cib, AdoptionPlan plan) throws CommandFailure {
     line("Members of " + plan.former().name() + ": " + plan.former().members());
     plan.carriedOver().forEach(each -> line("carried over: " + each));
@@ -229,7 +245,7 @@ public final class AdoptCommand implements Callable<Integer> {
     line("  rulemaker cluster adopt --finish   here");
   }
 
-  /** Replaces the quorum options of a new cluster by the adopted ones, and adds the watchdog. */
+  /** Replaces the default quorum options with the adopted ones, and adds the watchdog settings. */
   private static String withSettings(String yaml, AdoptionPlan plan) {
     StringBuilder text = new StringBuilder(yaml.replaceFirst("(?m)^quorum:\n(  .*\n)*", ""));
     plan.watchdog().forEach((name, value) -> text.append(name + ": " + value + "\n"));

@@ -28,14 +28,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs one action of an agent by hand, as the cluster would. */
+/** Runs one agent action manually, with the parameters that the cluster would use. */
 @Command(
     name = "action",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs one action of a resource's agent on this host, with the parameters that the cluster"
-          + " would give it, and shows what it prints. The cluster is told nothing of it: for what"
-          + " starts or stops something, set the resource unmanaged first."
+      "Run one action of a resource's agent on this host. Uses the parameters that"
+          + " the cluster would pass and shows the agent's output. The cluster is not"
+          + " notified, so unmanage the resource before running an action that starts or"
+          + " stops it."
     },
     exitCodeListHeading = "%nExit codes: that of the agent, or%n",
     exitCodeList = {
@@ -57,20 +58,22 @@ public final class AgentActionCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "ACTION",
-      description = "start, stop, monitor, promote, demote, validate-all …")
+      description = "Action to run: start, stop, monitor, promote, demote, validate-all and so on.")
   private String task;
 
-  @Option(names = "--trace", description = "Show each command that the agent's script runs.")
+  @Option(names = "--trace", description = "Show each command that the agent's script executes.")
   private boolean trace;
 
-  @Option(names = "--force", description = "Also if the cluster manages the resource.")
+  @Option(
+      names = "--force",
+      description = "Run the action even if the cluster manages the resource.")
   private boolean force;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
       defaultValue = "/etc/rulemaker/node.yaml",
-      description = "The configuration of this node (default: ${DEFAULT-VALUE}).")
+      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
   private Path file;
 
   public AgentActionCommand(Console console) {

@@ -24,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the output of agents to the log of the service, and to a file for each resource. Of
- * recurring operations only changes are written.
+ * Writes agent output to the service log and to one file per resource. Recurring operations are
+ * logged only when their result changes.
  */
 final class AgentLog implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger("agent");
 
-  /** Size at which a file is renamed; it replaces the one that was renamed before. */
+  /** The size at which a file is rotated, replacing the previously rotated file. */
   private static final long LIMIT_BYTES = 256 * 1024;
 
   private static final String END = ".log";
@@ -40,13 +40,13 @@ final class AgentLog implements Executor {
   private final Path folder;
   private final Clock clock;
 
-  /** The last exit codes of recurring operations, by operation. */
+  /** The last exit code of each recurring operation, by operation key. */
   private final Map<String, Integer> last = new ConcurrentHashMap<>();
 
   /**
-   * Begins to log.
+   * Wraps an executor to log its output.
    *
-   * @param folder for the files, readable by root only: agents may print passwords
+   * @param folder the log directory; readable by root only, because agents may print passwords
    */
   AgentLog(Executor agents, Path folder, Clock clock) {
     this.agents = agents;
@@ -75,7 +75,8 @@ final class AgentLog implements Executor {
     boolean absent = request.is(Task.MONITOR) && result.exitCode() == ExitCode.NOT_RUNNING;
     boolean well =
         result.status() == ExecutionStatus.DONE
-            && (result.exitCode() == ExitCode.OK || !repeated && absent); // a probe
+            && (result.exitCode() == ExitCode.OK
+                || !repeated && absent); // a probe found the resource stopped
     return before == null
         ? !well || !repeated && !result.output().isBlank()
         : before != result.exitCode();
@@ -102,11 +103,11 @@ final class AgentLog implements Executor {
       }
       Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      LOG.warn("What {} said cannot be kept in [{}]: {}", operation, file, e.toString());
+      LOG.warn("Cannot write the output of {} to [{}]: {}", operation, file, e.toString());
     }
   }
 
-  /** Returns the resources with a file. */
+  /** Returns the resources that have a log file. */
   static List<String> resources(Path folder) {
     String[] files = folder.toFile().list((in, name) -> name.endsWith(END));
     return files == null
@@ -117,12 +118,12 @@ final class AgentLog implements Executor {
             .toList();
   }
 
-  /** Returns the file with the output of a resource's agent. */
+  /** Returns the log file of a resource. */
   static Path file(Path folder, String resource) {
     return folder.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + END);
   }
 
-  /** Returns the file with the older output. */
+  /** Returns the rotated log file. */
   static Path old(Path file) {
     return file.resolveSibling(file.getFileName() + ".1");
   }

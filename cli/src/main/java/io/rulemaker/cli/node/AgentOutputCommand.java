@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
     name = "output",
     mixinStandardHelpOptions = true,
     description = {
-      "Shows what the agent of a resource printed on this host, with time, action and exit code."
-          + " The log of the service has the same lines."
+      "Show the output of a resource's agent on this host. Includes the time, action"
+          + " and exit code. The same lines are in the service log."
     },
     exitCodeList = {
       "0:done",
@@ -31,14 +31,18 @@ public final class AgentOutputCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "RESOURCE")
   private String resource;
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "ACTION", description = "Only of this one.")
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "ACTION",
+      description = "Show only the output of this action.")
   private String task;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
       defaultValue = "/etc/rulemaker/node.yaml",
-      description = "The configuration of this node (default: ${DEFAULT-VALUE}).")
+      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
   private Path file;
 
   public AgentOutputCommand(Console console) {

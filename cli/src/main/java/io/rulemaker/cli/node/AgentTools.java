@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides programs with the names of Pacemaker's tools that agents call, such as {@code
- * crm_attribute}. They are one shell script that passes its arguments through a pipe: starting a
- * Java runtime for each call would take longer than the agent. A named pipe, unlike a socket, works
- * in every shell.
+ * Provides replacements for the Pacemaker tools that agents call, such as {@code crm_attribute}.
+ * All of them are one shell script that passes its arguments to the service through a named pipe,
+ * because starting a JVM for each call would take longer than the agent itself. Unlike a socket, a
+ * named pipe works in every shell.
  */
 final class AgentTools implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentTools.class);
@@ -35,12 +35,12 @@ final class AgentTools implements AutoCloseable {
   private static final String SCRIPT = "agent-tool";
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  /** Size up to which a pipe takes a call in one piece, so that calls do not mix. */
+  /** The maximum size of an atomic pipe write; writes up to this size are not interleaved. */
   private static final int PIECE_BYTES = 4096;
 
   private final Path programs;
 
-  /** The folder of the programs, within that of the data. */
+  /** The name of the tools directory within the data directory. */
   static final String FOLDER = "tools";
 
   private final Path pipes;
@@ -50,12 +50,12 @@ final class AgentTools implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * Writes the programs and opens the pipe.
+   * Installs the tools and opens the request pipe.
    *
-   * @param programs folder for the programs; must allow execution, unlike {@code /run} on some
-   *     hosts
-   * @param pipes folder for the pipes, for root only
-   * @param handler handles a call, and returns its result once, on any thread
+   * @param programs the directory for the tools; must allow execution, which {@code /run} does not
+   *     on some hosts
+   * @param pipes the directory for the pipes; accessible to root only
+   * @param handler handles a call and invokes the result callback once, on any thread
    */
   AgentTools(Path programs, Path pipes, BiConsumer<ToolCall, Consumer<ToolCall.Result>> handler)
       throws IOException {
@@ -66,7 +66,7 @@ final class AgentTools implements AutoCloseable {
     renew(this.pipes);
     Path ask = this.pipes.resolve("ask");
     makePipe(ask);
-    // Opened for reading and writing, so that it does not end when the last caller closes it.
+    // Opened read-write so that the reader gets no EOF when the last caller closes the pipe.
     this.pipe = new RandomAccessFile(ask.toFile(), "rw");
   }
 
@@ -84,7 +84,7 @@ final class AgentTools implements AutoCloseable {
     }
   }
 
-  /** Makes a folder empty, and accessible to root only. */
+  /** Recreates a directory as empty and accessible to root only. */
   private static void renew(Path folder) throws IOException {
     PrivateFiles.delete(folder);
     Files.createDirectories(folder, PrivateFiles.FOLDER);
@@ -102,12 +102,14 @@ final class AgentTools implements AutoCloseable {
     }
   }
 
-  /** Returns the environment in which agents find the programs. */
+  /** Returns the environment variables that agents need to find the tools. */
   Map<String, String> environment() {
     return environment(programs);
   }
 
-  /** Returns this environment for a folder of programs. */
+  /**
+   * Returns the environment variables that agents need to find the tools in the given directory.
+   */
   static Map<String, String> environment(Path programs) {
     return Map.of("PATH", programs + ":" + PATH, "HA_SBIN_DIR", programs.toString());
   }
@@ -126,16 +128,21 @@ final class AgentTools implements AutoCloseable {
       }
     } catch (IOException e) {
       if (!closed) {
-        LOG.error("Agents cannot call their tools any more: {}", e.getMessage());
+        LOG.error(
+            "Cannot read the agent tool pipe; tool calls from agents will fail: {}",
+            e.getMessage());
       }
     }
   }
 
-  /** Reads a line: process number, tool, resource and arguments, each ended by a unit separator. */
+  /**
+   * Handles one request line: process ID, tool, resource and arguments, each terminated by a unit
+   * separator.
+   */
   private void take(String line) {
     String[] words = line.split("\u001f", -1);
     if (words.length < 4 || !words[0].matches("\\d{1,10}")) {
-      LOG.debug("Not a call of a tool: {}", line);
+      LOG.debug("Ignoring malformed agent tool request: {}", line);
       return;
     }
     List<String> arguments = new ArrayList<>();
@@ -145,13 +152,16 @@ final class AgentTools implements AutoCloseable {
     ToolCall call = new ToolCall(words[1], words[2], arguments);
     try {
       handler.accept(call, result -> answer(words[0], result));
-    } catch (RuntimeException e) { // other agents still need their tools
-      LOG.error("Internal error while [{}] was called by an agent", call.tool(), e);
+    } catch (RuntimeException e) { // keep serving other agents
+      LOG.error("Internal error while handling an agent's call to [{}]", call.tool(), e);
       answer(words[0], new ToolCall.Result(ExitCodes.INTERNAL, call.tool() + ": internal error"));
     }
   }
 
-  /** Writes an answer. The caller keeps its pipe open for both; if it ended, the answer is lost. */
+  /**
+   * Writes a reply. The caller keeps its pipe open for reading and writing; if it has exited, the
+   * reply is dropped.
+   */
   private void answer(String process, ToolCall.Result result) {
     Path reply = pipes.resolve("reply-" + process);
     if (!Files.exists(reply)) {
@@ -170,7 +180,7 @@ final class AgentTools implements AutoCloseable {
         to.write(head.getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      LOG.warn("A tool of an agent was not answered: {}", e.getMessage());
+      LOG.warn("Failed to reply to an agent's tool call: {}", e.getMessage());
     }
   }
 

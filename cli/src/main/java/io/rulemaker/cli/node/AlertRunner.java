@@ -20,18 +20,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the alert agents of this node (L-36): for each recipient a few at once, in the order of the
- * events. No other part of the service waits for them. Thread-safe.
+ * Runs this node's alert agents (L-36). For each recipient, agents start in event order with
+ * limited concurrency. No other part of the service waits for them. Thread-safe.
  */
 final class AlertRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertRunner.class);
 
   private static final long KILL_GRACE_MS = 2_000;
 
-  /** How many processes may run for one recipient at once. */
+  /** The maximum number of concurrent agent processes per recipient. */
   static final int AT_ONCE = 4;
 
-  /** Number of events that may wait for one recipient; further ones are dropped. */
+  /** The maximum number of queued events per recipient; further events are dropped. */
   static final int WAITING = 500;
 
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -43,7 +43,7 @@ final class AlertRunner implements AutoCloseable {
   private long sequence;
   private boolean closed;
 
-  /** The waiting events and running agents of one recipient. */
+  /** The queued events and running agents of one recipient. */
   private static final class Lane {
     final Queue<ProcessSpec> waiting = new ArrayDeque<>();
     int running;
@@ -51,10 +51,10 @@ final class AlertRunner implements AutoCloseable {
   }
 
   /**
-   * Prepares; threads are started with the first event.
+   * Creates a runner; its threads start with the first event.
    *
-   * @param alerts returns the configured alerts
-   * @param version of this program, for the agents
+   * @param alerts supplies the configured alerts
+   * @param version the Rulemaker version, passed to the agents
    */
   AlertRunner(Supplier<List<Alert>> alerts, String version) {
     this.alerts = alerts;
@@ -76,7 +76,7 @@ final class AlertRunner implements AutoCloseable {
       if (lane.waiting.size() >= WAITING) {
         if (lane.dropped++ == 0) {
           LOG.warn(
-              "Alert [{}]: more than {} events wait for [{}]: the next ones are not told",
+              "Alert [{}]: more than {} events are queued for [{}]; dropping new events",
               alert.id(),
               WAITING,
               alert.path());
@@ -122,7 +122,7 @@ final class AlertRunner implements AutoCloseable {
       LOG.warn("Alert [{}]: [{}] {}", id, spec.command().get(0), complaint(spec, outcome));
     }
     if (lane.dropped > 0 && lane.waiting.isEmpty()) {
-      LOG.warn("Alert [{}]: {} events were not told", id, lane.dropped);
+      LOG.warn("Alert [{}]: dropped {} events", id, lane.dropped);
       lane.dropped = 0;
     }
     next(id, lane);

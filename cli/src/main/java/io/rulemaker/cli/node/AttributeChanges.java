@@ -20,9 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Changes node attributes for agents (L-26). It skips changes without effect, because each change
- * makes the cluster decide again. A dampened change waits at the leader for later ones. A change is
- * repeated while there is no leader. Thread-safe.
+ * Changes node attributes on behalf of agents (L-26). No-op changes are skipped, because every
+ * change triggers a new scheduler run. The leader delays a dampened change so that later ones can
+ * replace it. A change is retried while there is no leader. Thread-safe.
  */
 final class AttributeChanges {
   private static final long AGAIN_MS = 500;
@@ -35,8 +35,10 @@ final class AttributeChanges {
   private final Map<String, Change> dampened = new HashMap<>();
 
   /**
-   * @param member gives commands to the member
-   * @param origin the author of the changes, for operators
+   * Creates an instance that submits changes to a member.
+   *
+   * @param member submits commands to the member
+   * @param origin the author of the changes, as shown to operators
    */
   AttributeChanges(BiConsumer<Command, Consumer<Reply>> member, TaskTimer timers, String origin) {
     this.member = member;
@@ -44,7 +46,7 @@ final class AttributeChanges {
     this.origin = origin;
   }
 
-  /** A change of an attribute; {@code value} is null to remove it. */
+  /** A change to an attribute; a null {@code value} removes it. */
   private record Change(String node, String name, String value, Kind kind, long delayMs) {
     private Change {
       Require.name(node, "node");
@@ -57,13 +59,13 @@ final class AttributeChanges {
     }
   }
 
-  /** How long an attribute is kept, and whether decisions use it. */
+  /** The lifetime of an attribute, and whether the scheduler uses it. */
   enum Kind {
-    /** Kept in the configuration. */
+    /** Stored in the configuration. */
     PERMANENT,
     /** Removed when the node restarts. */
     TRANSIENT,
-    /** Like {@link #TRANSIENT}, but only agents read it: decisions ignore it. */
+    /** Like {@link #TRANSIENT}, but read only by agents; the scheduler ignores it. */
     PRIVATE
   }
 
@@ -76,8 +78,9 @@ final class AttributeChanges {
   /**
    * Sets an attribute.
    *
-   * @param value null to remove it; {@code value++} and {@code value+=N} add to its value
-   * @param delayMs wait that long after the last change of this attribute, in ms
+   * @param value the new value; null removes the attribute, and {@code value++} and {@code
+   *     value+=N} increment it
+   * @param delayMs the dampening delay in milliseconds after the last change to this attribute
    */
   void set(String node, String name, String value, Kind kind, long delayMs, Consumer<Result> done) {
     Change change = new Change(node, name, value, kind, delayMs);
@@ -92,7 +95,7 @@ final class AttributeChanges {
     done.accept(Result.OK);
   }
 
-  /** Returns whether a later change replaced this dampened one. */
+  /** Returns whether a later change has superseded this dampened change. */
   private boolean isOutdated(Change change) {
     synchronized (dampened) {
       return change.delayMs() > 0 && dampened.get(change.attribute()) != change;
@@ -112,7 +115,7 @@ final class AttributeChanges {
     ask(state -> command(what, edit, state), 1, () -> false, done);
   }
 
-  /** Returns the command for the present state; null if the state is as wanted already. */
+  /** Builds the command to send for the current state; returns null if no change is needed. */
   private interface Wish {
     Command in(Reply.State state) throws EditException;
   }
@@ -158,7 +161,8 @@ final class AttributeChanges {
     String before =
         StateView.of(state).attribute(change.node(), change.name(), change.kind()).orElse(null);
     String value = sum(before, change.value());
-    // Another value may be waiting; a dampened change replaces it, even without an effect now.
+    // A dampened change is sent even if it has no effect now, because it must replace any pending
+    // value.
     if (Objects.equals(before, value) && change.delayMs() == 0) {
       return null;
     }

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 /** Keeps a private attribute of this node up to date on all members. Thread-safe. */
 final class AttributePublisher {
-  /** Interval at which {@link #reconcile} should be called, in ms. */
+  /** The interval in milliseconds at which {@link #reconcile} should be called. */
   static final long RECONCILE_MS = 3_000;
 
   private final String node;
@@ -17,7 +17,7 @@ final class AttributePublisher {
   private final MemberLoop loop;
   private String value;
 
-  /** Whether the status is known not to contain a value, such as that of an earlier run. */
+  /** Whether the status is known to contain no value, not even a stale one from a previous run. */
   private boolean knownAbsent;
 
   AttributePublisher(String node, String name, MemberLoop loop) {
@@ -42,7 +42,7 @@ final class AttributePublisher {
     return true;
   }
 
-  /** Publishes the value again if the status lost it, as it does when this node rejoins. */
+  /** Republishes the value if the status has lost it, which happens when this node rejoins. */
   synchronized void reconcile() {
     if (!knownAbsent) {
       loop.ask(new Command.Query(), this::compare);

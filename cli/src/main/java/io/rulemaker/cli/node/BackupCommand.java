@@ -23,30 +23,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Writes all that a new host of this cluster needs into one archive. */
+/** Writes everything that a new host of this cluster needs into one archive. */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,
     description = {
-      "Puts all that a new host of this cluster needs into one archive: node.yaml and what lies"
-          + " beside it, keys and certificates, policies, and the configuration. With it a host can"
-          + " join the cluster: only its owner can read it."
+      "Back up everything that a new host of this cluster needs. The archive contains"
+          + " node.yaml and the other files in its directory, keys, certificates, policies"
+          + " and the configuration. It allows a host to join the cluster, so only its owner"
+          + " can read it."
     })
 public final class BackupCommand implements Callable<Integer> {
-  /** Name of {@code node.yaml} in the archive. */
+  /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";
 
-  /** Name of the cluster's configuration, in the form in which members store it. */
+  /**
+   * The name of the archive entry that holds the cluster configuration, in the members' storage
+   * format.
+   */
   static final String DOCUMENT = "document";
 
-  /** Prefix of the other files; their absolute path follows. */
+  /** The prefix of all other archive entries; it is followed by the file's absolute path. */
   static final String FILES = "files";
 
   private final Console console;
 
   @ParentCommand private ClusterCommand cluster;
 
-  @Parameters(paramLabel = "ARCHIVE", description = "A new file, such as demo.tar.gz.")
+  @Parameters(
+      paramLabel = "ARCHIVE",
+      description = "Archive to create, such as demo.tar.gz; must not exist.")
   private Path archive;
 
   public BackupCommand(Console console) {

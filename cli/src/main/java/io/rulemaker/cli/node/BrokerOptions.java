@@ -10,21 +10,23 @@ final class BrokerOptions {
   @Option(
       names = "--bootstrap",
       paramLabel = "HOST:PORT,…",
-      description = "Members talk through the Kafka brokers found there, instead of directly.")
+      description =
+          "Connect the members through the Kafka brokers at these addresses instead of"
+              + " directly.")
   private String bootstrap;
 
   @Option(
       names = "--replication",
       defaultValue = "" + KafkaSettings.REPLICATION,
       paramLabel = "N",
-      description = "Brokers that keep each topic (default: ${DEFAULT-VALUE}).")
+      description = "Replication factor of each topic (default: ${DEFAULT-VALUE}).")
   private int replication;
 
   @Option(
       names = "--bus-property",
       paramLabel = "NAME=VALUE",
       description = {
-        "A property of the Kafka client, such as security.protocol=SSL; the option may be repeated."
+        "Set a Kafka client property, such as security.protocol=SSL. May be repeated."
       })
   private Map<String, String> properties = new TreeMap<>();
 
@@ -35,7 +37,9 @@ final class BrokerOptions {
         : new Bus.Kafka(bootstrap, replication, properties);
   }
 
-  /** Returns whether a property is secret, so that only root may read node.yaml. */
+  /**
+   * Returns whether any property is secret, in which case node.yaml must be readable by root only.
+   */
   boolean holdSecrets() {
     return properties.keySet().stream().anyMatch(KafkaSettings::isSecret);
   }

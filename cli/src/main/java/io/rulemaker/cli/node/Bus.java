@@ -15,16 +15,16 @@ public sealed interface Bus {
   /** The name of the bus with Kafka brokers. */
   String KAFKA = "kafka";
 
-  /** Makes the channel of a node, which is not open yet. */
+  /** Creates a node's channel without opening it. */
   MemberChannel channel(NodeConfig config);
 
-  /** Returns the default time that a member may be silent, in ms. */
+  /** Returns the default failure detection timeout in milliseconds. */
   int lossDetectionMs();
 
-  /** Returns the shortest time that can be configured, in ms. */
+  /** Returns the minimum configurable failure detection timeout in milliseconds. */
   int leastLossDetectionMs();
 
-  /** Members with direct connections. */
+  /** A bus with direct connections between members. */
   record JGroups() implements Bus {
     @Override
     public MemberChannel channel(NodeConfig config) {
@@ -50,11 +50,11 @@ public sealed interface Bus {
   }
 
   /**
-   * Members that are connected through brokers.
+   * A bus that connects members through Kafka brokers.
    *
-   * @param bootstrap the addresses of some brokers, {@code host:port,…}
-   * @param replication the number of copies of each topic
-   * @param properties further properties of the Kafka client, such as those of TLS and SASL
+   * @param bootstrap the bootstrap broker addresses, as {@code host:port,…}
+   * @param replication the replication factor of each topic
+   * @param properties additional Kafka client properties, such as those for TLS and SASL
    */
   record Kafka(String bootstrap, int replication, Map<String, String> properties) implements Bus {
     public Kafka {

@@ -19,14 +19,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** Makes and shows the certificate of this node's HTTPS server. */
+/** Creates and shows the certificate of this node's HTTPS server. */
 @Command(
     name = "certificate",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "The certificate by which clients know this node over HTTPS. If you have an authority of your"
-          + " own, let it make one, and put the chain and the key (PKCS8) into one PEM file."
+      "Manage the HTTPS certificate of this node. To use your own certificate"
+          + " authority, have it issue a certificate, and put the chain and the key (PKCS8)"
+          + " into one PEM file."
     })
 public final class CertificateCommand {
   private final Console console;
@@ -41,14 +42,15 @@ public final class CertificateCommand {
       name = "make",
       mixinStandardHelpOptions = true,
       description = {
-        "Makes a self-signed certificate with its key (mode 0600), for the names and addresses of"
-            + " this host. Clients trust it by what 'show' prints."
+        "Create a self-signed certificate and key (mode 0600). It covers the names and"
+            + " addresses of this host. Give clients the output of 'show' so that they can"
+            + " trust it."
       })
   void make(
       @Option(
               names = "--name",
               paramLabel = "NAME",
-              description = "A further name or address of this host; may be given several times.")
+              description = "Add another name or address of this host. May be repeated.")
           List<String> names)
       throws CommandFailure {
     Path file = file();
@@ -76,8 +78,8 @@ public final class CertificateCommand {
       name = "show",
       mixinStandardHelpOptions = true,
       description = {
-        "Prints the certificate without its key, in PEM, as clients take it by --trust; before it,"
-            + " its end and its fingerprint."
+        "Print the certificate in PEM format, for use with --trust. Omits the key, and"
+            + " starts with the expiry time and fingerprint."
       })
   int show() throws CommandFailure {
     try {

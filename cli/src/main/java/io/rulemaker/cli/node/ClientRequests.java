@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Distributes the commands of this node's clients: the disk answers for versions of the
- * configuration, the chronicle for past events, other hosts for their reports, and the member for
- * all else.
+ * Routes the commands of this node's clients: configuration history to the on-disk store, past
+ * events to the timeline recorder, report requests to the respective host, and everything else to
+ * the member.
  */
 final class ClientRequests {
   private final EventLogger eventLogger;
@@ -27,8 +27,10 @@ final class ClientRequests {
   private final WarnedChange warned = new WarnedChange(this::askMember);
 
   /**
-   * @param links the connections of this node, which the member does not know
-   * @param policies the operator's policies that decide
+   * Creates a router.
+   *
+   * @param links supplies this node's connections, which the member does not track
+   * @param policies supplies the active user policies
    */
   ClientRequests(
       EventLogger eventLogger,
@@ -50,10 +52,10 @@ final class ClientRequests {
   }
 
   /**
-   * Passes on the command of a client.
+   * Routes a client's command.
    *
    * @param who the client's name, for messages; may be null
-   * @param answer takes the reply, once, on any thread
+   * @param answer receives the reply once, on any thread
    */
   void ask(String who, Command command, Consumer<Reply> answer) {
     eventLogger.asked(who, command);

@@ -24,7 +24,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes this host a member of a cluster, and takes it out again. */
+/** Commands that add this host to a cluster and remove it again. */
 @Command(
     name = "cluster",
     mixinStandardHelpOptions = true,
@@ -45,9 +45,9 @@ import picocli.CommandLine.Option;
     },
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Makes this host a member of a cluster, and takes it out again:",
+      "Add this host to a cluster, or remove it. To create a cluster:",
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 --now",
-      "  on each other host: what it printed"
+      "  on each other host: run the join command that it prints"
     },
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {
@@ -76,14 +76,14 @@ public final class ClusterCommand {
       paramLabel = "FILE",
       defaultValue = "/etc/rulemaker/node.yaml",
       scope = picocli.CommandLine.ScopeType.INHERIT,
-      description = "The configuration of this node (default: ${DEFAULT-VALUE}).")
+      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
   private Path file;
 
   public ClusterCommand(Console console) {
     this.console = console;
   }
 
-  /** Makes the key of a new cluster, and the first document of its first member. */
+  /** Generates the key of a new cluster and stores the initial CIB of its first member. */
   void begin(Path data, MemberDocument first) throws CommandFailure {
     try {
       config();
@@ -98,7 +98,7 @@ public final class ClusterCommand {
     }
   }
 
-  /** Removes the files of a cluster that could not be made completely. */
+  /** Removes node.yaml after the cluster setup has failed. */
   void undo() throws CommandFailure {
     try {
       Files.deleteIfExists(file);
@@ -112,8 +112,8 @@ public final class ClusterCommand {
       name = "leave",
       mixinStandardHelpOptions = true,
       description = {
-        "This host hands its resources over and leaves; the service ends. It stays a member, and is"
-            + " back as soon as the service is started."
+        "Move all resources off this host and stop its node service. The host remains a"
+            + " member and rejoins as soon as the service is started."
       })
   void leave() throws CommandFailure {
     NodeConfig config = config();
@@ -135,10 +135,10 @@ public final class ClusterCommand {
       name = "destroy",
       mixinStandardHelpOptions = true,
       description = {
-        "Removes all that made this host a member: key, configuration, data. The other members are"
-            + " not told: 'rulemaker cluster remove' on one of them does that."
+        "Delete this host's cluster key, configuration and data. The other members are"
+            + " not notified: run 'rulemaker cluster remove' on one of them."
       })
-  void destroy(@Option(names = "--yes", description = "Yes, remove it all.") boolean confirmed)
+  void destroy(@Option(names = "--yes", description = "Confirm the deletion.") boolean confirmed)
       throws CommandFailure {
     NodeConfig config = config();
     if (!confirmed) {
@@ -184,7 +184,7 @@ public final class ClusterCommand {
     return file;
   }
 
-  /** Returns the command by which this program was called. */
+  /** Returns the command with which this program was invoked. */
   static String launcher() {
     return System.getenv().getOrDefault("RULEMAKER_LAUNCHER", "rulemaker");
   }
@@ -197,14 +197,14 @@ public final class ClusterCommand {
   }
 
   /**
-   * Returns the option with which other commands find node.yaml; empty if it is at the default
+   * Returns the option that other commands need to find node.yaml; empty if it is at the default
    * path.
    */
   String option() {
     return file.equals(USUAL_FILE) ? "" : " --config " + file;
   }
 
-  /** Returns a file beside node.yaml. */
+  /** Returns the path of a file in the same directory as node.yaml. */
   Path beside(String name) {
     return file.toAbsolutePath().resolveSibling(name);
   }

@@ -24,14 +24,14 @@ import java.util.stream.Collectors;
 final class ClusterFiles {
   private ClusterFiles() {}
 
-  /** Returns the error that this host belongs to a cluster already. */
+  /** Returns the failure to report when this host already belongs to a cluster. */
   static CommandFailure exists(Path file) {
     return new CommandFailure(
         ExitCodes.EXISTS,
         "[" + file + "] exists already; 'rulemaker cluster destroy' removes what was there");
   }
 
-  /** Returns the text of a {@code node.yaml}, with further options as comments. */
+  /** Returns the contents of a {@code node.yaml}, with optional settings commented out. */
   static String nodeYaml(
       String node, String cluster, Map<String, String> members, Path data, Bus bus) {
     String list =
@@ -69,7 +69,7 @@ log-level: info
     return addresses(List.of(divided.split(",")));
   }
 
-  /** Returns the addresses of a node in the form of {@code node.yaml}. */
+  /** Formats a node's addresses for {@code node.yaml}. */
   static String addresses(List<String> addresses) {
     return addresses.size() == 1 ? addresses.get(0) : "[" + String.join(", ", addresses) + "]";
   }
@@ -80,7 +80,7 @@ log-level: info
     text.append("\n    replication: ").append(kafka.replication()).append('\n');
     if (!kafka.properties().isEmpty()) {
       text.append("    properties:\n");
-      // Within single quotes YAML gives only the quote itself a meaning.
+      // In a single-quoted YAML string, only the quote itself needs escaping.
       new TreeMap<>(kafka.properties())
           .forEach(
               (name, value) ->
@@ -89,7 +89,7 @@ log-level: info
     return text.toString();
   }
 
-  /** Returns the first configuration of a cluster: its nodes, and no resources. */
+  /** Returns the initial configuration of a cluster, with its nodes and no resources. */
   static MemberDocument firstDocument(
       String cluster, Iterable<String> members, Map<String, String> more) {
     Element cib =
@@ -119,7 +119,7 @@ log-level: info
     }
     configuration.add(new Element("resources"));
     configuration.add(new Element("constraints"));
-    // Running resources are not moved for balance, and those that fail repeatedly move elsewhere.
+    // Defaults: do not move running resources for balancing, and move those that fail repeatedly.
     Element defaults =
         configuration
             .add(new Element("rsc_defaults"))
@@ -135,7 +135,7 @@ log-level: info
     return new MemberDocument(0, 0, cib);
   }
 
-  /** Stores the first configuration on this host. */
+  /** Stores the initial configuration on this host. */
   static void storeFirst(Path data, MemberDocument document) throws CommandFailure {
     try {
       FileConfigurationStore store =
@@ -153,7 +153,7 @@ log-level: info
     }
   }
 
-  /** Returns whether only its owner may read a file. */
+  /** Returns whether a file is not world-readable. */
   static boolean isSecret(Path file) throws CommandFailure {
     try {
       return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
@@ -163,9 +163,9 @@ log-level: info
   }
 
   /**
-   * Writes a file that only root may change.
+   * Writes a new file that only root may modify.
    *
-   * @param secret whether only root may read it, too
+   * @param secret whether reading is also restricted to root
    */
   static void write(Path file, String text, boolean secret) throws CommandFailure {
     if (Files.exists(file)) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The newest configuration on this node's disk, from which it reads fence devices, alerts and
- * integrations. Thread-safe.
+ * The newest configuration stored on this node, from which the node reads its fence devices, alerts
+ * and integrations. Thread-safe.
  */
 final class CurrentConfiguration {
   private static final Logger LOG = LoggerFactory.getLogger(CurrentConfiguration.class);
@@ -73,7 +73,7 @@ final class CurrentConfiguration {
     return Voters.of(cib, Set.of()).haveWitness();
   }
 
-  /** Returns the record of the operator's policies. */
+  /** Returns the recorded status of the user policies. */
   synchronized PolicyRecord policies() {
     return cib == null ? PolicyRecord.NONE : PolicyRecord.of(cib);
   }
@@ -94,7 +94,7 @@ final class CurrentConfiguration {
   /**
    * The SBD devices that target this node.
    *
-   * @param required whether there are any, and fencing is enabled
+   * @param required whether there is at least one such device and fencing is enabled
    */
   record Sbd(List<SbdDevice> devices, boolean required) {}
 
@@ -128,7 +128,7 @@ final class CurrentConfiguration {
   /** Returns the configured alerts. */
   synchronized List<Alert> alerts() {
     if (alerts == null && (cib == null || !AlertReader.hasAlerts(cib))) {
-      alerts = List.of(); // the usual case, on the member's thread, needs no copy
+      alerts = List.of(); // the common case: avoids copying the CIB on the member's thread
     } else if (alerts == null) {
       ClusterSnapshot snapshot = snapshot("No alert can be told");
       alerts = snapshot == null ? List.of() : AlertReader.read(snapshot);
@@ -144,7 +144,10 @@ final class CurrentConfiguration {
     return integrations;
   }
 
-  /** Returns a copy in the newest schema; null if there is none. */
+  /**
+   * Returns a snapshot of the CIB in the latest schema; null if there is no CIB or the upgrade
+   * fails.
+   */
   private ClusterSnapshot snapshot(String otherwise) {
     if (cib == null) {
       return null;

@@ -19,15 +19,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes decisions on a thread of its own, so that the member goes on even if a decision fails or
- * hangs. The thread remembers what it read for the next decision. Shortly before the deadline the
- * operator's rules are told to end, and report where they were. A thread that does not end in time
- * is abandoned with its memory and replaced.
+ * Computes decisions on a dedicated thread, so that the member keeps running if a decision fails or
+ * hangs. The thread caches what it has parsed for the next decision. Shortly before the deadline,
+ * user rules are signaled to stop and report where they were. A thread that misses the deadline is
+ * abandoned, together with its cache, and replaced.
  */
 final class Decisions implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Decisions.class);
 
-  /** The number of checks until the deadline; a pause of the process counts as one. */
+  /**
+   * The number of timer checks until the deadline. A process pause of any length counts as one
+   * check.
+   */
   private static final int LOOKS = 10;
 
   private final Policies policies;
@@ -36,15 +39,17 @@ final class Decisions implements AutoCloseable {
   private final Consumer<MemberInput> answers;
   private Worker worker;
 
-  /** Returns the operator's policies by name. */
+  /** Looks up user policies by name. */
   @FunctionalInterface
   interface Policies {
     PolicySet get(String name) throws PolicyException;
   }
 
   /**
-   * @param deadlineMs how long a decision may take, in ms
-   * @param answers takes decisions, or why there is none
+   * Creates the decision runner.
+   *
+   * @param deadlineMs the time limit for one decision, in ms
+   * @param answers receives each decision, or the reason why it failed
    */
   Decisions(Policies policies, long deadlineMs, TaskTimer timers, Consumer<MemberInput> answers) {
     this.policies = policies;
@@ -53,10 +58,10 @@ final class Decisions implements AutoCloseable {
     this.answers = answers;
   }
 
-  /** Begins a decision. */
+  /** Starts computing a decision, abandoning any that is still in progress. */
   synchronized void begin(MemberOutput.Decide wish) {
     if (worker != null && worker.open != null) {
-      worker.open = null; // its result is not needed any more
+      worker.open = null; // its result is no longer needed
       worker.abandon();
       worker = null;
     }
@@ -97,11 +102,11 @@ final class Decisions implements AutoCloseable {
     }
     String why = "no decision within " + deadlineMs / 1000.0 + " s";
     late.abandon();
-    LOG.error("{}; its thread is left to itself until it ends", why);
+    LOG.error("{}; abandoning the decision thread, which may keep running until it finishes", why);
     answers.accept(new MemberInput.Undecided(wish.question(), why));
   }
 
-  /** Notes the end of a decision; returns whether its result is still needed. */
+  /** Marks a decision as finished and returns whether its result is still needed. */
   private synchronized boolean ended(Worker by, MemberOutput.Decide wish) {
     boolean awaited = by.open == wish;
     if (awaited) {
@@ -117,18 +122,21 @@ final class Decisions implements AutoCloseable {
     }
   }
 
-  /** A thread, with what it remembers between decisions. */
+  /** A decision thread and the state that it caches between decisions. */
   private final class Worker {
     final BlockingQueue<MemberOutput.Decide> wishes = new LinkedBlockingQueue<>();
     final Thread thread = new DaemonThread(this::run, "decisions");
 
-    /** The decision that it makes; null if it is idle. Guarded by the outer object. */
+    /**
+     * The decision request in progress, or null if the worker is idle. Guarded by the enclosing
+     * instance.
+     */
     MemberOutput.Decide open;
 
-    /** Whether the operator's rules have to end. */
+    /** Whether user rules must stop. */
     volatile boolean over;
 
-    /** The kernel's number of the thread; null if unknown. */
+    /** The kernel thread ID, or null if unknown. */
     private volatile String number;
 
     private PolicySet used;
@@ -145,7 +153,7 @@ final class Decisions implements AutoCloseable {
           }
         }
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt(); // the thread is not needed any more
+        Thread.currentThread().interrupt(); // the worker was abandoned
       }
     }
 
@@ -160,7 +168,7 @@ final class Decisions implements AutoCloseable {
         return new MemberInput.Undecided(wish.question(), e.getMessage());
       } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
         session = null;
-        LOG.error("A decision failed", e);
+        LOG.error("Internal error while computing a decision", e);
         return new MemberInput.Undecided(wish.question(), "internal error: " + e);
       }
     }

@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes documents on a thread of its own, so that a slow disk delays neither heartbeats nor
- * failovers. Of several waiting documents only the newest is written: it contains the changes of
- * the others, which then all count as stored.
+ * Persists the CIB on a dedicated thread, so that a slow disk delays neither heartbeats nor
+ * failovers. If several versions are queued, only the newest is written. It includes the changes of
+ * the others, so all of them are reported as stored.
  */
 final class DiskWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
@@ -27,7 +27,9 @@ final class DiskWriter implements AutoCloseable {
   private final Thread thread = new DaemonThread(this::write, "disk-writer");
 
   /**
-   * @param reports takes {@code Stored} or {@code NotStored} for each order
+   * Creates a writer.
+   *
+   * @param reports receives {@code Stored} or {@code NotStored} for each store request
    */
   DiskWriter(ConfigurationStore store, Consumer<MemberInput> reports) {
     this.store = store;
@@ -38,7 +40,7 @@ final class DiskWriter implements AutoCloseable {
     thread.start();
   }
 
-  /** Adds an order. */
+  /** Queues a store request. */
   void store(MemberOutput.Store order) {
     waiting.add(order);
   }
@@ -52,7 +54,7 @@ final class DiskWriter implements AutoCloseable {
         write(orders);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the service ends
+      Thread.currentThread().interrupt(); // the service is shutting down
     }
   }
 
@@ -64,7 +66,7 @@ final class DiskWriter implements AutoCloseable {
       LOG.error("{}", e.getMessage());
       refuse(orders, e.getMessage());
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
-      LOG.error("Internal error while the configuration was written", e);
+      LOG.error("Internal error while writing the configuration", e);
       refuse(orders, "internal error: " + e);
     }
   }

@@ -26,9 +26,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The tools with which agents read whole documents: the status ({@code crm_mon}), the CIB ({@code
- * cibadmin}) and the next transition ({@code crm_simulate}). {@code cibadmin} also changes
- * constraints, because handlers of replicated disks use it to ban outdated copies.
+ * Implements the tools that agents use to read cluster-wide state: the status ({@code crm_mon}),
+ * the CIB ({@code cibadmin}) and the next transition ({@code crm_simulate}). {@code cibadmin} can
+ * also change constraints, because the handlers of replicated disks use it to ban outdated
+ * replicas.
  */
 final class DocumentTools {
   private static final Set<String> CHANGES =
@@ -38,7 +39,9 @@ final class DocumentTools {
   private final AttributeChanges changes;
 
   /**
-   * @param query applies a function to the state of the cluster
+   * Creates the tools.
+   *
+   * @param query applies a function to the cluster state
    */
   DocumentTools(
       BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query, AttributeChanges changes) {
@@ -139,7 +142,9 @@ final class DocumentTools {
     return Result.of(CibWriter.write(all.children().size() == 1 ? all.children().get(0) : all));
   }
 
-  /** A copy of what was found, without what it holds if that was asked. */
+  /**
+   * Returns a copy of a matched element, without its children if {@code --no-children} was given.
+   */
   private static Element shown(Element found, ToolOptions options) {
     Element copy = found.copy();
     if (options.has("no-children")) {
@@ -148,7 +153,7 @@ final class DocumentTools {
     return copy;
   }
 
-  /** Deletes the first element that matches, or all. */
+  /** Deletes the first matching element, or every match if {@code all} is set. */
   private static void delete(ConfigurationEdit edit, String path, boolean all)
       throws EditException {
     List<Element> found = MatchingObjects.find(edit, path);

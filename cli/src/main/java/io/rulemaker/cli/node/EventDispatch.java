@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Passes events to integrations, and incidents to alert agents, too; only the leader does it.
+ * Forwards events and incidents to integrations. On the leader, incidents also go to alert agents.
  *
- * @param leads whether this member leads
+ * @param leads whether this member is the leader
  */
 record EventDispatch(Integrations integrations, AlertRunner alerts, BooleanSupplier leads)
     implements TimelineRecorder.Listener {

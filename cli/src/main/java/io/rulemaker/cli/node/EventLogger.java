@@ -16,17 +16,17 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs what operators may want to know: a line for each event, decision and action. */
+/** Writes the operator-facing log: one line for each event, decision and action. */
 final class EventLogger {
   private static final Logger LOG = LoggerFactory.getLogger("rulemaker");
 
   void viewed(ClusterView view) {
-    if (!view.cutOff()) { // the bus logs that
-      LOG.info("In touch: {}", String.join(", ", view.members()));
+    if (!view.cutOff()) { // the bus logs isolation itself
+      LOG.info("Connected members: {}", String.join(", ", view.members()));
     }
   }
 
-  /** Logs the links that went down or up. */
+  /** Logs link state changes. */
   void linked(List<PeerLink> before, List<PeerLink> now) {
     for (PeerLink link : now) {
       Optional<PeerLink> last =
@@ -36,11 +36,11 @@ final class EventLogger {
       boolean wasUp = last.map(other -> !other.down()).orElse(true);
       if (link.awaited()) {
         if (!link.obstacle().equals(last.map(PeerLink::obstacle).orElse(null))) {
-          LOG.warn("Waits for {} at {}: {}", link.node(), link.address(), link.obstacle());
+          LOG.warn("Waiting for {} at {}: {}", link.node(), link.address(), link.obstacle());
         }
       } else if (wasUp && !link.up()) {
         LOG.warn(
-            "Link {} to {} ({}) is down: nothing is heard on it; other links are used",
+            "Link {} to {} ({}) is down: no traffic received; using the other links",
             link.number(),
             link.node(),
             link.address());
@@ -52,7 +52,8 @@ final class EventLogger {
 
   void ordered(Effect.PerformOperation order) {
     OperationRequest request = order.request();
-    LOG.info("{} {}{}: begins", request.resource(), request.task(), interval(request.intervalMs()));
+    LOG.info(
+        "{} {}{}: started", request.resource(), request.task(), interval(request.intervalMs()));
   }
 
   void finished(Event event) {
@@ -61,7 +62,7 @@ final class EventLogger {
     } else if (event instanceof Event.FencingFinished end) {
       if (end.result().succeeded()) {
         LOG.warn(
-            "Fencing ({}) of {}: done by {}",
+            "Fencing ({}) of {}: completed by device {}",
             end.request().action(),
             end.request().target(),
             end.result().device());
@@ -107,13 +108,13 @@ final class EventLogger {
   }
 
   void ordered(Effect.FenceNode order) {
-    LOG.warn("Fencing ({}) of {}: begins", order.request().action(), order.request().target());
+    LOG.warn("Fencing ({}) of {}: started", order.request().action(), order.request().target());
   }
 
   void told(Effect effect) {
     if (effect instanceof Effect.Decided decided) {
       LOG.info(
-          "Decision {}: {} actions, because {}",
+          "Decision {}: {} actions, triggered by: {}",
           decided.transition(),
           decided.actions(),
           String.join("; ", decided.causes()));
@@ -133,30 +134,30 @@ final class EventLogger {
     };
   }
 
-  /** Returns whether a command only reads; those are too frequent to be logged. */
+  /** Returns whether a command is read-only. Such commands are too frequent to log. */
   private static boolean looks(Command command) {
     return command instanceof Command.Query
         || command instanceof Command.Record
         || command instanceof Command.LookBack;
   }
 
-  /** Logs the command of a client, whose name may be null. */
+  /** Logs a client command. The user name may be null. */
   void asked(String who, Command command) {
     String by = who == null ? "" : " by " + who;
     if (command instanceof Command.AskedBy asked) {
       asked(who == null ? asked.user() : who, asked.command());
     } else if (command instanceof Command.ChangeConfiguration change) {
-      LOG.info("Asked{} to change the configuration: {} ({})", by, change.what(), change.origin());
+      LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.origin());
     } else if (!looks(command)) {
-      LOG.info("Asked{}: {}", by, command);
+      LOG.info("Command requested{}: {}", by, command);
     }
   }
 
   void leaving(boolean clean, String why) {
     if (clean) {
-      LOG.info("Leaves the cluster: {}", why);
+      LOG.info("Leaving the cluster: {}", why);
     } else {
-      LOG.error("Leaves the cluster at once: {}", why);
+      LOG.error("Leaving the cluster immediately: {}", why);
     }
   }
 }

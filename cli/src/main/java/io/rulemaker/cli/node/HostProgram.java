@@ -9,20 +9,20 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs programs of this host for a command; the operator sees their output. */
+/** Runs local programs on behalf of a command and shows their output to the operator. */
 final class HostProgram {
-  /** Enables the service at boot, and starts it. */
+  /** The command that enables the service at boot and starts it. */
   static final String START = "systemctl enable --now rulemaker";
 
   private HostProgram() {}
 
-  /** Returns whether systemd knows the service, which the package installs. */
+  /** Returns whether the systemd unit that the package provides is installed. */
   static boolean hasUnit() {
     return Stream.of("/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system")
         .anyMatch(folder -> Files.exists(Path.of(folder, "rulemaker.service")));
   }
 
-  /** Refuses to start a service that uses another node.yaml, or is not installed. */
+  /** Fails if the service is not installed or the command uses a non-default node.yaml. */
   static void requireService(ClusterCommand cluster) throws CommandFailure {
     if (!hasUnit()) {
       throw new CommandFailure(
@@ -44,15 +44,15 @@ final class HostProgram {
     run(
         text -> {
           console.line(text);
-          console.flush(); // prints earlier lines before those of the program
+          console.flush(); // earlier lines must appear before the program's output
         },
         START.split(" "));
   }
 
   /**
-   * Runs a program, which must succeed. Arguments are never parsed by a shell.
+   * Runs a program and fails unless it exits with 0. Arguments are never parsed by a shell.
    *
-   * @param console takes a line with the command
+   * @param console receives the command line before it is run
    */
   static void run(Consumer<String> console, String... arguments) throws CommandFailure {
     String command = String.join(" ", arguments);

@@ -28,15 +28,15 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 
 /**
- * Collects what this host knows of a past period: logs, output of agents, inputs of decisions,
- * state and configuration, without passwords, keys and parameters that agents declare private.
+ * Collects this host's diagnostic data for a time range: logs, agent output, scheduler inputs,
+ * state and configuration. Passwords, keys and parameters that agents declare private are redacted.
  */
 final class HostReport {
   private static final long ANSWER_MS = 10_000;
 
   private static final long PATIENCE_S = 30;
 
-  /** The logs of a service that does not run under systemd. */
+  /** The log directory used when the service does not run under systemd. */
   private static final Path LOGS = Path.of("/var/log/rulemaker");
 
   private final Path configuration;
@@ -46,7 +46,9 @@ final class HostReport {
   private final Secrets secrets = new Secrets();
 
   /**
-   * @param configuration the file {@code node.yaml}
+   * Creates a report collector.
+   *
+   * @param configuration the path of {@code node.yaml}
    */
   HostReport(
       Path configuration, NodeConfig config, FileConfigurationStore store, MemberLoop member) {
@@ -59,8 +61,8 @@ final class HostReport {
   /**
    * Writes the report.
    *
-   * @param archive a new file
-   * @param fromMs the beginning of the period, ms since 1970
+   * @param archive the file to create
+   * @param fromMs the start of the time range, in ms since the Unix epoch
    */
   void write(Path archive, long fromMs, long toMs) throws IOException {
     String yaml = Files.readString(configuration);
@@ -80,7 +82,8 @@ final class HostReport {
           addInput(out, input, part);
         }
       }
-      // Written after the inputs, so that secrets found in those are removed from the logs, too.
+      // Written after the scheduler inputs, so that secrets found in those are redacted from the
+      // logs too.
       if (state.cib() != null) {
         out.add("cib.xml", secrets.without(state.cib()));
       }
@@ -120,7 +123,10 @@ final class HostReport {
         "--until=@" + (toMs / 1000 + 1));
   }
 
-  /** Reads the passwords in earlier versions, which may differ. */
+  /**
+   * Returns the configuration history and collects the secrets of each version for redaction, since
+   * they may differ from the current ones.
+   */
   private List<Reply.Past> learnVersions() throws IOException {
     try {
       List<Reply.Past> versions = store.history(null);
@@ -159,7 +165,10 @@ final class HostReport {
     return text.toString();
   }
 
-  /** Returns the files of a folder that changed in a period, sorted; none if there is no folder. */
+  /**
+   * Returns the sorted files in a directory that were last modified within a time range; empty if
+   * the directory does not exist.
+   */
   private static List<Path> files(Path folder, long fromMs, long toMs) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -186,7 +195,7 @@ final class HostReport {
     try {
       cib = CibReader.parse(text.toString(StandardCharsets.UTF_8), input.toString());
     } catch (CibException e) {
-      return; // an unreadable file is useless, and may contain secrets
+      return; // skip an unparsable file: it is useless and may contain secrets
     }
     secrets.learn(cib);
     try (BZip2CompressorOutputStream clean =
@@ -198,7 +207,7 @@ final class HostReport {
   }
 
   private void addText(ArchiveWriter out, String name, Path file, Path part) throws IOException {
-    // Read line by line: a log may be larger than the memory of the service.
+    // Read line by line: a log may be larger than the service's heap.
     try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1);
         BufferedWriter clean = Files.newBufferedWriter(part, StandardCharsets.ISO_8859_1)) {
       boolean key = false;
@@ -213,7 +222,10 @@ final class HostReport {
     out.add(name, part);
   }
 
-  /** Adds the output of a program; nothing if it is missing or takes too long. */
+  /**
+   * Adds a program's output to the archive, or an error message if the program cannot be run. A
+   * program that times out is killed, and its partial output is added.
+   */
   private void addOutput(ArchiveWriter out, String name, Path part, List<String> command)
       throws IOException {
     Path said = part.resolveSibling(part.getFileName() + ".said");

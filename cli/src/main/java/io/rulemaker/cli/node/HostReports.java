@@ -22,13 +22,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Sends the report of this host in parts that fit into messages, and requests those of other hosts.
- * Members take no part in this. Thread-safe.
+ * Serves this host's diagnostic report in chunks that fit into messages, and requests the reports
+ * of other hosts. The member state machine is not involved. Thread-safe.
  */
 final class HostReports {
   private static final int PART_BYTES = 256 << 10;
 
-  /** Higher than any number that a member gives to its own questions. */
+  /** The base for request IDs; higher than any ID that a member assigns to its own requests. */
   private static final long FIRST_NUMBER = 1L << 60;
 
   private static final long PATIENCE_MS = 45_000;
@@ -42,15 +42,17 @@ final class HostReports {
   private final AtomicLong numbers = new AtomicLong(FIRST_NUMBER);
   private final Map<Long, Consumer<Reply>> waiting = new ConcurrentHashMap<>();
 
-  /** Makes the archive of this host. */
+  /** Creates this host's report archive. */
   interface Maker {
     /** Writes the archive to a new file. */
     void write(Path archive, long fromMs, long toMs) throws IOException;
   }
 
   /**
-   * @param members returns the members, which may ask this host
-   * @param folder for archives until they are sent
+   * Creates the report service.
+   *
+   * @param members tests whether a sender is a member; only members may request this host's report
+   * @param folder the directory that holds an archive until it has been sent
    */
   HostReports(
       String node,
@@ -67,7 +69,7 @@ final class HostReports {
     this.link = link;
   }
 
-  /** Answers a client. */
+  /** Handles a client's request for a report chunk, forwarding it if it is for another host. */
   void ask(Collect wish, Consumer<Reply> answer) {
     if (wish.node().equals(node)) {
       CompletableFuture.runAsync(() -> answer.accept(part(wish)));
@@ -82,7 +84,9 @@ final class HostReports {
     link.accept(wish.node(), new Forward(number, wish));
   }
 
-  /** Handles a message from another host; returns whether it was about reports. */
+  /**
+   * Handles a message from another host and returns whether it was a report request or response.
+   */
   boolean took(String sender, Message message) {
     if (message instanceof Forward question && question.command() instanceof Collect wish) {
       if (members.test(sender)) {
@@ -109,7 +113,7 @@ final class HostReports {
     try {
       if (wish.offset() == 0) {
         if (Files.isDirectory(folder)) {
-          PrivateFiles.delete(folder); // left by a host that did not fetch all parts
+          PrivateFiles.delete(folder); // left over from a download that was not completed
         }
         Files.createDirectory(folder, PrivateFiles.FOLDER);
         maker.write(archive, wish.fromMs(), wish.toMs());

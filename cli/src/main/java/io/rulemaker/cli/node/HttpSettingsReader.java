@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Reads the section {@code http} of {@code node.yaml}. */
+/** Reads the {@code http} section of {@code node.yaml}. */
 final class HttpSettingsReader {
   private static final int MOST_ADDRESSES = 8;
   private static final int LAST_PORT = 65_535;
@@ -16,15 +16,17 @@ final class HttpSettingsReader {
   private final BiFunction<String, String, ConfigException> wrong;
   private final Function<String, Path> paths;
 
-  /** The section as written. */
+  /** The section as parsed, before validation. */
   record Written(
       @JsonFormat(with = JsonFormat.Feature.ACCEPT_SINGLE_VALUE_AS_ARRAY) List<String> listen,
       String certificate,
       String users) {}
 
   /**
-   * @param wrong makes an error from an option and its problem
-   * @param paths resolves a path in the file
+   * Creates a reader.
+   *
+   * @param wrong creates an exception from an option name and a problem description
+   * @param paths resolves a path given in the file
    */
   HttpSettingsReader(
       BiFunction<String, String, ConfigException> wrong, Function<String, Path> paths) {
@@ -32,7 +34,7 @@ final class HttpSettingsReader {
     this.paths = paths;
   }
 
-  /** Checks the section; returns null if it is absent, so that there is no HTTPS server. */
+  /** Validates the section. Returns null if it is absent, which disables the HTTPS server. */
   HttpsSettings check(Written written) throws ConfigException {
     if (written == null) {
       return null;

@@ -10,17 +10,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs parts of this program in processes that get only idle processor time, and are killed first
- * when memory runs out. Threads of this service would not do: one that never gets processor time
- * blocks the garbage collector, and with it the membership. Thread-safe.
+ * Runs parts of this program in child processes that get only idle CPU time and are the first to be
+ * killed when memory runs out. Idle-priority threads would not work: a thread that never gets CPU
+ * time blocks the garbage collector, and with it the membership protocol. Thread-safe.
  */
 final class IdleProcesses implements AutoCloseable {
   private static final long TIMEOUT_MS = TimeUnit.MINUTES.toMillis(10);
   private static final long KILL_GRACE_MS = 1_000;
 
   /**
-   * Makes a process the first to be killed for lack of memory and the last to get the processor,
-   * and ends it with this service: systemd leaves alone what a service started, to spare resources.
+   * A shell wrapper that makes a process the first OOM victim, gives it the lowest CPU priority,
+   * and kills it when this service exits. The last is needed because systemd leaves the service's
+   * child processes running, so that resources survive.
    */
   private static final String HARMLESS =
       "echo 1000 > /proc/self/oom_score_adj; { echo 19 > /proc/self/autogroup; } 2> /dev/null;"
@@ -29,15 +30,15 @@ final class IdleProcesses implements AutoCloseable {
   private ProcessRunner processes;
 
   /**
-   * Runs the main method of a class.
+   * Runs the main method of a class in a child process.
    *
-   * @param input for its standard input
-   * @param ended takes the outcome with the output
+   * @param input the text for its standard input
+   * @param ended receives the outcome, including the output
    */
   synchronized void run(
       Class<?> main, List<String> arguments, String input, Consumer<ProcessOutcome> ended) {
     if (processes == null) {
-      processes = new ProcessRunner(KILL_GRACE_MS, 2); // started with the first process
+      processes = new ProcessRunner(KILL_GRACE_MS, 2); // created lazily, on first use
     }
     List<String> command =
         new ArrayList<>(

@@ -16,20 +16,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes a new cluster with this host as its first member. */
+/** Creates a cluster with this host as its first member. */
 @Command(
     name = "init",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes a new cluster with this host as its first member: its key (readable by root only),"
-          + " node.yaml, and a configuration that holds the nodes."
+      "Create a cluster with this host as its first member. Writes the cluster key"
+          + " (readable only by root), node.yaml, and an initial configuration that lists"
+          + " the nodes."
     })
 public final class InitCommand extends Inviting {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
 
   @Spec private CommandSpec spec;
 
-  @Parameters(index = "0", paramLabel = "CLUSTER", description = "The name of the cluster.")
+  @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the cluster.")
   private String name;
 
   @Parameters(
@@ -45,22 +46,26 @@ public final class InitCommand extends Inviting {
       })
   private Map<String, String> members;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "This one (default: host name).")
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "Name of this node (default: host name).")
   private String node;
 
   @Option(
       names = "--data",
       paramLabel = "FOLDER",
       defaultValue = "/var/lib/rulemaker",
-      description = "For what survives a restart (default: ${DEFAULT-VALUE}).")
+      description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
   private Path data;
 
   @Option(
       names = "--witness",
       paramLabel = "HOST[:PORT]",
       description =
-          "For two members: the third machine, where 'rulemaker witness run' runs. Watchdogs are"
-              + " relied on then; no fence device is needed.")
+          "Address of the witness for a two-member cluster: a third machine that runs"
+              + " 'rulemaker witness run'. The cluster then relies on watchdogs and needs no"
+              + " fence device.")
   private String witness;
 
   @Mixin private BrokerOptions brokers;

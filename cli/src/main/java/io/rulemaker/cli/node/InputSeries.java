@@ -24,10 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the inputs of decisions as {@code pe-input-N.bz2}, {@code pe-warn-N.bz2} and {@code
- * pe-error-N.bz2} (L-12), so that {@code simulate} and {@code explain} can show later why the
- * cluster decided so. Numbers start again when a series has the configured length. A thread of low
- * priority compresses them; if too many wait, some are dropped, so that no failover is delayed.
+ * Stores scheduler inputs as {@code pe-input-N.bz2}, {@code pe-warn-N.bz2} and {@code
+ * pe-error-N.bz2} (L-12), so that {@code simulate} and {@code explain} can later show why a
+ * decision was made. Numbers wrap around when a series reaches its configured length. A
+ * low-priority thread compresses the inputs; if its queue is full, inputs are dropped so that
+ * failover is never delayed.
  */
 final class InputSeries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InputSeries.class);
@@ -50,12 +51,15 @@ final class InputSeries implements AutoCloseable {
             thread.setPriority(Thread.MIN_PRIORITY);
             return thread;
           },
-          (task, pool) -> LOG.warn("Decisions follow each other too fast to keep all inputs"));
+          (task, pool) ->
+              LOG.warn(
+                  "Dropped a scheduler input: decisions are being made faster than their inputs"
+                      + " can be saved"));
 
   /**
-   * Opens the folder.
+   * Creates a series writer.
    *
-   * @param folder created if it is missing
+   * @param folder the output directory; created if it is missing
    * @param kept receives each file, on the thread that wrote it
    */
   InputSeries(Path folder, BiConsumer<MemberOutput.KeepInput, Path> kept) {
@@ -63,7 +67,7 @@ final class InputSeries implements AutoCloseable {
     this.kept = kept;
   }
 
-  /** Stores an input soon. */
+  /** Stores an input asynchronously, unless its series limit is 0. */
   void keep(MemberOutput.KeepInput input) {
     if (input.limit() != 0) {
       writer.execute(() -> write(input));
@@ -90,11 +94,15 @@ final class InputSeries implements AutoCloseable {
       Path file = folder.resolve(series + "-" + number + ".bz2");
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
       Files.writeString(folder.resolve(series + ".last"), Long.toString(number + 1));
-      LOG.info("Decision {}{}: its input is kept in {}", input.decision(), remark(series), file);
+      LOG.info(
+          "Decision {}{}: scheduler input saved to {}", input.decision(), remark(series), file);
       kept.accept(input, file);
     } catch (IOException e) {
       LOG.warn(
-          "Decision {}: its input is not kept in [{}]: {}", input.decision(), folder, e.toString());
+          "Decision {}: cannot save the scheduler input in [{}]: {}",
+          input.decision(),
+          folder,
+          e.toString());
     }
   }
 
@@ -114,7 +122,7 @@ final class InputSeries implements AutoCloseable {
     try {
       return Long.parseLong(Files.readString(folder.resolve(series + ".last")).strip());
     } catch (IOException | NumberFormatException e) {
-      return afterLast(series); // lost with the last power failure, or never written
+      return afterLast(series); // the counter file was lost in a power failure or never written
     }
   }
 

@@ -28,34 +28,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the files that make a host a node of this cluster to a host with a valid code. It lasts as
- * long as this object, and each code can be used once. The key and certificate of the connection
- * exist only here, so a recorded connection cannot be decrypted later, even with the code.
+ * A temporary TLS server that sends the files needed to join this cluster to a host with a valid
+ * join code. Codes are single-use and valid until this object is closed. The TLS key and
+ * certificate exist only in this object, so recorded traffic cannot be decrypted later, even with
+ * the code.
  */
 final class Invitation implements AutoCloseable {
   /**
-   * The host for which a code is.
+   * The host for which a join code is issued.
    *
-   * @param node its name
-   * @param role as in {@code node.yaml}
-   * @param addresses of a member that is added to a running cluster; empty for others
+   * @param node its node name
+   * @param role its role, as in {@code node.yaml}
+   * @param addresses its addresses if it is a member being added to a running cluster; otherwise
+   *     empty
    */
   record Guest(String node, String role, List<String> addresses) {
     Guest {
       addresses =
-          // an older host does not send the field
+          // older versions do not send this field
           addresses == null ? List.of() : List.copyOf(addresses);
     }
   }
 
   /**
-   * The answer to a host with a code.
+   * The response to a join request.
    *
-   * @param guest the name and role of the host; null if it was refused
-   * @param timeMs the clock of the inviting host, ms since 1970
-   * @param port at which this node listens for other nodes; 0 if it does not
-   * @param files by name
-   * @param refused why the host was refused; empty otherwise
+   * @param guest the name and role of the host; null if it was rejected
+   * @param timeMs the inviting host's clock, in ms since the Unix epoch
+   * @param port the port on which this node listens for other nodes; 0 if it does not listen
+   * @param files the file contents by name
+   * @param refused why the host was rejected; empty otherwise
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Welcome(Guest guest, long timeMs, int port, Map<String, byte[]> files, String refused) {}
@@ -64,7 +66,7 @@ final class Invitation implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Invitation.class);
 
-  /** Time for the handshake and the question, in ms. */
+  /** The timeout for the handshake and the request, in ms. */
   private static final int LIMIT_MS = 10_000;
 
   private final ServerCertificate certificate;
@@ -75,14 +77,14 @@ final class Invitation implements AutoCloseable {
   private final BlockingQueue<Guest> joined = new LinkedBlockingQueue<>();
   private final int nodePort;
 
-  /** The host and the files for a code. */
+  /** The host and the files that belong to a join code. */
   private record Offer(Guest guest, Map<String, byte[]> files) {}
 
   /**
-   * Listens.
+   * Starts listening for join requests.
    *
-   * @param nodePort at which this node listens for other nodes
-   * @throws IOException if it cannot listen; one line for the operator
+   * @param nodePort the port on which this node listens for other nodes
+   * @throws IOException if it cannot listen; the one-line message is meant for the operator
    */
   Invitation(InetSocketAddress listen, int nodePort) throws IOException {
     this.nodePort = nodePort;
@@ -118,15 +120,15 @@ final class Invitation implements AutoCloseable {
     }
   }
 
-  /** Returns the port at which the invitation listens. */
+  /** Returns the port on which join requests are accepted. */
   int port() {
     return door.getLocalPort();
   }
 
   /**
-   * Makes a code for one host.
+   * Creates a join code for one host.
    *
-   * @param files that the host will get, by name
+   * @param files the files to send to the host, by name
    */
   synchronized JoinCode invite(Guest guest, Map<String, byte[]> files)
       throws GeneralSecurityException {
@@ -138,7 +140,7 @@ final class Invitation implements AutoCloseable {
   /**
    * Waits until a host has joined.
    *
-   * @return the host; null if the time is over
+   * @return the host, or null on timeout
    */
   Guest await(long ms) throws InterruptedException {
     return joined.poll(ms, TimeUnit.MILLISECONDS);
@@ -151,7 +153,7 @@ final class Invitation implements AutoCloseable {
         Handshakes.Place place = handshakes.take(raw);
         DaemonThread.begin(() -> answer(raw, place), "invitation");
       } catch (IOException e) {
-        LOG.debug("A connection failed: {}", e.getMessage());
+        LOG.debug("Cannot accept a join connection: {}", e.getMessage());
       }
     }
   }
@@ -172,7 +174,7 @@ final class Invitation implements AutoCloseable {
       socket.getOutputStream().write(JSON.writeValueAsBytes(welcome));
       socket.getOutputStream().flush();
     } catch (IOException e) {
-      LOG.debug("A connection from [{}] broke off: {}", raw.getInetAddress(), e.getMessage());
+      LOG.debug("Join connection from [{}] failed: {}", raw.getInetAddress(), e.getMessage());
       return;
     }
     if (offer != null) {

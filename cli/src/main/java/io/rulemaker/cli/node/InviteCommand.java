@@ -16,21 +16,21 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Lets other hosts join: prints a code for each, and waits until they have used them. */
+/** Invites other hosts to join: prints a join code for each and waits until all have been used. */
 @Command(
     name = "invite",
     mixinStandardHelpOptions = true,
     description = {
-      "Lets other hosts join: prints the command for each, with a code that is good once, and waits"
-          + " until all have joined."
+      "Invite other hosts to join the cluster. Prints a command with a single-use"
+          + " code for each host and waits until all have joined."
     })
 public final class InviteCommand extends Inviting {
   @Parameters(
       paramLabel = "NODE",
       arity = "0..*",
       description =
-          "Whom to invite (default: all other members). A name that is no member becomes an"
-              + " executor.")
+          "Nodes to invite (default: all other members). A node that is not a member"
+              + " joins as an executor.")
   private List<String> names;
 
   public InviteCommand(Console console) {
@@ -66,7 +66,10 @@ public final class InviteCommand extends Inviting {
     return guests;
   }
 
-  /** Returns the addresses of members that were added to the running cluster and did not join. */
+  /**
+   * Returns the addresses of members that were added to the running cluster but have not joined
+   * yet.
+   */
   private static Map<String, List<String>> newMembers(NodeConfig config) {
     if (!Files.exists(config.socket())) {
       return Map.of(); // this host is creating the cluster
@@ -82,7 +85,7 @@ public final class InviteCommand extends Inviting {
                         .forEach(name -> all.put(name, members.all().get(name).addresses())));
       }
     } catch (IOException e) {
-      return Map.of(); // the same: the service does not run yet
+      return Map.of(); // likewise: the service is not running yet
     }
     return all;
   }

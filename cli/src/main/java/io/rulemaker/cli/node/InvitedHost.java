@@ -16,10 +16,11 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 /**
- * What a host received for its code.
+ * The data that a joining host received in exchange for its join code.
  *
  * @param welcome its name, role and files
- * @param address its address on the connection to the inviting host, at which that host reaches it
+ * @param address the local address of its connection to the inviting host, at which that host can
+ *     reach it
  */
 record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
   private static final int CONNECT_MS = 5_000;
@@ -27,10 +28,11 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
   private static final int LIMIT_BYTES = 4 << 20;
 
   /**
-   * Sends a code to the host that made it.
+   * Sends a join code to the host that issued it.
    *
-   * @param host {@code HOST:PORT}, as 'cluster invite' printed it
-   * @throws CommandFailure if that host cannot be reached, has another certificate, or refuses
+   * @param host {@code HOST:PORT}, as printed by 'cluster invite'
+   * @throws CommandFailure if that host is unreachable, presents a different certificate, or
+   *     rejects the code
    */
   static InvitedHost ask(String host, JoinCode code) throws CommandFailure {
     InetSocketAddress where = TypedAddresses.socket("", host);
@@ -68,7 +70,7 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
     return "gave no usable answer: " + e.getMessage();
   }
 
-  /** Accepts only the certificate that the code names. */
+  /** Accepts only the certificate that the join code identifies. */
   private static void check(X509Certificate shown, JoinCode code) throws CertificateException {
     try {
       if (!code.isFrom(shown)) {

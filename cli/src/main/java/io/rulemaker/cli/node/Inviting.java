@@ -22,7 +22,9 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** A command that prints codes for other hosts to join, and waits until these have used them. */
+/**
+ * Base class for commands that print join codes and wait until the invited hosts have used them.
+ */
 abstract class Inviting implements Callable<Integer> {
   private static final int PORT = 7810;
 
@@ -34,7 +36,7 @@ abstract class Inviting implements Callable<Integer> {
       names = "--for",
       paramLabel = "TIME",
       defaultValue = "15min",
-      description = "How long the codes are good (default: ${DEFAULT-VALUE}).")
+      description = "How long the join codes are valid (default: ${DEFAULT-VALUE}).")
   private String time;
 
   @Option(
@@ -49,14 +51,15 @@ abstract class Inviting implements Callable<Integer> {
   @Option(
       names = "--now",
       description =
-          "Starts the service at once: here, and on each host when it joins by what is printed.")
+          "Start the service immediately on this host, and on each host that joins with"
+              + " the printed command.")
   private boolean now;
 
   Inviting(Console console) {
     this.console = console;
   }
 
-  /** Checks the common options before the command does anything. */
+  /** Validates the common options before running the command. */
   @Override
   public final Integer call() throws CommandFailure {
     goodForMs();
@@ -79,7 +82,7 @@ abstract class Inviting implements Callable<Integer> {
     return ms;
   }
 
-  /** Prints a code for each host, and waits until all have joined. */
+  /** Prints a join command for each host and waits until all have joined. */
   int invite(NodeConfig config, List<Invitation.Guest> guests) throws CommandFailure {
     if (now) {
       HostProgram.startService(console);
@@ -90,7 +93,7 @@ abstract class Inviting implements Callable<Integer> {
     String where = listen == null ? host(config) + ":" + PORT : listen;
     try (Invitation invitation =
         new Invitation(TypedAddresses.socket("--listen ", where), port(config))) {
-      // port 0 means any free one
+      // port 0 means any free port, so print the port that was bound
       String here = where.replaceFirst("\\d+$", "") + invitation.port();
       for (Invitation.Guest guest : guests) {
         String join =
@@ -121,7 +124,7 @@ abstract class Inviting implements Callable<Integer> {
     console.line(text);
   }
 
-  /** Returns the other members that this host knows, as guests. */
+  /** Returns a guest entry for every other member in this host's configuration. */
   static List<Invitation.Guest> others(NodeConfig config) {
     return config.members().keySet().stream()
         .filter(name -> !name.equals(config.node()))
@@ -161,14 +164,14 @@ abstract class Inviting implements Callable<Integer> {
         : config.addresses().get(0).replaceFirst(":\\d+$", "");
   }
 
-  /** Returns the port at which nodes of this cluster listen for each other; 0 if they do not. */
+  /** Returns the port on which this node listens for other nodes, or 0 if it has no address. */
   static int port(NodeConfig config) {
     return config.addresses().isEmpty()
         ? 0
         : Integer.parseInt(config.addresses().get(0).replaceFirst(".*:", ""));
   }
 
-  /** Returns the key for a host: members share one, each executor gets one of its own. */
+  /** Returns the key for a joining host. Members share one key; each executor is issued its own. */
   private static byte[] key(NodeConfig config, Invitation.Guest guest)
       throws IOException, CommandFailure {
     try (TemporaryFolder folder = new TemporaryFolder()) {
@@ -187,14 +190,14 @@ abstract class Inviting implements Callable<Integer> {
     }
   }
 
-  /** Returns the files that make a host a node of this cluster. */
+  /** Returns the files that a host needs to join this cluster. */
   private Map<String, byte[]> files(NodeConfig config, Invitation.Guest guest)
       throws IOException, CommandFailure {
     Map<String, byte[]> files = new HashMap<>();
     String own = Files.readString(cluster.file());
     if (!guest.addresses().isEmpty() || !config.members().containsKey(guest.node())) {
       Map<String, List<String>> others = new HashMap<>(config.members());
-      others.remove(guest.node()); // no member before the configuration says so
+      others.remove(guest.node()); // not a member until the configuration lists it
       own =
           guest.role().equals(NodeRole.MEMBER_NAME) ? MembersFile.updated(own, others, false) : own;
     }

@@ -9,23 +9,23 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A code with which one host can join a cluster, once. Each half has 80 bits: the first identifies
- * the inviting host to the joining one, the second the joining host to the inviting one.
+ * A single-use code that lets one host join a cluster. It has two 80-bit halves: the first
+ * authenticates the inviting host, the second the joining host.
  *
- * @param certificate the first bytes of the SHA-256 of the certificate of the inviting host
+ * @param certificate a prefix of the SHA-256 hash of the inviting host's certificate
  * @param secret random bytes
  */
 record JoinCode(byte[] certificate, byte[] secret) {
   private static final int HALF_BYTES = 10;
 
-  /** Length of the secret, which the joining host sends. */
+  /** The length in bytes of the secret that the joining host sends. */
   static final int SECRET_BYTES = HALF_BYTES;
 
   private static final int RADIX = 32;
   private static final int CHARACTERS = 2 * HALF_BYTES * 8 / 5;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Makes a code for hosts that will see this certificate. */
+  /** Generates a code for an inviting host that presents the given certificate. */
   static JoinCode make(X509Certificate shown) throws GeneralSecurityException {
     byte[] secret = new byte[HALF_BYTES];
     RANDOM.nextBytes(secret);
@@ -33,9 +33,10 @@ record JoinCode(byte[] certificate, byte[] secret) {
   }
 
   /**
-   * Reads a typed code; ignores case, blanks and hyphens.
+   * Parses a code entered by the user, ignoring case, whitespace and hyphens.
    *
-   * @throws IllegalArgumentException if the code is invalid; one line for the operator
+   * @throws IllegalArgumentException if the code is invalid; the one-line message is meant for the
+   *     operator
    */
   static JoinCode parse(String text) {
     String digits = text.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
@@ -45,7 +46,7 @@ record JoinCode(byte[] certificate, byte[] secret) {
     }
     byte[] all = new BigInteger(digits, RADIX).toByteArray();
     byte[] bytes = new byte[2 * HALF_BYTES];
-    int length = Math.min(all.length, bytes.length); // one more byte may contain the sign
+    int length = Math.min(all.length, bytes.length); // BigInteger may prepend a sign byte
     System.arraycopy(all, all.length - length, bytes, bytes.length - length, length);
     return new JoinCode(
         Arrays.copyOf(bytes, HALF_BYTES), Arrays.copyOfRange(bytes, HALF_BYTES, bytes.length));
@@ -56,7 +57,7 @@ record JoinCode(byte[] certificate, byte[] secret) {
     return Arrays.copyOf(all, HALF_BYTES);
   }
 
-  /** Returns whether a certificate is that of the host that made this code. */
+  /** Returns whether a certificate belongs to the host that issued this code. */
   boolean isFrom(X509Certificate shown) throws GeneralSecurityException {
     return MessageDigest.isEqual(certificate, digest(shown));
   }

@@ -27,16 +27,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Makes this host a node of a cluster that was created on another host. */
+/** Joins this host to a cluster that was created on another host. */
 @Command(
     name = "join",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes this host a node of a cluster that another host began: with the address and the code"
-          + " that 'rulemaker cluster invite' printed there, or with a copy of its folder."
+      "Join this host to an existing cluster. Use the address and code printed by"
+          + " 'rulemaker cluster invite' on another host, or a copy of that host's"
+          + " configuration directory."
     })
 public final class JoinCommand implements Callable<Integer> {
-  /** Difference of clocks above which logs and time-outs of hosts do not fit together, in ms. */
+  /**
+   * The clock skew, in ms, above which a warning is printed because the hosts' logs and timeouts no
+   * longer line up.
+   */
   private static final long CLOCKS_MS = 5_000;
 
   private final Console console;
@@ -47,25 +51,30 @@ public final class JoinCommand implements Callable<Integer> {
       index = "0",
       arity = "0..1",
       paramLabel = "HOST:PORT",
-      description = "Where 'invite' waits.")
+      description = "Address on which 'cluster invite' is listening.")
   private String host;
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "CODE",
-      description = "Good once (default: read from standard input, which other users cannot see).")
+      description =
+          "Single-use join code (default: read from standard input, which keeps it hidden"
+              + " from other users).")
   private String code;
 
   @Option(
       names = "--from",
       paramLabel = "FOLDER",
       description =
-          "Instead: a copy of the other host's folder with node.yaml and cluster.key, which belongs"
-              + " to the user of this command.")
+          "Join without a code, from a copy of the other host's directory containing"
+              + " node.yaml and cluster.key. The copy must be owned by the current user.")
   private Path from;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "This one (default: host name).")
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "Name of this node (default: host name).")
   private String node;
 
   @Option(
@@ -73,22 +82,26 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       defaultValue = NodeRole.MEMBER_NAME,
       description =
-          "member (default), or executor: without a vote, it only runs resources; the other nodes"
-              + " need not know it. A code says it already.")
+          "Role of this node: member (default) or executor. An executor runs resources"
+              + " but has no vote, and need not be listed on the other nodes. A join code sets"
+              + " the role itself.")
   private String role;
 
   @Option(
       names = "--address",
       paramLabel = "HOST:PORT",
       description =
-          "Where an executor listens; members have theirs in node.yaml. Once for each network, in"
-              + " the order in which members have theirs.")
+          "Listen address of an executor; members' addresses come from node.yaml. Repeat"
+              + " for each network, in the same order as the members' addresses.")
   private List<String> addresses;
 
-  @Option(names = "--now", description = "Starts the service at once.")
+  @Option(names = "--now", description = "Start the service immediately.")
   private boolean now;
 
-  /** Whether the inviting host determines the name and role of this one. */
+  /**
+   * Whether this host joins with a code, in which case the inviting host determines its name and
+   * role.
+   */
   private boolean byCode;
 
   public JoinCommand(Console console) {
@@ -102,7 +115,7 @@ public final class JoinCommand implements Callable<Integer> {
           ExitCodes.USAGE, "name HOST:PORT and CODE, as 'rulemaker cluster invite' prints them");
     }
     if (Files.exists(cluster.file())) {
-      throw ClusterFiles.exists(cluster.file()); // checked before the code is used up
+      throw ClusterFiles.exists(cluster.file()); // check before the single-use code is redeemed
     }
     if (now) {
       HostProgram.requireService(cluster);
@@ -194,7 +207,7 @@ public final class JoinCommand implements Callable<Integer> {
             ? executor(other)
             : added ? node : ClusterCommand.member(node, other.members().keySet());
     String lines = "node: " + self;
-    if (added) { // added to a running cluster: the other members give it a vote later
+    if (added) { // added to a running cluster: the other members make it a voter later
       lines += "\naddress: " + ClusterFiles.addresses(addresses == null ? List.of() : addresses);
     }
     if (executor) {
@@ -212,7 +225,10 @@ public final class JoinCommand implements Callable<Integer> {
       Path key = cluster.beside(ClusterCommand.KEY);
       DurableFile.create(key, Files.readAllBytes(from.resolve(ClusterCommand.KEY)), Access.PRIVATE);
       ClusterKey shared = ClusterKey.read(key);
-      if (executor && shared.isOfMember()) { // an executor keeps only a key of its own
+      if (executor
+          && shared
+              .isOfMember()) { // an executor must not keep the members' key; replace it with its
+                               // own
         Path own = cluster.beside(ClusterCommand.KEY + ".own");
         shared.issue(self, own);
         DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
@@ -244,7 +260,10 @@ public final class JoinCommand implements Callable<Integer> {
     }
   }
 
-  /** Warns of addresses that this host does not have: the service would not start. */
+  /**
+   * Warns about configured addresses that are not local to this host, because the service would
+   * fail to start.
+   */
   private void warnOfAddresses(NodeConfig config) {
     for (String address : config.addresses()) {
       String name = address.substring(0, address.lastIndexOf(':'));
@@ -262,7 +281,10 @@ public final class JoinCommand implements Callable<Integer> {
     }
   }
 
-  /** Copies the HTTPS users of the other host; each host has its own certificate. */
+  /**
+   * Copies the other host's HTTPS users. The certificate is not copied, because each host has its
+   * own.
+   */
   private void copyUsers(NodeConfig config) throws IOException {
     HttpsSettings http = config.http();
     Path theirs = from.resolve(HttpsSettings.USERS);

@@ -33,15 +33,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the orders for this node: operations of agents, and fencing. Refuses orders of a
- * replaced leader.
+ * Executes the actions dispatched to this node: agent operations and fencing. Rejects actions from
+ * a deposed leader.
  */
 final class LocalWorker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalWorker.class);
 
   private static final Path AGENT_STATE = Path.of("/run/resource-agents");
 
-  /** Time between TERM and KILL for an agent that exceeded its time-out, in ms. */
+  /** The delay between SIGTERM and SIGKILL for an agent that exceeded its timeout, in ms. */
   private static final long KILL_GRACE_MS = 5_000;
 
   private static final int THREADS = 2;
@@ -51,13 +51,15 @@ final class LocalWorker implements AutoCloseable {
   private final LocalFencer fencer;
 
   /**
-   * @param started stores how resources were started
-   * @param environment added to the environment of every agent
-   * @param agentLogs the folder for the output of agents
-   * @param connections replaces the agent for connections to executors
-   * @param fencing returns the configuration of fencing, for each request
-   * @param state returns the state of the cluster, for each action of an SBD device
-   * @param reports takes results, on any thread
+   * Creates the worker.
+   *
+   * @param started records how resources were started
+   * @param environment variables added to the environment of every agent
+   * @param agentLogs the directory for agent output
+   * @param connections the built-in agent for connections to executors
+   * @param fencing supplies the fencing configuration; called for each request
+   * @param state supplies the cluster state; called for each action of an SBD device
+   * @param reports receives results; may be called on any thread
    */
   LocalWorker(
       StartedStore started,
@@ -99,27 +101,26 @@ final class LocalWorker implements AutoCloseable {
     this.fencer = new LocalFencer(deviceFencer, timers, reports::accept);
   }
 
-  /** Makes the folder for the state of the distributions' agents, which fail without it. */
+  /** Creates the state directory that the distributions' resource agents require. */
   private static void makeStateFolder() {
     try {
       Files.createDirectories(AGENT_STATE);
     } catch (IOException e) {
-      LOG.warn(
-          "Folder [{}], where agents keep state, cannot be made: {}", AGENT_STATE, e.toString());
+      LOG.warn("Cannot create the agent state directory [{}]: {}", AGENT_STATE, e.toString());
     }
   }
 
-  /** Probes what an earlier run of the service started. */
+  /** Probes the resources that a previous run of the service started. */
   void lookForStarted(String instance) {
     executor.lookForStarted(instance);
   }
 
-  /** Returns whether this node runs nothing that another node could start. */
+  /** Returns whether this node runs no resource that another node could start. */
   boolean isIdle() {
     return executor.isIdle();
   }
 
-  /** Runs an agent for an order. */
+  /** Runs the agent operation that an action requests. */
   void perform(Effect.PerformOperation order) {
     executor.perform(order);
   }
@@ -134,12 +135,12 @@ final class LocalWorker implements AutoCloseable {
     fencer.endWatchdogWait(node);
   }
 
-  /** Drops the waiting orders of earlier epochs. */
+  /** Discards queued actions from earlier epochs. */
   void obey(long epoch) {
     executor.obey(epoch);
   }
 
-  /** Refuses every operation from now on, and ends recurring ones. */
+  /** Rejects all further operations and cancels recurring ones. */
   void refuse(String why) {
     executor.refuse(why);
     executor.cancelAll();

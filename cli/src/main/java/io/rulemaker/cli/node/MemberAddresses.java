@@ -7,29 +7,29 @@ import java.util.Map;
 import java.util.function.BiFunction;
 
 /**
- * Checks the addresses of members. The n-th addresses of all members are in one network and make a
- * link, so all members have the same number of addresses.
+ * Validates member addresses. The n-th addresses of all members are on one network and form a link,
+ * so all members must have the same number of addresses.
  */
 final class MemberAddresses {
-  /** Highest number of links, the same as in Corosync; more would cost more than they are worth. */
+  /** The maximum number of links, the same as in Corosync; more would not be worth the overhead. */
   private static final int MOST_LINKS = 8;
 
   private final BiFunction<String, String, ConfigException> wrong;
 
   /**
-   * Prepares a check.
+   * Creates a validator.
    *
-   * @param wrong makes an error from an option and its problem
+   * @param wrong creates an exception from an option name and a problem description
    */
   MemberAddresses(BiFunction<String, String, ConfigException> wrong) {
     this.wrong = wrong;
   }
 
   /**
-   * Checks members.
+   * Validates the member list.
    *
-   * @param needed whether the bus needs addresses; otherwise they may be missing
-   * @return the addresses by name, as written; none if the file names no members
+   * @param needed whether the bus requires addresses; if not, they may be omitted
+   * @return the addresses by member name, as written; empty if the file lists no members
    */
   Map<String, List<String>> check(WrittenMembers written, boolean needed) throws ConfigException {
     Map<String, List<String>> members = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class MemberAddresses {
     return members;
   }
 
-  /** Checks the addresses of one node. */
+  /** Validates the addresses of one node. */
   void check(String option, List<String> addresses) throws ConfigException {
     for (String address : addresses) {
       if (!address.matches("\\S+:\\d{1,5}")) {

@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link Participant} on one thread: takes inputs from all threads, one after the other,
- * and passes the outputs on in their order.
+ * Runs the {@link Participant} on a single thread: accepts inputs from any thread, processes them
+ * one at a time, and dispatches the outputs in order.
  */
 final class MemberLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
 
-  /** Duration above which a step is logged, in ms: it delays everything else. */
+  /** Steps that take longer than this many ms are logged, because they delay everything else. */
   private static final long LONG_STEP_MS = 500;
 
   private final Participant member;
@@ -47,7 +47,7 @@ final class MemberLoop implements AutoCloseable {
   private volatile boolean leads;
   private boolean broken;
 
-  /** A timer that was set; its identity tells it from an earlier one of the same name. */
+  /** A pending timer. Object identity distinguishes it from an earlier timer with the same name. */
   private static final class WaitingTimer {
     TaskTimer.Timer timer;
   }
@@ -83,15 +83,15 @@ final class MemberLoop implements AutoCloseable {
     thread.start();
   }
 
-  /** Adds an input; may be called on any thread. */
+  /** Queues an input. May be called on any thread. */
   void offer(MemberInput input) {
     inbox.add(() -> step(input));
   }
 
   /**
-   * Adds a command, on any thread.
+   * Queues a command. May be called on any thread.
    *
-   * @param answer takes the reply, once, on this loop's thread
+   * @param answer receives the reply, once, on the loop thread
    */
   void ask(Command command, Consumer<Reply> answer) {
     inbox.add(
@@ -102,12 +102,14 @@ final class MemberLoop implements AutoCloseable {
         });
   }
 
-  /** Returns what the cluster expects of the watchdog; to be called on this loop's thread. */
+  /**
+   * Returns the cluster's watchdog requirements for this node. Must be called on the loop thread.
+   */
   SelfFencing selfFencing() {
     return member.selfFencing(clock.nowMs());
   }
 
-  /** Runs a task on this loop's thread after all present inputs. */
+  /** Runs a task on the loop thread after all inputs that are already queued. */
   void later(Runnable task) {
     inbox.add(task);
   }
@@ -118,13 +120,13 @@ final class MemberLoop implements AutoCloseable {
         attempt("a task of the member's thread", inbox.take());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the service ends
+      Thread.currentThread().interrupt(); // the service is shutting down
     }
   }
 
   /**
-   * Runs what an output asks for, on any thread. If that fails, the error is logged, the member is
-   * told if it waits for a result, and the service goes on.
+   * Runs the handler of an output, on any thread. If the handler fails, the error is logged, the
+   * member is notified if it expects a result, and the service keeps running.
    */
   void attempt(MemberOutput wish, Runnable how) {
     String id = attempt(wish.getClass().getSimpleName(), how);
@@ -138,7 +140,7 @@ final class MemberLoop implements AutoCloseable {
     }
   }
 
-  /** Runs a task; returns the number of its error in the log, or null if it succeeded. */
+  /** Runs a task. Returns the ID under which its failure was logged, or null if it succeeded. */
   private String attempt(String what, Runnable how) {
     try {
       how.run();
@@ -171,7 +173,7 @@ final class MemberLoop implements AutoCloseable {
     }
   }
 
-  /** Passes an input to the member at once; to be called on this loop's thread. */
+  /** Passes an input to the member synchronously. Must be called on the loop thread. */
   void step(MemberInput input) {
     if (broken) {
       return;
@@ -181,8 +183,8 @@ final class MemberLoop implements AutoCloseable {
     stepHeartbeats.began(nowMs);
     List<MemberOutput> wanted = advance(input, nowMs);
     leads = member.leads();
-    // Outputs of a leader belong to its leadership, so that begins before them and ends after them,
-    // unless the bus ended it.
+    // A leader's outputs must be dispatched during its leadership: report gaining it before the
+    // outputs and losing it after them, unless the bus ended the leadership.
     beginToLead();
     boolean ended = led && !member.supersedesOtherLeaders();
     boolean outranked = input instanceof MemberInput.Outranked;
@@ -197,13 +199,14 @@ final class MemberLoop implements AutoCloseable {
     stepHeartbeats.ended();
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
     if (tookMs > LONG_STEP_MS) {
-      LOG.warn("[{}] took {} ms", input.getClass().getSimpleName(), tookMs);
+      LOG.warn(
+          "Slow member step: processing [{}] took {} ms", input.getClass().getSimpleName(), tookMs);
     }
   }
 
   /**
-   * Sends a heartbeat if this member leads and its step takes long. Called on any thread, several
-   * times per lease.
+   * Sends a heartbeat if this member is the leader and the current step is slow. Called on any
+   * thread, several times per lease period.
    */
   void heartbeatDuringStep() {
     synchronized (stepHeartbeats) {
@@ -216,8 +219,8 @@ final class MemberLoop implements AutoCloseable {
 
   private void carryOut(MemberOutput output) {
     if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
-      // A heartbeat with the former followers must not overtake the answer to a new follower: that
-      // one would believe that it was dropped, and lose its orders.
+      // A heartbeat with the old follower list must not overtake the response to a new follower,
+      // which would conclude that it had been dropped and discard its actions.
       synchronized (stepHeartbeats) {
         stepHeartbeats.saw(output);
         attempt(output, () -> outputs.accept(output));
@@ -252,7 +255,9 @@ final class MemberLoop implements AutoCloseable {
     }
   }
 
-  /** Passes a timer on, unless it was replaced or cancelled while it was in the queue. */
+  /**
+   * Delivers a timer event, unless the timer was replaced or cancelled while the event was queued.
+   */
   private void fire(String name, WaitingTimer waiting) {
     if (waitingTimers.remove(name, waiting)) {
       step(new MemberInput.TimerFired(name));

@@ -18,10 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Updates {@code node.yaml} when members change: a host that lost its data finds the cluster by it.
- * While the data exist, the members in their configuration count.
+ * Updates {@code node.yaml} when the member list changes, so that a host that lost its data can
+ * still find the cluster. As long as the data exist, the member list in the stored configuration
+ * takes precedence.
  *
- * @param config the content of the file
+ * @param config the parsed content of the file
  */
 record MembersFile(Path file, NodeConfig config) {
   private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);
@@ -31,10 +32,10 @@ record MembersFile(Path file, NodeConfig config) {
   private static final String QUORUM = "(?m)^quorum:[ \\t]*\\n";
   private static final String EMPTY_QUORUM = QUORUM + "(?![ \\t])";
 
-  /** Writes the members into the file unless it names them already; logs errors. */
+  /** Writes the member list to the file if it has changed. Errors are logged. */
   void write(Members members) {
     if (!config.role().isExecutor() && !members.names().contains(config.node())) {
-      return; // the present file may help to add this host again
+      return; // keep the existing file: it may help to add this host again
     }
     try {
       String text = Files.readString(file);
@@ -51,7 +52,8 @@ record MembersFile(Path file, NodeConfig config) {
       LOG.info("Updated the member list in {}: {}", file, members.names());
     } catch (IOException | ConfigException e) {
       LOG.warn(
-          "{} does not name the members of now {}; write them there, for a start without data: {}",
+          "Cannot update {} with the current members {}; add them manually so that the"
+              + " node can start if its data is lost: {}",
           file,
           members.names(),
           e.getMessage());
@@ -59,9 +61,10 @@ record MembersFile(Path file, NodeConfig config) {
   }
 
   /**
-   * Returns the text of a {@code node.yaml} with other members and no other change.
+   * Returns the text of a {@code node.yaml} with the member list and {@code two_node} updated and
+   * everything else unchanged.
    *
-   * @param members the addresses of each, by name; none if the bus needs no addresses
+   * @param members the addresses by member name; empty lists if the bus needs no addresses
    */
   static String updated(String text, Map<String, List<String>> members, boolean twoNode) {
     String listed =

@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What the programs of Corosync say of the members and their links, for scripts that search it: the
- * keys of {@code corosync-cmapctl}, and {@code corosync-cfgtool -s}.
+ * Emulates the output of Corosync's membership and link tools for scripts that parse it: the keys
+ * of {@code corosync-cmapctl}, and {@code corosync-cfgtool -s}.
  */
 final class MembershipTools {
   private final BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query;
 
   /**
-   * Prepares.
+   * Creates the tools.
    *
-   * @param query applies a function to the state of the cluster
+   * @param query applies a function to the cluster state
    */
   MembershipTools(BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query) {
     this.query = query;
@@ -81,7 +81,9 @@ final class MembershipTools {
     keys.put(key, "(" + type + ") = " + value);
   }
 
-  /** The first address of a member, as the configuration has it; else its name. */
+  /**
+   * Returns the host of a member's first configured address, or the member's name if it has none.
+   */
   private static String address(Reply.State state, String node) {
     return Members.of(state.cib())
         .map(members -> members.all().get(node))
@@ -90,7 +92,10 @@ final class MembershipTools {
         .orElse(node);
   }
 
-  /** Handles {@code corosync-cfgtool -s} and {@code -n}: the links to each member. */
+  /**
+   * Handles {@code corosync-cfgtool -s} and {@code -n}: prints the state of the links to each
+   * member.
+   */
   void links(ToolCall call, Consumer<Result> done) throws UsageException {
     ToolOptions.parse(call.arguments(), "s/- n/- b/- r/- i/-: a/-:");
     query.accept(MembershipTools::links, done);

@@ -29,8 +29,10 @@ final class NodeClocks {
   }
 
   /**
-   * @param wall returns the date; may jump
-   * @param nanoTime returns a monotonic time with any origin, in ns
+   * Creates the clocks from the given time sources.
+   *
+   * @param wall returns the wall-clock time, which may jump
+   * @param nanoTime returns monotonic time with an arbitrary origin, in ns
    */
   NodeClocks(Clock wall, LongSupplier nanoTime) {
     long startNanos = nanoTime.getAsLong();

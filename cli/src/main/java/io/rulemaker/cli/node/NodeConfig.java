@@ -18,23 +18,25 @@ import java.util.stream.Collectors;
 /**
  * The configuration of a node service.
  *
- * @param node the name of this node, one of the members unless it is an executor or waits to be
- *     added to them
+ * @param node the name of this node; one of the members, unless it is an executor or is waiting to
+ *     be added
  * @param role its role in the cluster
  * @param cluster the name of the cluster
- * @param members the addresses of each member, {@code host:port} for each link, by name; none if
- *     the bus needs no addresses
- * @param key the file with the key that all members share
- * @param data the folder for data that survive a restart
- * @param socket the socket for local programs
- * @param socketGroup the group that may use the socket besides root; null for root's own
- * @param quorum how votes are counted
- * @param bus the bus between members
- * @param http the settings of the HTTPS server; null for none
- * @param lossDetectionMs how long a member may be silent before it counts as lost, in ms
- * @param decisionTimeoutMs how long a decision may take before earlier policies take over, in ms
- * @param policies files and folders of the operator's policies
- * @param watchdog the device that resets this machine when the service hangs; null for none
+ * @param members the addresses by member name, one {@code host:port} per link; empty lists if the
+ *     bus needs no addresses
+ * @param key the file containing the key that all members share
+ * @param data the directory for persistent data
+ * @param socket the socket for local clients
+ * @param socketGroup the group that may use the socket besides root; null for root's own group
+ * @param quorum the vote counting settings
+ * @param bus the message bus between members
+ * @param http the HTTPS server settings; null if the server is disabled
+ * @param lossDetectionMs the failure detection timeout: how long a member may be silent before it
+ *     is considered lost, in ms
+ * @param decisionTimeoutMs how long a decision may take before falling back to the previous
+ *     policies, in ms
+ * @param policies the files and directories of user policies
+ * @param watchdog the device that resets this machine if the service hangs; null for none
  * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's
  * @param logLevel {@code error}, {@code warn}, {@code info} or {@code debug}
  */
@@ -60,7 +62,7 @@ public record NodeConfig(
   /** Default path of the configuration. */
   public static final Path FILE = Path.of("/etc/rulemaker/node.yaml");
 
-  /** Default folder of the data. */
+  /** Default data directory. */
   public static final Path DATA = Path.of("/var/lib/rulemaker");
 
   public NodeConfig {
@@ -68,7 +70,7 @@ public record NodeConfig(
     policies = List.copyOf(policies);
   }
 
-  /** Returns this configuration with the present members, if the cluster's document names them. */
+  /** Returns a copy with the current member list from the CIB, if the CIB has one. */
   NodeConfig with(Optional<Members> now) {
     return new NodeConfig(
         node,
@@ -90,7 +92,7 @@ public record NodeConfig(
         logLevel);
   }
 
-  /** Returns the folder for the output of agents. */
+  /** Returns the directory for agent output. */
   public Path agentLogs() {
     return data.resolve("agents");
   }
@@ -105,7 +107,7 @@ public record NodeConfig(
     return members.values().stream().mapToInt(List::size).min().orElse(0);
   }
 
-  /** Returns the hosts of the members whose names can be resolved. */
+  /** Returns the IP addresses of all member hosts whose names can be resolved. */
   public Set<InetAddress> hosts() {
     return members.values().stream()
         .flatMap(List::stream)
@@ -115,7 +117,10 @@ public record NodeConfig(
         .collect(Collectors.toSet());
   }
 
-  /** The configuration is invalid. The message is one line with file and line. */
+  /**
+   * Thrown if the configuration is invalid. The one-line message includes the file name and line
+   * number.
+   */
   public static final class ConfigException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 

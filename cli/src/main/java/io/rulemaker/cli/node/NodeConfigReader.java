@@ -31,15 +31,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads {@code node.yaml}. An error is one line with the line of the file. */
+/**
+ * Reads and validates {@code node.yaml}. Errors are one-line messages that include the line number.
+ */
 public final class NodeConfigReader {
   static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
   private static final int MOST_VOTES = 100;
 
-  /** Default window of votequorum, in ms (L-33). */
+  /** Default of votequorum's {@code last_man_standing_window}, in ms (L-33). */
   private static final long LAST_MAN_STANDING_MS = 10_000;
 
-  /** Default deadline of a decision, in ms: far more than large clusters need (performance.md). */
+  /** Default decision timeout, in ms; far more than large clusters need (see performance.md). */
   private static final long DECISION_TIMEOUT_MS = 30_000;
 
   private static final List<String> LOG_LEVELS = List.of("error", "warn", "info", "debug");
@@ -47,7 +49,7 @@ public final class NodeConfigReader {
   private final Path file;
   private final List<String> lines;
 
-  /** The file as written. */
+  /** The file as parsed, before validation. */
   record Written(
       String node,
       String role,
@@ -69,7 +71,7 @@ public final class NodeConfigReader {
       @JsonProperty("watchdog-timeout") String watchdogTimeout,
       @JsonProperty("log-level") String logLevel) {}
 
-  /** The section on quorum, in the words of votequorum (L-33). */
+  /** The {@code quorum} section, which uses votequorum's option names (L-33). */
   record WrittenQuorum(
       @JsonProperty("two_node") boolean twoNode,
       @JsonProperty("wait_for_all") boolean waitForAll,
@@ -83,7 +85,7 @@ public final class NodeConfigReader {
         new WrittenQuorum(false, false, false, null, false, null, false, Map.of());
   }
 
-  /** The section on the bus: a name, or a name with settings. */
+  /** The {@code bus} section: a bus name, optionally with settings. */
   record WrittenBus(String name, WrittenKafka kafka) {
     @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
     WrittenBus(@JsonProperty("kafka") WrittenKafka kafka) {
@@ -105,9 +107,9 @@ public final class NodeConfigReader {
   }
 
   /**
-   * Reads a file.
+   * Reads and validates a configuration file.
    *
-   * @throws ConfigException if the service cannot run with it
+   * @throws ConfigException if the file is missing, unreadable or invalid
    */
   public static NodeConfig read(Path file) throws ConfigException {
     String text;
@@ -145,7 +147,10 @@ public final class NodeConfigReader {
     }
   }
 
-  /** Returns the line of an error: Jackson reports unknown options at the end of their section. */
+  /**
+   * Returns the line number of an error, correcting for Jackson reporting unknown options at the
+   * end of their section.
+   */
   private static int lineOf(JsonProcessingException e, String text) {
     if (e instanceof UnrecognizedPropertyException unknown) {
       return lineOf(unknown.getPropertyName(), text.lines().toList());
@@ -362,7 +367,9 @@ public final class NodeConfigReader {
     return votes;
   }
 
-  /** A time in ms; what holds if nothing is written is not checked. */
+  /**
+   * Parses a duration in ms and checks its range. The default for an absent value is not checked.
+   */
   private long time(String option, String text, long absent, String least, String most)
       throws ConfigException {
     if (text == null) {
@@ -375,7 +382,7 @@ public final class NodeConfigReader {
     return ms;
   }
 
-  /** Returns a path, relative to the file that names it. */
+  /** Resolves a path against the directory of the configuration file. */
   private Path path(String text) {
     return file.toAbsolutePath().resolveSibling(text).normalize();
   }
@@ -389,7 +396,7 @@ public final class NodeConfigReader {
         file + ":" + lineOf(option, lines) + ": [" + option + "] " + what, null);
   }
 
-  /** Returns the line of an option; the first line if it is not found, as in flow style. */
+  /** Returns the line number of an option, or 1 if it is not found, as with YAML flow style. */
   private static int lineOf(String option, List<String> lines) {
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).strip().startsWith(option + ":")) {

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The role of a node in its cluster.
  *
- * @param isExecutor whether it is an executor; otherwise it is a member
- * @param addresses the addresses of an executor, or of a member that waits to be added, {@code
- *     host:port} for each link; those of other members are in the list of members
- * @param withoutLeaderMs how long an executor waits without a leader before it follows {@code
+ * @param isExecutor true for an executor, false for a member
+ * @param addresses the addresses of an executor or of a member waiting to be added, one {@code
+ *     host:port} per link; other members' addresses are in the member list
+ * @param withoutLeaderMs how long an executor waits without a leader before it applies {@code
  *     no-quorum-policy}, in ms
  */
 public record NodeRole(boolean isExecutor, List<String> addresses, long withoutLeaderMs) {

@@ -7,13 +7,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The node service. */
+/** Runs the node service. */
 @Command(
     name = "run",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs the node service: this host becomes a member of its cluster. It logs to standard error."
-          + " TERM lets it hand its resources over and leave; then it ends with 0."
+      "Run the node service, which joins this host to its cluster. Logs to standard"
+          + " error. On SIGTERM, the node hands over its resources, leaves the cluster and"
+          + " exits with status 0."
     },
     exitCodeList = {
       "0:the node left in order",
@@ -25,21 +26,20 @@ import picocli.CommandLine.Option;
     })
 public final class NodeRunCommand implements Callable<Integer> {
 
-  /** The system property with the log level, which the configuration of logging reads. */
+  /** The system property from which the logging configuration reads the log level. */
   private static final String LOG_LEVEL = "rulemaker.log";
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
       defaultValue = "/etc/rulemaker/node.yaml",
-      description = "The configuration of this node (default: ${DEFAULT-VALUE}).")
+      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
   private Path file;
 
   @Option(
       names = "--role",
       paramLabel = "ROLE",
-      description =
-          "executor: refuse to start unless node.yaml says that this node is one; member likewise.")
+      description = "Refuse to start unless node.yaml specifies this role: member or executor.")
   private String role;
 
   @Override
@@ -51,13 +51,13 @@ public final class NodeRunCommand implements Callable<Integer> {
           ExitCodes.BAD_CONFIGURATION,
           file + ": [role] is [" + written + "], but --role asks for [" + role + "]");
     }
-    System.setProperty(LOG_LEVEL, config.logLevel()); // before the first line is logged
+    System.setProperty(LOG_LEVEL, config.logLevel()); // must be set before the first line is logged
     NodeService service = new NodeService(config, file);
     Thread leaving =
         new Thread(
             () -> {
               service.leave();
-              // Ends with the service's exit code, not with that of the signal.
+              // Exit with the service's exit code instead of the signal's.
               Runtime.getRuntime().halt(service.awaitEnd());
             },
             "leaving");
@@ -67,7 +67,7 @@ public final class NodeRunCommand implements Callable<Integer> {
     try {
       Runtime.getRuntime().removeShutdownHook(leaving);
     } catch (IllegalStateException e) {
-      return exitCode; // the signal handler ends the process
+      return exitCode; // the shutdown hook is already running and will terminate the process
     }
     return exitCode;
   }

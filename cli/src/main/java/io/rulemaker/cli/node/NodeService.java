@@ -50,19 +50,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node of the cluster: connects the member with the bus, the disk, the agents, the fence
- * devices and the local socket. All events pass through the thread of {@link MemberLoop}.
+ * Runs a cluster node: connects the member to the bus, the disk, the agents, the fence devices and
+ * the local socket. All events pass through the {@link MemberLoop} thread.
  */
 final class NodeService implements ClusterLink.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(NodeService.class);
 
-  /** Heartbeats per lease of a leader whose step takes long. */
+  /** The number of heartbeats per lease period that a leader sends during a slow step. */
   private static final int PULSES_PER_LEASE = 4;
 
-  /** Number of loss-detection times without an answer after which the witness is connected anew. */
+  /**
+   * The number of failure timeouts without a response after which the witness connection is
+   * re-established.
+   */
   private static final int WITNESS_SILENCE = 2;
 
-  /** Time between two checks of the connection to the witness, in ms. */
+  /** Interval between checks of the witness connection, in ms. */
   private static final long WITNESS_MS = 2_000;
 
   private static final long LOOK_FOR_UNCONFIRMED_MS = 1_000;
@@ -99,7 +102,9 @@ final class NodeService implements ClusterLink.Listener {
   private final MembersFile membersFile;
   private volatile Set<String> members;
 
-  /** Null if node.yaml configures no HTTPS; then its classes are not loaded. */
+  /**
+   * Null if node.yaml does not configure HTTPS, in which case the HTTPS classes are never loaded.
+   */
   private final HttpsService https;
 
   private final ConnectionAgent connections = new ConnectionAgent(timers);
@@ -111,9 +116,9 @@ final class NodeService implements ClusterLink.Listener {
   private volatile FailureTimeout failureTimeout;
 
   /**
-   * Prepares the node without starting it.
+   * Creates the node without starting it.
    *
-   * @param file the file of the configuration
+   * @param file the configuration file
    * @throws CommandFailure if the node cannot run with this configuration
    */
   NodeService(NodeConfig written, Path file) throws CommandFailure {
@@ -256,7 +261,7 @@ final class NodeService implements ClusterLink.Listener {
     this.orders = new OwnOrders(link, loop, worker, eventLogger);
   }
 
-  /** Returns a folder beside the socket, which is empty after a reboot. */
+  /** Returns a runtime path next to the socket. Its contents do not survive a reboot. */
   private Path besideSocket(String name) {
     return config.socket().resolveSibling(config.socket().getFileName() + "." + name);
   }
@@ -289,7 +294,7 @@ final class NodeService implements ClusterLink.Listener {
     return policies.proven(current.policies());
   }
 
-  /** Returns the operator's policies that decide. */
+  /** Returns the sources of the active user policies. */
   private List<PolicySource> ownPolicies() {
     return proven().user().map(UserPolicies::sources).orElse(List.of());
   }
@@ -311,12 +316,12 @@ final class NodeService implements ClusterLink.Listener {
   }
 
   /**
-   * Joins the cluster.
+   * Starts all components and joins the cluster.
    *
-   * @throws CommandFailure if this can never work
+   * @throws CommandFailure on a permanent startup error
    */
   void start() throws CommandFailure {
-    LOG.info("Node {} of cluster {} starts", config.node(), config.cluster());
+    LOG.info("Starting node {} of cluster {}", config.node(), config.cluster());
     loop.start();
     watchdog.start(timers);
     if (!config.role().isExecutor()) {
@@ -358,7 +363,7 @@ final class NodeService implements ClusterLink.Listener {
   }
 
   private void pulse() {
-    // Capped, so that the next pulse is in time after the timeout was reduced.
+    // Capped, so that the next pulse is still on time if the timeout is reduced.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
     timers.after(leaseMs / PULSES_PER_LEASE, this::pulse);
     loop.heartbeatDuringStep();
@@ -379,12 +384,15 @@ final class NodeService implements ClusterLink.Listener {
     timelineRecorder.setDetection(timeout.ms());
   }
 
-  /** Waits until the node has left, and returns the exit code. */
+  /** Waits until the node has left the cluster and returns the exit code. */
   int awaitEnd() {
     return end.await();
   }
 
-  /** Moves the resources to other nodes, and then leaves; {@link #awaitEnd} waits for that. */
+  /**
+   * Begins a graceful shutdown: moves the resources to other nodes, then leaves the cluster. Use
+   * {@link #awaitEnd} to wait for completion.
+   */
   void leave() {
     end.handOver(config.node(), loop, timers, why -> carryOut(new MemberOutput.Leave(false, why)));
   }
@@ -423,7 +431,7 @@ final class NodeService implements ClusterLink.Listener {
     loop.offer(new MemberInput.Happened(event));
   }
 
-  /** Carries out an output of the member, on its thread. */
+  /** Handles an output of the member, on the member thread. */
   private void carryOut(MemberOutput output) {
     if (output instanceof MemberOutput.Send message) {
       link.send(message.to(), message.message());
@@ -479,7 +487,8 @@ final class NodeService implements ClusterLink.Listener {
       } else if (leave.fenced()) {
         watchdog.fenced();
       }
-      // After a restart a fenced node would be unfenced while its resources still run.
+      // A fenced node uses a distinct exit code: a restart would unfence it while its resources are
+      // still running.
       int failure = leave.fenced() ? ExitCodes.UNAVAILABLE : ExitCodes.NOT_IN_ORDER;
       end(leave.clean() ? ExitCodes.OK : failure);
     } else {
@@ -487,14 +496,17 @@ final class NodeService implements ClusterLink.Listener {
     }
   }
 
-  /** Handles the begin or end of this member's leadership. */
+  /** Called when this member gains or loses leadership. */
   private void leads(boolean leads) {
     link.lead(leads);
   }
 
-  /** Ends the service after an error in the member, which must not act any more. */
+  /**
+   * Shuts the service down after an internal error in the member, which must take no further
+   * action.
+   */
   private void broke(Throwable defect) {
-    LOG.error("Internal error: the service ends", defect);
+    LOG.error("Internal error; shutting down the service", defect);
     worker.refuse("the service of this node failed");
     end(ExitCodes.INTERNAL);
   }

@@ -2,7 +2,7 @@ package io.rulemaker.cli.node;
 
 import picocli.CommandLine.Command;
 
-/** The commands of {@code rulemaker node} for the service itself. */
+/** The {@code rulemaker node} subcommands that concern the node service itself. */
 @Command(
     name = "node",
     subcommands = {NodeRunCommand.class, AgentOutputCommand.class, AgentActionCommand.class})

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Timers in real time. They use a monotonic clock, so a change of the date does not affect them.
+ * Real-time timers. They use a monotonic clock, so changing the system time does not affect them.
  */
 final class NodeTimers implements TaskTimer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTimers.class);
@@ -41,7 +41,7 @@ final class NodeTimers implements TaskTimer, AutoCloseable {
     try {
       task.run();
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-      LOG.error("A task that waited for its time failed", e);
+      LOG.error("A scheduled task failed", e);
     }
   }
 

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link WatchdogFeeder} on the member's thread, after all waiting inputs, so that feeding
- * stops when that thread hangs. Does nothing on a node without a watchdog.
+ * Runs the {@link WatchdogFeeder} on the member thread, behind all queued inputs, so that feeding
+ * stops if that thread hangs. Does nothing on a node without a watchdog.
  */
 final class NodeWatchdog {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWatchdog.class);
@@ -33,8 +33,8 @@ final class NodeWatchdog {
   /**
    * Checks the device without arming it.
    *
-   * @param stateFile survives a restart of the service
-   * @param idle returns whether this node runs nothing that another node could start
+   * @param stateFile a file that survives a restart of the service
+   * @param idle returns whether this node runs no resource that another node could start
    * @throws CommandFailure if the device is missing
    */
   NodeWatchdog(NodeConfig config, Path stateFile, MemberLoop loop, BooleanSupplier idle)
@@ -57,7 +57,10 @@ final class NodeWatchdog {
     }
   }
 
-  /** Starts the timer. Until {@link #join}, it only tends a watchdog that is armed already. */
+  /**
+   * Starts the feed timer. Until {@link #join} is called, it only handles a watchdog that is
+   * already armed.
+   */
   void start(NodeTimers timers) {
     if (feeder != null) {
       loop.later(this::tick);
@@ -65,7 +68,7 @@ final class NodeWatchdog {
     }
   }
 
-  /** Arms the watchdog before the member processes any later input. Only the first call counts. */
+  /** Arms the watchdog before the member processes any later input. Idempotent. */
   void join() {
     if (feeder != null && joined.compareAndSet(false, true)) {
       feeder.join();

@@ -8,17 +8,17 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks who can write to a file: this host runs commands from it as root. */
+/** Checks who can write to a file, because this host runs commands from it as root. */
 final class Ownership {
   private static final String ROOT = "root";
 
   private Ownership() {}
 
   /**
-   * Returns why a file or folder must not be used.
+   * Checks whether a file or directory is safe to use.
    *
-   * @return the problem; empty if only root and the user of this program can write to it
-   * @throws IOException if that cannot be determined
+   * @return a description of the problem; empty if only root and the current user can write to it
+   * @throws IOException if the ownership cannot be determined
    */
   static Optional<String> problem(Path path) throws IOException {
     PosixFileAttributes file = Files.readAttributes(path, PosixFileAttributes.class);
@@ -35,7 +35,7 @@ final class Ownership {
     return Optional.of("[" + path + "] belongs to [" + owner + "], or others may write it");
   }
 
-  /** Returns the user of this program. */
+  /** Returns the name of the user that runs this process. */
   private static String self() throws IOException {
     return Files.getOwner(Path.of("/proc/self")).getName();
   }

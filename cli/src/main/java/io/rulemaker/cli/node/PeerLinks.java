@@ -5,7 +5,7 @@ import io.rulemaker.transport.witness.WitnessLink;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The connections of this node to other hosts and to the witness, for operators. */
+/** Tracks this node's connections to other hosts and to the witness, for display to operators. */
 final class PeerLinks {
   private final EventLogger eventLogger;
   private final WitnessLink witness;
@@ -18,13 +18,13 @@ final class PeerLinks {
     this.current = current;
   }
 
-  /** Takes the changed links to other hosts. */
+  /** Records and logs changes of the links to other hosts. */
   void linked(List<PeerLink> now) {
     eventLogger.linked(toHosts, now);
     toHosts = now;
   }
 
-  /** Keeps the connection to the witness open, also while the vote is not needed yet. */
+  /** Keeps the witness connection open, even while its vote is not needed. */
   void keepWitness() {
     String address = current.witness();
     if (address == null) {
@@ -34,7 +34,7 @@ final class PeerLinks {
     }
   }
 
-  /** Returns all connections; a witness without a vote is marked. */
+  /** Returns all connections. A connected witness that has no vote yet is marked as awaited. */
   List<PeerLink> all() {
     PeerLink third = witness.state();
     if (third == null) {

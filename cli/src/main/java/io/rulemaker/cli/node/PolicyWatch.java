@@ -25,14 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the operator's policies, from the replicated configuration and from the files of this node,
- * at the start and after each change. If policies are refused, the last valid ones, which are on
- * disk, stay in force, also after a restart.
+ * Loads user policies from the replicated configuration and from this node's files, at startup and
+ * after each change. If new policies are rejected, the last valid ones stay active. They are stored
+ * on disk, so this also holds after a restart.
  */
 final class PolicyWatch {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyWatch.class);
 
-  /** Time between two checks of the files, in ms. */
+  /** Interval between checks of the policy files, in ms. */
   private static final long LOOK_MS = 5_000;
 
   private final List<Path> paths;
@@ -42,14 +42,14 @@ final class PolicyWatch {
   private volatile List<PolicySource> configured;
   private volatile Runnable look = () -> {};
 
-  /** Why the newest policies were refused, in one line; null if they are in force. */
+  /** A one-line reason why the newest policies were rejected, or null if they are active. */
   private volatile String problem;
 
   /**
-   * Reads the policies.
+   * Loads the policies.
    *
-   * @param paths files and folders of this node
-   * @param folder for valid policies
+   * @param paths this node's policy files and directories
+   * @param folder the directory in which valid policies are stored
    * @param configured the policies in the configuration
    */
   PolicyWatch(List<Path> paths, Path folder, List<PolicySource> configured) {
@@ -59,34 +59,37 @@ final class PolicyWatch {
     try {
       store.open();
     } catch (IOException e) {
-      LOG.error("Policies that were kept cannot be read: {}", e.toString());
+      LOG.error("Cannot read the stored policies: {}", e.toString());
     }
     changed();
   }
 
-  /** Returns the names of all sets, for the member. */
+  /** Returns the member input that lists the stored policy sets and any rejection reason. */
   MemberInput.PoliciesLoaded news() {
     List<String> sets = store.names();
     int rules = 0;
     try {
       rules = sets.isEmpty() ? 0 : get(sets.get(0)).user().map(UserPolicies::size).orElse(0);
     } catch (PolicyException e) {
-      LOG.error("Policies that were kept cannot be used any more: {}", e.getMessage());
+      LOG.error("The stored policies are no longer valid: {}", e.getMessage());
     }
     return new MemberInput.PoliciesLoaded(sets, rules, problem);
   }
 
   /**
-   * Returns the policies of a set.
+   * Returns a policy set by name.
    *
-   * @param name null for the built-in ones alone
-   * @throws PolicyException if they cannot be used any more
+   * @param name the name of the set; null for the built-in policies only
+   * @throws PolicyException if the set is no longer valid
    */
   PolicySet get(String name) throws PolicyException {
     return name == null || name.isEmpty() ? PolicySet.builtIn() : store.get(name);
   }
 
-  /** Returns the policies with which leaders last decided; the built-in ones if there are none. */
+  /**
+   * Returns the last policy set that a leader used successfully, or the built-in policies if there
+   * is none.
+   */
   PolicySet proven(PolicyRecord known) {
     try {
       boolean usable = known.good() != null && known.setAside(known.good()) == null;
@@ -97,16 +100,16 @@ final class PolicyWatch {
   }
 
   /**
-   * Begins to check for changes.
+   * Starts watching for policy changes.
    *
-   * @param changed takes the news for the member
+   * @param changed receives the resulting member input, initially and after each change
    */
   void start(NodeTimers timers, Consumer<MemberInput> changed) {
     changed.accept(news());
     Runnable again =
         () -> {
           if (changed()) {
-            LOG.info("Policies were read anew");
+            LOG.info("Reloaded the policies");
             changed.accept(news());
           }
         };
@@ -116,7 +119,7 @@ final class PolicyWatch {
     }
   }
 
-  /** Takes the policies of the configuration, which may have changed. */
+  /** Updates the policies from the configuration and schedules a reload if they changed. */
   void configured(List<PolicySource> policies) {
     if (!policies.equals(configured)) {
       configured = policies;
@@ -124,7 +127,7 @@ final class PolicyWatch {
     }
   }
 
-  /** Reads what changed; returns whether there is news. */
+  /** Reloads the policies if their sources changed, and returns whether they did. */
   private synchronized boolean changed() {
     Map<Path, String> now = stamps();
     List<PolicySource> replicated = configured;
@@ -141,7 +144,8 @@ final class PolicyWatch {
       }
       List<PolicySource> all = new ArrayList<>(replicated);
       all.addAll(PolicySource.read(paths));
-      if (!all.isEmpty() || !store.names().isEmpty()) { // otherwise there never were any
+      if (!all.isEmpty()
+          || !store.names().isEmpty()) { // skip if there have never been any user policies
         store.put(all);
       }
       problem = null;
@@ -155,32 +159,38 @@ final class PolicyWatch {
 
   private void refuse(List<String> problems) {
     problem = inOne(problems);
-    LOG.error("Policies are refused, the last good ones stay in force:");
+    LOG.error("Rejected the new policies; the last valid policies stay active:");
     problems.forEach(problem -> LOG.error("  {}", problem));
   }
 
   /**
-   * Returns why this node cannot use policies together with those in its own files.
+   * Checks whether this node can use the given policies together with those in its own files.
    *
-   * @param section the policies of a configuration
-   * @return the reason in one line; null if it can use them
+   * @param section the policies section of a configuration
+   * @return a one-line reason why it cannot, or null if it can
    */
   String problem(Element section) {
     List<PolicySource> own;
     try {
       own = PolicySource.read(paths);
     } catch (PolicyException e) {
-      own = List.of(); // reported already, and no error of the configured policies
+      own = List.of(); // already reported, and not an error in the configured policies
     }
     return ConfiguredPolicies.problem(section, own).map(why -> inOne(List.of(why))).orElse(null);
   }
 
-  /** Returns the problems for other nodes, whose version may know what is unknown here. */
+  /**
+   * Joins the problems into one line and appends this node's version, because other versions may
+   * support what this one rejects.
+   */
   private static String inOne(List<String> problems) {
     return String.join("; ", problems) + " (Rulemaker " + Version.number() + ")";
   }
 
-  /** Returns the files that other users than root can write to, as {@code what; remedy}. */
+  /**
+   * Returns a problem, in the form {@code what; remedy}, for each file that untrusted users can
+   * write to.
+   */
   private List<String> writtenByOthers(Set<Path> files) throws IOException {
     Set<Path> all = new LinkedHashSet<>(paths);
     all.addAll(files);
@@ -195,7 +205,10 @@ final class PolicyWatch {
     return problems;
   }
 
-  /** Returns name, size and time of the last change, also of the mode, for each file. */
+  /**
+   * Returns the size and ctime of each policy file, by path. The ctime also reflects permission
+   * changes.
+   */
   private Map<Path, String> stamps() {
     Map<Path, String> stamps = new TreeMap<>();
     for (Path path : paths) {
@@ -203,7 +216,7 @@ final class PolicyWatch {
         try (Stream<Path> files = Files.list(path)) {
           files.filter(file -> file.toString().endsWith(".drl")).forEach(f -> stamp(f, stamps));
         } catch (IOException e) {
-          LOG.warn("Folder of policies [{}] cannot be read: {}", path, e.toString());
+          LOG.warn("Cannot read policy directory [{}]: {}", path, e.toString());
         }
       } else {
         stamp(path, stamps);

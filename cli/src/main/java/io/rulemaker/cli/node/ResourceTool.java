@@ -119,7 +119,7 @@ final class ResourceTool {
         : io.rulemaker.engine.admin.NameValueBlocks.get(resource, block, name);
   }
 
-  /** Prints where a resource runs; promoted instances as "Master", as agents expect it. */
+  /** Prints where a resource runs. Promoted instances are marked "Master", as agents expect. */
   private static Result locate(Reply.State state, String id, boolean quiet) {
     Resource resource = find(observe(state), withoutNumber(id));
     List<String> lines = new ArrayList<>();

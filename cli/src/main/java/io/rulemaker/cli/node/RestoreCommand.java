@@ -18,13 +18,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes this host a member again from an archive of {@link BackupCommand}. */
+/** Restores this host as a member from an archive written by {@link BackupCommand}. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
-      "Makes this host a member of a cluster by an archive that 'cluster backup' wrote on any of"
-          + " its hosts: in place of a host that is lost for good, or of all of them.",
+      "Restore this host as a cluster member from an archive that 'cluster backup'"
+          + " wrote on any host. Use it to replace one permanently lost host, or all hosts.",
       "The restored member does not vote until it has caught up from a quorum of other members. If too few of them are left, run 'cluster recover' after starting it."
     })
 public final class RestoreCommand implements Callable<Integer> {
@@ -33,7 +33,8 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "Which member this host is (default: the one where the backup was made).")
+      description =
+          "Member to restore this host as (default: the one on which the backup was made).")
   private String node;
 
   @Parameters(paramLabel = "ARCHIVE")
@@ -95,7 +96,7 @@ public final class RestoreCommand implements Callable<Integer> {
     try {
       return NodeConfigReader.read(file);
     } catch (CommandFailure e) {
-      Files.delete(file); // or the next attempt would find a member here
+      Files.delete(file); // otherwise a retry would fail because node.yaml already exists
       throw e;
     }
   }

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ensures that this node runs resources only while a poison pill would reset it. It publishes the
- * state of the sbd daemon, rejects starts while the daemon is not verified, and resets the machine
- * if a verified daemon exits: the other nodes may be unable to learn that it has.
+ * Ensures that this node runs resources only while a poison pill would reset it. Publishes the
+ * state of the sbd daemon, rejects starts while the daemon is unverified, and resets the machine if
+ * a verified daemon exits, because the other nodes may be unable to learn of the exit.
  */
 final class SbdGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SbdGuard.class);
@@ -44,14 +44,17 @@ final class SbdGuard implements AutoCloseable {
   private List<SbdDevice> checkedDevices;
   private SbdReport report;
 
-  /** The daemon on which the other nodes rely; null if they rely on none. */
+  /** The verified daemon that the other nodes rely on, or null if there is none. */
   private volatile SbdDaemon trusted;
 
   private volatile boolean resetting;
 
   /**
-   * @param marker exists while the cluster relies on the daemon; rulemaker-sbd.service resets the
-   *     machine if the daemon exits then, even if this service is not running
+   * Creates the guard.
+   *
+   * @param marker a file that exists while the cluster relies on the daemon; if the daemon exits
+   *     during that time, rulemaker-sbd.service resets the machine, even if this service is not
+   *     running
    */
   SbdGuard(CurrentConfiguration current, AttributePublisher publisher, Path marker) {
     this.current = current;

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the state of the service to systemd (sd_notify): sends a datagram to the socket in {@code
- * NOTIFY_SOCKET}. Java has no such datagrams, so the C library sends them. Without that socket
- * nothing is sent, and the C library is not loaded.
+ * Reports the service state to systemd (sd_notify) by sending datagrams to the socket in {@code
+ * NOTIFY_SOCKET}. Java has no Unix domain datagram sockets, so this uses the C library. If the
+ * variable is not set, nothing is sent and the library is not loaded.
  */
 final class ServiceManager {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
@@ -27,7 +27,7 @@ final class ServiceManager {
   private final long watchdogMs;
   private boolean complained;
 
-  /** The functions of the C library. */
+  /** The C library functions used to send a datagram. */
   interface LibC extends Library {
     int socket(int domain, int type, int protocol) throws LastErrorException;
 
@@ -39,7 +39,7 @@ final class ServiceManager {
   }
 
   /**
-   * Reads from the environment whether systemd expects reports.
+   * Determines from the environment whether systemd expects notifications.
    *
    * @param environment contains {@code NOTIFY_SOCKET} and {@code WATCHDOG_USEC}
    */
@@ -52,7 +52,10 @@ final class ServiceManager {
     return microseconds.matches("\\d{1,15}") ? Long.parseLong(microseconds) / 1000 : 0;
   }
 
-  /** Returns after which time without {@link #alive} systemd ends the service, in ms; 0: never. */
+  /**
+   * Returns how long systemd waits for {@link #alive} before it kills the service, in ms; 0 if its
+   * watchdog is disabled.
+   */
   long watchdogMs() {
     return socket.isEmpty() ? 0 : watchdogMs;
   }
@@ -67,7 +70,7 @@ final class ServiceManager {
     tell("WATCHDOG=1");
   }
 
-  /** Reports that the service ends. */
+  /** Reports that the service is shutting down. */
   void stopping() {
     tell("STOPPING=1");
   }
@@ -94,12 +97,16 @@ final class ServiceManager {
     } catch (LastErrorException | LinkageError e) {
       if (!complained) {
         complained = true;
-        LOG.warn("systemd cannot be told [{}] at [{}]: {}", state, socket, e.toString());
+        LOG.warn(
+            "Cannot send notification [{}] to systemd at [{}]: {}", state, socket, e.toString());
       }
     }
   }
 
-  /** Returns the address for the C library; a name that begins with @ is abstract. */
+  /**
+   * Encodes a socket name as a {@code sockaddr_un}. A name that starts with @ is in the abstract
+   * namespace.
+   */
   static byte[] address(String socket) {
     byte[] name = socket.getBytes(StandardCharsets.UTF_8);
     if (name[0] == '@') {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends the service of a node: moves its resources first, and closes its parts last. */
+/** Shuts down the node service: first moves its resources away, then closes its components. */
 final class ServiceShutdown {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceShutdown.class);
 
@@ -21,7 +21,7 @@ final class ServiceShutdown {
 
   private static final long ASK_AGAIN_MS = 1_000;
 
-  /** Number of attempts to leave for which one line is logged. */
+  /** Only one in this many rejected shutdown requests is logged. */
   private static final int COMPLAIN_EVERY = 30;
 
   private final ServiceManager manager;
@@ -35,12 +35,13 @@ final class ServiceShutdown {
   }
 
   /**
-   * Asks the cluster to move the resources of this node, until it agrees.
+   * Requests that the cluster move this node's resources away, retrying until the request is
+   * accepted.
    *
-   * @param late takes the reason if the resources do not stop in time and the node leaves anyway
+   * @param late receives the reason if the resources do not stop in time and the node leaves anyway
    */
   void handOver(String node, MemberLoop loop, NodeTimers timers, Consumer<String> late) {
-    LOG.info("Asked to leave: resources move first");
+    LOG.info("Shutdown requested; moving resources off this node first");
     timers.after(ESCALATION_MS, () -> late.accept("its resources do not stop in time"));
     ask(node, loop, timers, 1);
   }
@@ -51,7 +52,7 @@ final class ServiceShutdown {
         reply -> {
           if (reply instanceof Reply.Refused refused) {
             if (attempt % COMPLAIN_EVERY == 1) {
-              LOG.warn("Cannot leave yet: {}", refused.text());
+              LOG.warn("Cannot leave the cluster yet, retrying: {}", refused.text());
             }
             timers.after(ASK_AGAIN_MS, () -> ask(node, loop, timers, attempt + 1));
           }
@@ -59,9 +60,9 @@ final class ServiceShutdown {
   }
 
   /**
-   * Closes all parts on a thread of its own; does nothing if that began already.
+   * Closes all components on a separate thread. Does nothing if shutdown has already begun.
    *
-   * @param parts are closed in this order
+   * @param parts the components, closed in this order
    */
   void begin(int exitCode, List<AutoCloseable> parts) {
     if (!ending.compareAndSet(false, true)) {
@@ -83,11 +84,11 @@ final class ServiceShutdown {
     try {
       part.close();
     } catch (Exception e) { // declared by AutoCloseable
-      LOG.warn("While ending: {}", e.getMessage());
+      LOG.warn("Error during shutdown: {}", e.getMessage());
     }
   }
 
-  /** Waits for the end, and returns the exit code. */
+  /** Waits until shutdown is complete and returns the exit code. */
   int await() {
     return end.join();
   }

@@ -16,11 +16,11 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats decisions with the policies in shadow mode, one after the other. Thread-safe. */
+/** Re-evaluates decisions with the shadow-mode policies, one at a time. Thread-safe. */
 final class ShadowRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ShadowRunner.class);
 
-  /** Number of decisions that may wait; older ones are dropped and counted. */
+  /** The maximum number of queued decisions; older ones are dropped and counted. */
   private static final int MOST_WAITING = 100;
 
   private final Supplier<List<PolicySource>> inForce;
@@ -30,16 +30,18 @@ final class ShadowRunner {
   private boolean busy;
 
   /**
-   * A decision to repeat.
+   * A decision to re-evaluate.
    *
-   * @param policies those in shadow mode, named by their content
-   * @param input the file with its input
+   * @param policies the content-derived name of the shadow-mode policies
+   * @param input the file containing the scheduler input
    */
   private record Wish(long decision, String policies, Path input) {}
 
   /**
-   * @param inForce the operator's policies that decide
-   * @param answers takes the differences
+   * Creates the runner.
+   *
+   * @param inForce supplies the active user policies
+   * @param answers receives the differences from the actual decision
    */
   ShadowRunner(
       IdleProcesses processes,
@@ -50,7 +52,7 @@ final class ShadowRunner {
     this.answers = answers;
   }
 
-  /** Adds a decision, whose input is in a file. */
+  /** Queues a decision whose input has been saved to a file. */
   synchronized void decided(MemberOutput.KeepInput input, Path file) {
     List<PolicySource> shadows = ConfiguredPolicies.shadows(input.cib());
     if (shadows.isEmpty()) {
@@ -80,7 +82,7 @@ final class ShadowRunner {
   private synchronized void ended(Wish wish, ProcessOutcome outcome) {
     if (!outcome.succeeded()) {
       LOG.warn(
-          "Decision {} was not decided by the policies in shadow mode: {} {}",
+          "Cannot evaluate decision {} with the shadow-mode policies: {} {}",
           wish.decision(),
           outcome.ending(),
           outcome.errors().strip());

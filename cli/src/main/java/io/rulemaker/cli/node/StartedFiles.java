@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores how resources were started on this machine, in a file for each. The folder is in memory
- * ({@code /run}), so that a reboot, which ends the resources, removes the files, too. Only root can
- * read them: parameters may be secret.
+ * Records the start request of each resource on this machine, one file per resource. The directory
+ * is on a memory file system ({@code /run}), so a reboot removes the files along with the
+ * resources. Only root can read them, because parameters may be secret.
  */
 final class StartedFiles implements StartedStore {
   private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);
@@ -32,7 +32,7 @@ final class StartedFiles implements StartedStore {
   private final String node;
   private final WireFormat format = new WireFormat();
 
-  /** Opens the folder, and creates it if necessary. */
+  /** Opens the directory, creating it if necessary. */
   StartedFiles(Path folder, String node) throws IOException {
     this.folder = folder;
     this.node = node;
@@ -47,7 +47,7 @@ final class StartedFiles implements StartedStore {
         read(file, all);
       }
     } catch (IOException e) {
-      LOG.warn("How resources were started cannot be read from [{}]: {}", folder, e.toString());
+      LOG.warn("Cannot read the resource start records in [{}]: {}", folder, e.toString());
     }
     return all;
   }
@@ -60,7 +60,7 @@ final class StartedFiles implements StartedStore {
           .filter(PerformOperation.class::isInstance)
           .ifPresent(order -> all.add(((PerformOperation) order).request()));
     } catch (IOException | WireFormat.WireException e) {
-      LOG.warn("How a resource was started cannot be read from [{}]: {}", file, e.toString());
+      LOG.warn("Cannot read resource start record [{}]: {}", file, e.toString());
     }
   }
 
@@ -75,8 +75,8 @@ final class StartedFiles implements StartedStore {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.warn(
-          "How [{}] is started cannot be kept in [{}]: after a restart of this service it would be"
-              + " stopped as it is configured then: {}",
+          "Cannot save the start parameters of [{}] to [{}]; after a service restart, it"
+              + " would be stopped with the parameters configured at that time: {}",
           started.resource(),
           file,
           e.toString());
@@ -88,7 +88,7 @@ final class StartedFiles implements StartedStore {
     try {
       Files.deleteIfExists(file(resource));
     } catch (IOException e) {
-      LOG.warn("[{}] cannot be removed: {}", file(resource), e.toString());
+      LOG.warn("Cannot delete resource start record [{}]: {}", file(resource), e.toString());
     }
   }
 

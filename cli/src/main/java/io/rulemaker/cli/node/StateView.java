@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the state of the cluster for tools. */
+/** A read-only view of the cluster state, for the agent tools. */
 record StateView(Element cib) {
   static StateView of(Reply.State state) {
     return new StateView(state.cib());
@@ -35,7 +35,10 @@ record StateView(Element cib) {
     return value(configured(node), "utilization", name);
   }
 
-  /** Returns how often a resource failed on a node, over all operations, as a score. */
+  /**
+   * Returns the fail count of a resource on a node, summed over all operations and formatted as a
+   * score.
+   */
   String failCount(String node, String resource) {
     int count = 0;
     Element attributes = transientAttributes(node);
@@ -68,13 +71,13 @@ record StateView(Element cib) {
     return String.join("\n", lines);
   }
 
-  /** Returns the id of a node; its name if it has none. */
+  /** Returns the ID of a node, or its name if it has none. */
   String nodeId(String name) {
     Element node = configured(name);
     return node == null ? name : node.get("id", name);
   }
 
-  /** Returns the name of the node with an id; the id if there is none. */
+  /** Returns the name of the node with the given ID, or the ID itself if no node matches. */
   String nodeOf(String id) {
     return nodes().stream().filter(name -> nodeId(name).equals(id)).findFirst().orElse(id);
   }

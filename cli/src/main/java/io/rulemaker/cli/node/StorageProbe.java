@@ -35,8 +35,10 @@ final class StorageProbe implements AutoCloseable {
   private final NodeTimers thread = new NodeTimers(1);
 
   /**
-   * @param directory of the configuration store
-   * @param publisher tells all members why the directory is not writable
+   * Creates the probe.
+   *
+   * @param directory the directory of the configuration store
+   * @param publisher publishes to all members why the directory is not writable
    */
   StorageProbe(Path directory, AttributePublisher publisher) {
     this.directory = directory;

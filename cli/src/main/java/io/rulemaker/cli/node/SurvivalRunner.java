@@ -24,13 +24,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calculates which failures the cluster survives whenever that may have changed. It uses the inputs
- * of decisions, so only the leader's node does it. Thread-safe.
+ * Recomputes which failures the cluster can survive whenever the result may have changed. It works
+ * from scheduler inputs, so it runs only on the leader. Thread-safe.
  */
 final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
 
-  /** Decisions within this time count as one change, in ms. */
+  /**
+   * Debounce delay, in ms: decisions that follow each other within this time count as one change.
+   */
   private static final long QUIET_MS = 3_000;
 
   private final IdleProcesses processes;
@@ -40,7 +42,7 @@ final class SurvivalRunner {
   private final Supplier<List<PolicySource>> inForce;
   private final Consumer<MemberInput> answers;
 
-  /** The facts that the last answer was based on. */
+  /** The {@code essence} of the most recent input that triggered an analysis. */
   private String known = "";
 
   private Path waiting;
@@ -48,10 +50,12 @@ final class SurvivalRunner {
   private boolean busy;
 
   /**
-   * @param surroundings times to assume until a fencing was measured
-   * @param member gives a command to the member, and takes the consumer of its answer
-   * @param inForce the operator's policies that decide
-   * @param answers takes the results
+   * Creates the runner.
+   *
+   * @param surroundings supplies the timings to assume until a fencing duration has been measured
+   * @param member sends a command to the member, with a callback for the reply
+   * @param inForce supplies the active user policies
+   * @param answers receives the results
    */
   SurvivalRunner(
       IdleProcesses processes,
@@ -68,7 +72,7 @@ final class SurvivalRunner {
     this.answers = answers;
   }
 
-  /** Takes the input of a decision, which is in a file. */
+  /** Schedules an analysis of a saved scheduler input if the relevant state has changed. */
   synchronized void decided(MemberOutput.KeepInput input, Path file) {
     String now = essence(input.cib());
     if (!now.equals(known)) {
@@ -79,7 +83,10 @@ final class SurvivalRunner {
     }
   }
 
-  /** Returns what the answer depends on: configuration, members and state of nodes. */
+  /**
+   * Returns a fingerprint of the analysis inputs: configuration version, membership and transient
+   * node attributes.
+   */
   private static String essence(Element cib) {
     StringBuilder essence = new StringBuilder(CibVersion.of(cib).configuration());
     for (Element state : cib.childOrNew("status").children("node_state")) {
@@ -128,12 +135,11 @@ final class SurvivalRunner {
                 new ObjectMapper().readValue(outcome.output(), Survival.class)));
       } else {
         LOG.warn(
-            "What the cluster survives is not known: {} {}",
-            outcome.ending(),
-            outcome.errors().strip());
+            "Failure tolerance analysis failed: {} {}", outcome.ending(), outcome.errors().strip());
       }
     } catch (JsonProcessingException e) {
-      LOG.warn("What the cluster survives cannot be read: {}", e.getOriginalMessage());
+      LOG.warn(
+          "Cannot parse the result of the failure tolerance analysis: {}", e.getOriginalMessage());
     }
     begin(changes);
   }

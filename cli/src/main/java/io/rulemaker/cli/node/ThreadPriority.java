@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets how the kernel schedules the threads of this service. Threads for the membership get
- * real-time priority, so that a busy host still answers in time. Threads with long computations
- * (compilers of the Java runtime, decisions) only get a large share, so that applications go on.
- * Operations on resources run with normal priority (see {@code ProcessRunner}).
+ * Sets the kernel scheduling priority of this service's threads. Membership threads get real-time
+ * priority, so that a busy host still responds in time. Compute-heavy threads (JIT compilers,
+ * decisions) only get a large CPU share, so that they do not starve applications. Resource
+ * operations run at normal priority (see {@code ProcessRunner}).
  */
 final class ThreadPriority {
   private static final Logger LOG = LoggerFactory.getLogger(ThreadPriority.class);
@@ -22,14 +22,14 @@ final class ThreadPriority {
   private static final Path THREADS = Path.of("/proc/self/task");
   private static final Path THIS_THREAD = Path.of("/proc/thread-self");
 
-  /** A nice value with about nine times the share of a normal process. */
+  /** A nice value that gives about nine times the CPU share of a normal process. */
   private static final int LARGE_SHARE = -10;
 
   private static final int SMALLEST_SHARE = 19;
 
   private ThreadPriority() {}
 
-  /** Gives real-time priority to all threads except the compilers; new threads inherit it. */
+  /** Gives real-time priority to all threads except the JIT compilers. New threads inherit it. */
   static void raise() {
     try {
       run("chrt", "--all-tasks", "--rr", "--pid", "1", "" + ProcessHandle.current().pid());
@@ -38,16 +38,17 @@ final class ThreadPriority {
       }
     } catch (IOException e) {
       LOG.warn(
-          "The service has no real-time priority, and a busy host may count as lost: {}; run it as"
-              + " root, with the capability CAP_SYS_NICE",
+          "Cannot set real-time priority, so this node may be considered lost under heavy"
+              + " load: {}; run the service as root with the CAP_SYS_NICE capability",
           e.getMessage());
     }
   }
 
   /**
-   * Marks the calling thread as one with long computations.
+   * Gives the calling thread the priority of a compute-heavy thread.
    *
-   * @return its number, for {@link #abandon}; null if the kernel does not tell
+   * @return its kernel thread ID, for {@link #abandon}; null if the ID is unavailable or the
+   *     priority cannot be set
    */
   static String computes() {
     try {
@@ -55,17 +56,17 @@ final class ThreadPriority {
       computes(thread);
       return thread;
     } catch (IOException e) {
-      LOG.debug("The priority of a computing thread stays as it is: {}", e.toString());
+      LOG.debug("Cannot change the priority of a compute thread: {}", e.toString());
       return null;
     }
   }
 
-  /** Leaves a thread only idle processor time. */
+  /** Lowers a thread to the smallest CPU share. */
   static void abandon(String thread) {
     try {
       run("renice", "-n", "" + SMALLEST_SHARE, "-p", thread);
     } catch (IOException e) {
-      LOG.debug("The priority of thread {} stays as it is: {}", thread, e.toString());
+      LOG.debug("Cannot lower the priority of thread {}: {}", thread, e.toString());
     }
   }
 
@@ -74,7 +75,10 @@ final class ThreadPriority {
     run("renice", "-n", "" + LARGE_SHARE, "-p", thread);
   }
 
-  /** Returns the compiler threads. The kernel shortens their names: "C2 CompilerThre". */
+  /**
+   * Returns the IDs of the JIT compiler threads. The kernel truncates their names, as in "C2
+   * CompilerThre".
+   */
   private static List<String> compilers() throws IOException {
     List<String> found = new ArrayList<>();
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
@@ -88,9 +92,9 @@ final class ThreadPriority {
   }
 
   /**
-   * Runs a tool of util-linux.
+   * Runs a util-linux tool.
    *
-   * @throws IOException with its error output if it fails
+   * @throws IOException if the tool fails; the message is its output
    */
   private static void run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

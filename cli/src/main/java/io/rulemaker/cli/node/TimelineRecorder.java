@@ -38,9 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the steps of the leader's controller: keeps the timeline of the last day in memory, and a
- * report of each incident on disk. Each member has its own copy, so that the loss of one loses
- * none.
+ * Records the steps of the leader's controller: keeps the timeline of the last day in memory and a
+ * report of each incident on disk. Every member keeps its own copy, so losing a member loses no
+ * history.
  */
 final class TimelineRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
@@ -64,34 +64,41 @@ final class TimelineRecorder implements AutoCloseable {
   private volatile String newest = "";
   private volatile long sinceMs;
 
-  /** The reported incidents that are not over, by id. */
+  /** The incidents that have been reported but are still ongoing, by ID. */
   private final Map<String, Incident> open = new ConcurrentSkipListMap<>();
 
-  /** The cluster before the current incident; it was at rest. */
+  /** The CIB from when the cluster was last idle, before the current incident. */
   private Element calm;
 
-  /** Whether all events are reported; nothing is to do while the cluster is at rest. */
+  /**
+   * Whether all events have been reported, so that there is no work while the cluster stays idle.
+   */
   private boolean told;
 
-  /** Receives what is recorded; must not block. */
+  /** Receives recorded steps and incidents. Implementations must not block. */
   interface Listener {
     /**
-     * The leader's controller took a step.
+     * Called for each step of the leader's controller.
      *
-     * @param epoch of the leader
-     * @param step its number, the same on all members
-     * @param news the events in it that matter to operators
+     * @param epoch the leader's epoch
+     * @param step the step number, which is the same on all members
+     * @param news the step's events that are relevant to operators
      */
     void happened(long epoch, long step, Recording line, List<Happening> news);
 
-    /** An incident is over; or it is not, but the cluster is at rest. Then it is told again. */
+    /**
+     * Called when an incident has ended, or when it is ongoing but the cluster is idle. In the
+     * latter case, it is called again when the incident ends.
+     */
     void ended(Incident incident);
   }
 
   /**
-   * @param folder for the incidents
-   * @param detectionMs how long a node is silent before the others notice, in ms
-   * @param member gives a command to the member, and takes the consumer of its answer
+   * Creates the recorder.
+   *
+   * @param folder the directory for incident reports
+   * @param detectionMs how long a node is silent before the others detect its failure, in ms
+   * @param member sends a command to the member, with a callback for the reply
    */
   TimelineRecorder(
       Path folder,
@@ -120,11 +127,11 @@ final class TimelineRecorder implements AutoCloseable {
         look();
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the service ends
+      Thread.currentThread().interrupt(); // the service is shutting down
     }
   }
 
-  /** Goes on with the incidents that were not over when the service ended. */
+  /** Reloads the incidents that were still ongoing when the service stopped. */
   private void resume() {
     List<Path> files = files();
     newest = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
@@ -135,10 +142,10 @@ final class TimelineRecorder implements AutoCloseable {
         Incident incident = kept.incidents().get(0);
         if (incident.lasts() && incident.toMs() > clock.nowMs() - MOST_KEPT_MS) {
           open.put(incident.id(), incident);
-          oldest = kept; // it has what the later ones have
+          oldest = kept; // the oldest timeline includes those of the later incidents
         }
       } catch (IOException e) {
-        LOG.error("Incident [{}] cannot be read: {}", file, e.getMessage());
+        LOG.error("Cannot read incident report [{}]: {}", file, e.getMessage());
       }
     }
     if (oldest != null) {
@@ -174,12 +181,15 @@ final class TimelineRecorder implements AutoCloseable {
         Thread.sleep(LOOK_MS);
       }
     } catch (IOException | CibException | RuntimeException e) {
-      LOG.error("What happened cannot be kept", e);
+      LOG.error("Cannot record the cluster timeline", e);
       Thread.sleep(LOOK_MS);
     }
   }
 
-  /** Returns the time before which nothing is kept; an incident that lasts is kept longer. */
+  /**
+   * Returns the retention cutoff of the timeline. Retention is extended while an incident is
+   * ongoing.
+   */
   private long forgottenMs() {
     long nowMs = clock.nowMs();
     long neededMs =
@@ -187,12 +197,12 @@ final class TimelineRecorder implements AutoCloseable {
     return Math.max(nowMs - MOST_KEPT_MS, Math.min(nowMs - KEPT_MS, neededMs));
   }
 
-  /** Returns the answer to a command; null if it does not come in time. */
+  /** Sends a command and returns the reply, or null on timeout. */
   private Reply ask(Command command) {
     return AwaitedReply.get(answer -> member.accept(command, answer), ANSWER_MS);
   }
 
-  /** Writes reports on incidents, while the cluster is at rest for a while. */
+  /** Writes incident reports once the cluster has been idle for the quiet period. */
   private void account() throws IOException, CibException {
     Timeline past;
     synchronized (timeline) {
@@ -218,7 +228,9 @@ final class TimelineRecorder implements AutoCloseable {
       if (!known || !whole.lasts()) {
         listener.ended(whole);
         LOG.warn(
-            "Incident {}: {}; 'rulemaker incident show' tells more", whole.id(), whole.account());
+            "Incident {}: {}; run 'rulemaker incident show' for details",
+            whole.id(),
+            whole.account());
       }
     }
     if (past.toMs() <= quietMs && ask(new Command.Query()) instanceof Reply.State state) {
@@ -227,7 +239,10 @@ final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  /** Returns the incidents that are not on disk as they are now, in their order. */
+  /**
+   * Returns the incidents whose report on disk is missing or may be outdated, in chronological
+   * order.
+   */
   private List<Incident> unreported(Timeline now) {
     List<Incident> found = new ArrayList<>();
     for (Incident incident : Incident.in(now)) {
@@ -241,7 +256,7 @@ final class TimelineRecorder implements AutoCloseable {
     return found;
   }
 
-  /** Returns the timeline of an incident, with what ran before it. */
+  /** Returns the part of the timeline that covers an incident and the period just before it. */
   private static Timeline part(Timeline whole, Incident incident) {
     return whole.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
   }
@@ -270,7 +285,7 @@ final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  /** Returns the reports on disk, the newest first. */
+  /** Returns the report files, newest first. */
   private List<Path> files() {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -281,7 +296,7 @@ final class TimelineRecorder implements AutoCloseable {
           .sorted(Comparator.reverseOrder())
           .toList();
     } catch (IOException e) {
-      LOG.error("Incidents in [{}] cannot be listed: {}", folder, e.getMessage());
+      LOG.error("Cannot list the incident reports in [{}]: {}", folder, e.getMessage());
       return List.of();
     }
   }
@@ -294,7 +309,7 @@ final class TimelineRecorder implements AutoCloseable {
     return json.readValue(file.toFile(), Reply.Account.class);
   }
 
-  /** Answers a command for the timeline or for incidents. */
+  /** Handles a request for the timeline or for incidents. */
   Reply answer(Command.LookBack wish) {
     Timeline now;
     synchronized (timeline) {
@@ -338,7 +353,7 @@ final class TimelineRecorder implements AutoCloseable {
     thread.interrupt();
   }
 
-  /** Changes how long a node is silent before the others notice, in ms. */
+  /** Sets the failure detection time, in ms. */
   void setDetection(long ms) {
     timeline.setDetection(ms);
   }

@@ -3,18 +3,18 @@ package io.rulemaker.cli.node;
 import java.util.List;
 
 /**
- * A call of a tool by an agent.
+ * An agent's invocation of a tool.
  *
- * @param tool its name, such as {@code crm_attribute}
- * @param resource the instance of the agent; empty if unknown
- * @param arguments of the command line
+ * @param tool the tool name, such as {@code crm_attribute}
+ * @param resource the resource instance of the calling agent; empty if unknown
+ * @param arguments the command-line arguments
  */
 record ToolCall(String tool, String resource, List<String> arguments) {
 
   /**
    * The result of a tool.
    *
-   * @param output lines for standard output or, if it failed, for standard error
+   * @param output the text for standard output, or for standard error if the tool failed
    */
   record Result(int exitCode, String output) {
     static final Result OK = new Result(0, "");

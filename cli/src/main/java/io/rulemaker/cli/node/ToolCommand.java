@@ -18,15 +18,15 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     name = "tool",
     hidden = true,
-    description = "Does what a program of Pacemaker does: tool crm_attribute -N n1 -n rack -G")
+    description = "Emulate a Pacemaker tool, as in: tool crm_attribute -N n1 -n rack -G")
 public final class ToolCommand implements Callable<Integer> {
   private final Console console;
   private final LiveSource source;
 
-  @Parameters(arity = "1..*", paramLabel = "WORD", description = "The program and its arguments.")
+  @Parameters(arity = "1..*", paramLabel = "WORD", description = "Tool name and its arguments.")
   private List<String> words;
 
-  /** Called by the program's factory. */
+  /** Called by the command factory. */
   public ToolCommand(Console console, LiveSource source) {
     this.console = console;
     this.source = source;
@@ -61,7 +61,7 @@ public final class ToolCommand implements Callable<Integer> {
     }
   }
 
-  /** Waits in place of a timer: this process has nothing else to do. */
+  /** Implements a timer by sleeping on the calling thread, since this process has no other work. */
   private static io.rulemaker.engine.port.TaskTimer.Timer later(long delayMs, Runnable task) {
     try {
       Thread.sleep(delayMs);

@@ -19,9 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Handles the tools that agents call: sets and reads node attributes and promotion scores, and
- * lists the nodes (L-26, L-39). {@link ResourceTool} and {@link DocumentTools} handle the others.
- * Calls that no agent of the distributions makes are refused.
+ * Implements the tools that agents call: sets and reads node attributes and promotion scores, and
+ * lists nodes (L-26, L-39). {@link ResourceTool} and {@link DocumentTools} implement the other
+ * tools. Invocations that none of the distributions' agents use are rejected.
  */
 final class ToolCommands {
   static final List<String> NAMES =
@@ -58,9 +58,11 @@ final class ToolCommands {
   private final ResourceTool resources;
 
   /**
-   * @param node this node
-   * @param member gives commands to the member
-   * @param views runs the formatting of answers, which takes too long for the member's thread
+   * Creates the tools.
+   *
+   * @param node the name of this node
+   * @param member sends commands to the member
+   * @param views formats the replies, which is too slow for the member thread
    */
   ToolCommands(
       String node,
@@ -75,7 +77,7 @@ final class ToolCommands {
     this.resources = new ResourceTool(node, this::query, changes, member);
   }
 
-  /** Runs a tool, and passes its result on once. */
+  /** Runs a tool and passes its result to the callback exactly once. */
   void perform(ToolCall call, Consumer<Result> done) {
     try {
       switch (call.tool()) {
@@ -184,7 +186,7 @@ final class ToolCommands {
     ToolOptions options = ToolOptions.parse(call.arguments(), UPDATER_OPTIONS);
     String name = options.get("name");
     if (options.has("refresh")) {
-      done.accept(Result.OK); // no attribute is cached that would have to be written again
+      done.accept(Result.OK); // nothing to refresh: attributes are not cached
       return;
     }
     if (name == null) {
@@ -353,7 +355,7 @@ final class ToolCommands {
                             : NOTHING_KNOWN)));
   }
 
-  /** Returns the result of a change. */
+  /** Converts the reply to a change request into a tool result. */
   static Result result(Reply reply) {
     return reply instanceof Reply.Refused refused
         ? new Result(ExitCodes.TEMPORARY, refused.text())

@@ -8,7 +8,10 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads addresses of members as typed: {@code s1}, {@code s1=IP} or {@code s1=IP:PORT}. */
+/**
+ * Parses member addresses given on the command line: {@code s1}, {@code s1=IP} or {@code
+ * s1=IP:PORT}.
+ */
 final class TypedAddresses {
   /** Default port of members. */
   static final int PORT = 7800;
@@ -16,11 +19,12 @@ final class TypedAddresses {
   private TypedAddresses() {}
 
   /**
-   * Completes a typed address; a name without address is resolved.
+   * Completes the addresses of a member with the default port. If none is given, the member's name
+   * is resolved.
    *
-   * @param typed an address, or one for each link, divided by commas; may be empty
-   * @param port for addresses without one; 0 if members are connected through brokers
-   * @return {@code host:port} for each link
+   * @param typed comma-separated addresses, one per link; may be empty
+   * @param port the default port; 0 if members are connected through brokers
+   * @return one {@code host:port} per link
    */
   static List<String> read(String name, String typed, int port) throws CommandFailure {
     if (port == 0) {
@@ -34,9 +38,10 @@ final class TypedAddresses {
   }
 
   /**
-   * Reads {@code HOST:PORT}.
+   * Parses {@code HOST:PORT}.
    *
-   * @param option that it is for, with a blank after it; may be empty
+   * @param option the option name followed by a space, used as a prefix in error messages; may be
+   *     empty
    */
   static InetSocketAddress socket(String option, String text) throws CommandFailure {
     int colon = text.lastIndexOf(':');

@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reverts a change of the configuration that no operator confirmed in time. The leader's node does
- * it; the others do it a little later if it did not. Not thread-safe.
+ * Reverts a configuration change that was not confirmed in time. The leader reverts it first; the
+ * other members try a little later if it has not. Not thread-safe.
  */
 final class UnconfirmedWatch {
   private static final Logger LOG = LoggerFactory.getLogger(UnconfirmedWatch.class);
 
-  /** How long the others wait for the leader's node, in ms. */
+  /** How long the other members wait for the leader to revert, in ms. */
   static final long HEAD_START_MS = 5_000;
 
   private final String node;
@@ -37,16 +37,18 @@ final class UnconfirmedWatch {
   private boolean whole;
   private volatile boolean asking;
 
-  /** Reads earlier versions. */
+  /** Reads earlier versions of the configuration. */
   interface Versions {
     /** Returns a version with its configuration; empty if it does not exist. */
     List<Reply.Past> of(String version) throws StoreException;
   }
 
   /**
+   * Creates the watch.
+   *
    * @param node the name of this node
-   * @param written returns the unconfirmed change in the configuration
-   * @param member gives commands to the member
+   * @param written supplies the unconfirmed change recorded in the configuration
+   * @param member sends commands to the member
    */
   UnconfirmedWatch(
       String node,
@@ -61,7 +63,7 @@ final class UnconfirmedWatch {
     this.member = member;
   }
 
-  /** Checks whether a change has to be reverted; to be called every second or so. */
+  /** Checks whether a change must be reverted. Should be called about once a second. */
   void look() {
     UnconfirmedChange now = written.get().orElse(null);
     if (now == null || !now.equals(change)) {
@@ -73,7 +75,7 @@ final class UnconfirmedWatch {
     if (change == null) {
       return;
     }
-    // read early, before later versions push the old ones off the disk
+    // read them early, before newer versions evict them from the on-disk history
     if (before == null || after == null) {
       before = version(change.before());
       after = version(change.after());
@@ -89,7 +91,7 @@ final class UnconfirmedWatch {
       List<Reply.Past> found = versions.of(version);
       return found.isEmpty() ? null : found.get(0).configuration();
     } catch (StoreException e) {
-      LOG.warn("Version {} of the configuration cannot be read: {}", version, e.getMessage());
+      LOG.warn("Cannot read configuration version {}: {}", version, e.getMessage());
       return null;
     }
   }
@@ -115,7 +117,7 @@ final class UnconfirmedWatch {
     }
     Command command =
         configuration.sameAs(cib.child("configuration"))
-            ? new Command.ConfirmChange() // an operator or another node reverted it
+            ? new Command.ConfirmChange() // already reverted by an operator or another node
             : Command.ChangeConfiguration.of(
                 cib,
                 configuration,
@@ -127,10 +129,10 @@ final class UnconfirmedWatch {
 
   private void answered(UnconfirmedChange late, Reply answer) {
     if (answer instanceof Reply.Done) {
-      LOG.warn("The change to version {} was reverted: not confirmed in time", late.after());
+      LOG.warn("Reverted the change to version {}: it was not confirmed in time", late.after());
     } else if (answer instanceof Reply.Refused refused) {
-      LOG.warn("The change to version {} is not taken back yet: {}", late.after(), refused.text());
-      // Later changes may depend on this one: then all are reverted.
+      LOG.warn("Cannot revert the change to version {} yet: {}", late.after(), refused.text());
+      // Later changes may depend on this one; if so, the next attempt reverts them too.
       whole |= refused.kind() == Reply.Kind.INVALID;
     }
     asking = false;

@@ -17,15 +17,16 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
 
-/** Manages the HTTPS users of this node. The service notices changes by itself. */
+/** Manages this node's HTTPS users. The service picks up changes automatically. */
 @Command(
     name = "user",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Manages the HTTPS users of this node (http: in node.yaml). The service notices changes.",
-      "Each node has its own file of users; copy it to the others, with mode 0600."
+      "Manage this node's HTTPS users (see http: in node.yaml). The service picks up"
+          + " changes automatically.",
+      "Each node has its own users file; copy it to the other nodes with mode 0600."
     })
 public final class UserCommand {
   private final Console console;
@@ -36,17 +37,18 @@ public final class UserCommand {
     this.console = console;
   }
 
-  @Command(name = "add", description = "Adds a user, and prints the token, which is not stored.")
+  @Command(name = "add", description = "Add a user and print its token, which is not stored.")
   void add(
-      @Parameters(paramLabel = "NAME", description = "A name of your choice.") String name,
+      @Parameters(paramLabel = "NAME", description = "Name of the new user.") String name,
       @Option(
               names = "--role",
               paramLabel = "ROLE",
               defaultValue = "viewer",
               description = {
-                "viewer: sees the console, status, reasons and metrics, but no parameters of"
-                    + " resources (default). operator: may do what root may on the node itself."
-                    + " sender: only tells the cluster something, by an integration."
+                "Role of the user. viewer (default): can view the console, status, explanations"
+                    + " and metrics, but not resource parameters. operator: can do everything that"
+                    + " root can do on the node itself. sender: can only send input to the cluster"
+                    + " through an integration."
               })
           String role)
       throws CommandFailure {
@@ -72,13 +74,14 @@ public final class UserCommand {
     console.line(token);
   }
 
-  @Command(name = "list", description = "Lists the users with their roles.")
+  @Command(name = "list", description = "List the users and their roles.")
   void list() throws CommandFailure {
     read().values().forEach(user -> console.line(user.name() + " " + user.role().text()));
   }
 
-  @Command(name = "remove", description = "Removes a user.")
-  void remove(@Parameters(paramLabel = "NAME", description = "The user.") String name)
+  @Command(name = "remove", description = "Remove a user.")
+  void remove(
+      @Parameters(paramLabel = "NAME", description = "Name of the user to remove.") String name)
       throws CommandFailure {
     Map<String, User> users = read();
     if (users.remove(name) == null) {
@@ -104,7 +107,7 @@ public final class UserCommand {
     }
   }
 
-  /** Returns the file of users, which may exist before node.yaml configures HTTPS. */
+  /** Returns the users file, which may exist before node.yaml enables HTTPS. */
   private Path file() throws CommandFailure {
     HttpsSettings http = cluster.config().http();
     return http == null ? cluster.beside(HttpsSettings.USERS) : http.users();

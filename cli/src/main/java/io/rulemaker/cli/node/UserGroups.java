@@ -16,9 +16,10 @@ final class UserGroups {
   private UserGroups() {}
 
   /**
-   * Returns the names of a user's groups; none if the system does not know the user.
+   * Returns the names of a user's groups; empty if the user does not exist.
    *
-   * @throws IllegalStateException if the system does not answer: a denial may depend on the groups
+   * @throws IllegalStateException if the lookup fails or times out, because a deny rule may depend
+   *     on the groups
    */
   static Collection<String> of(String user) {
     try {
@@ -32,7 +33,7 @@ final class UserGroups {
       }
       String names = new String(id.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (id.exitValue() != 0) {
-        LOG.debug("[{}] is no user of this machine", user);
+        LOG.debug("User [{}] does not exist on this machine", user);
         return List.of();
       }
       return List.of(names.strip().split("\\s+"));

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Lets a small simulated cluster start, lose a node and recover, before this node joins the real
- * one: the first decision loads rules and classes, which takes longer than a leader may be silent.
+ * Warms up the scheduler before this node joins the cluster, by simulating a small cluster that
+ * starts, loses a node and recovers. The first decision loads rules and classes, which takes longer
+ * than a leader may stay silent.
  */
 final class WarmUp {
   private static final int MOST_EVENTS = 500;
@@ -38,7 +39,7 @@ final class WarmUp {
   /**
    * Runs the simulation.
    *
-   * @param policies that are known to end in time
+   * @param policies policies that are known to finish in time
    */
   static void run(PolicySet policies) {
     Element cib;

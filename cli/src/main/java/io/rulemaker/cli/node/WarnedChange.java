@@ -14,27 +14,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on clients' changes of the configuration, and adds to the answer which failures the
- * cluster no longer survives. This service has the necessary classes loaded; a command would need
- * longer for that than for the change.
+ * Forwards clients' configuration changes and adds warnings to the reply about failures that the
+ * cluster can no longer survive. This runs in the service, where the required classes are already
+ * loaded; in the CLI it would take longer than the change itself.
  */
 final class WarnedChange {
   private static final Logger LOG = LoggerFactory.getLogger(WarnedChange.class);
 
   private final BiConsumer<Command, Consumer<Reply>> member;
 
-  /** A thread of normal priority, not the member's: the calculation takes a moment. */
+  /** A thread without real-time priority, so that the analysis does not block the member thread. */
   private final Executor thread =
       Executors.newSingleThreadExecutor(work -> new DaemonThread(() -> compute(work), "warnings"));
 
   /**
-   * @param member gives a command to the member, and takes the consumer of its answer
+   * Creates the forwarder.
+   *
+   * @param member sends a command to the member, with a callback for the reply
    */
   WarnedChange(BiConsumer<Command, Consumer<Reply>> member) {
     this.member = member;
   }
 
-  /** Passes a change on, and answers when it is done. */
+  /** Forwards a change and replies once it has completed. */
   void make(Command.ChangeConfiguration change, Consumer<Reply> answer) {
     member.accept(
         new Command.Query(),
@@ -64,7 +66,7 @@ final class WarnedChange {
         | StackOverflowError
         | LinkageError
         | AssertionError e) {
-      LOG.error("What the cluster survives after a change was not found out", e);
+      LOG.error("Cannot analyze failure tolerance after a configuration change", e);
       return List.of();
     }
   }

@@ -17,16 +17,17 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Manages the witness, the third vote of clusters with two members. */
+/** Manages the witness, which provides the third vote in two-member clusters. */
 @Command(
     name = "witness",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "A witness gives its vote to one of two servers when they lose each other. It runs on a third"
-          + " machine, needs next to nothing, and serves any number of clusters.",
+      "Run a witness, which gives its vote to one of two members when they are"
+          + " partitioned. It runs on a third machine, needs very few resources, and serves"
+          + " any number of clusters.",
       "  on the third machine:  rulemaker witness run",
-      "  on one of the two:     rulemaker cluster witness add HOST"
+      "  on either member:      rulemaker cluster witness add HOST"
     })
 public final class WitnessCommand {
   private static final String KEY = "witness.key";
@@ -35,9 +36,10 @@ public final class WitnessCommand {
       name = "run",
       mixinStandardHelpOptions = true,
       description = {
-        "Runs the witness in the foreground; it logs to standard error. Clusters that ask need not"
-            + " be told to it. What it must not forget is in its folder: never bring back an older"
-            + " copy of that. If it is lost, clusters take the witness for a new one."
+        "Run the witness in the foreground, logging to standard error. Clusters do not"
+            + " have to be registered with it. Its persistent state is in the data directory:"
+            + " never restore an older copy of it. If the directory is lost, clusters treat"
+            + " the witness as a new one."
       },
       exitCodeList = {
         "64:wrong option or argument",
@@ -49,13 +51,13 @@ public final class WitnessCommand {
               names = "--listen",
               paramLabel = "HOST:PORT",
               defaultValue = "0.0.0.0:" + WitnessAddress.PORT,
-              description = "Where members ask (default: ${DEFAULT-VALUE}).")
+              description = "Address on which to listen for members (default: ${DEFAULT-VALUE}).")
           String listen,
       @Option(
               names = "--data",
               paramLabel = "FOLDER",
               defaultValue = "/var/lib/rulemaker-witness",
-              description = "For what survives a restart (default: ${DEFAULT-VALUE}).")
+              description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
           Path data)
       throws CommandFailure {
     Logger log = LoggerFactory.getLogger(WitnessCommand.class);
@@ -70,7 +72,7 @@ public final class WitnessCommand {
       try (WitnessServer server =
           new WitnessServer(new InetSocketAddress(where.host(), where.port()), key, files)) {
         log.info(
-            "Listens at {}; its certificate is {}",
+            "Listening on {}; certificate fingerprint: {}",
             where.where(),
             WitnessAddress.fingerprint(key.certificate()));
         server.serve();

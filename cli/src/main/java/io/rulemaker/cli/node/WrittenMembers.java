@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Members as written in {@code node.yaml}: each with an address or a list of them, or only the
- * names if the bus needs no addresses.
+ * The members as written in {@code node.yaml}: each with one address or a list of addresses, or
+ * only the names if the bus needs no addresses.
  *
- * @param addresses by name, in the order of the file
+ * @param addresses the addresses by member name, in file order
  */
 @JsonDeserialize(using = WrittenMembers.Reader.class)
 record WrittenMembers(Map<String, List<String>> addresses) {
 
-  /** Reads all three forms. */
+  /** Deserializes all three forms of the member list. */
   static final class Reader extends JsonDeserializer<WrittenMembers> {
     @Override
     public WrittenMembers deserialize(JsonParser in, DeserializationContext context)

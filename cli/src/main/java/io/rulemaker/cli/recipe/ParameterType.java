@@ -3,35 +3,35 @@ package io.rulemaker.cli.recipe;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.regex.Pattern;
 
-/** What the value of a parameter has to look like. */
+/** The type of a recipe parameter, which determines the valid values. */
 public enum ParameterType {
-  /** Any text of one line. */
+  /** A single line of text. */
   @JsonProperty("text")
   TEXT("[^\\p{Cntrl}\"\\\\]*", "one line without quotation marks"),
 
-  /** Like a text, but never shown. */
+  /** A single line of text that is never displayed. */
   @JsonProperty("password")
   PASSWORD("[^\\p{Cntrl}\"\\\\]+", "one line without quotation marks"),
 
-  /** An address of IPv4 or IPv6. */
+  /** An IPv4 or IPv6 address. */
   @JsonProperty("address")
   ADDRESS(
       "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|(?=.*:.*:)[0-9a-fA-F:]{2,39}",
       "an IP address such as 10.0.0.100"),
 
-  /** A whole number. */
+  /** A non-negative integer. */
   @JsonProperty("number")
   NUMBER("\\d{1,9}", "a whole number"),
 
-  /** A file or folder, from the root on. */
+  /** An absolute path to a file or directory. */
   @JsonProperty("path")
   PATH("/[^\\p{Cntrl}\"\\\\]*", "a path that begins with /"),
 
-  /** An agent as the configuration names it. */
+  /** A resource agent name, as written in the configuration. */
   @JsonProperty("agent")
   AGENT("(systemd|lsb|service|ocf:[\\w.-]+):[\\w.@-]+", "an agent such as systemd:nginx"),
 
-  /** The id of a resource. */
+  /** A resource ID. */
   @JsonProperty("name")
   NAME("[A-Za-z_][\\w.-]*", "a name of letters, digits, dots and hyphens");
 
@@ -43,12 +43,12 @@ public enum ParameterType {
     this.description = description;
   }
 
-  /** Whether a value looks like this. */
+  /** Returns whether a value is valid for this type. */
   boolean fits(String value) {
     return form.matcher(value).matches();
   }
 
-  /** For people: {@code an IP address such as 10.0.0.100}. */
+  /** Returns a human-readable description, such as {@code an IP address such as 10.0.0.100}. */
   String description() {
     return description;
   }

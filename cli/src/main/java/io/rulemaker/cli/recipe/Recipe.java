@@ -16,18 +16,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The configuration of an application, in which {@code {NAME}} stands for the value of a parameter.
- * A word {@code K={NAME}} is left out if the parameter has no value.
+ * A configuration template for an application, in which {@code {NAME}} stands for the value of a
+ * parameter. A token {@code K={NAME}} is omitted if the parameter has no value.
  *
- * @param title one line
- * @param prepare what has to be on every node before; null if nothing
- * @param parameters by name, in the order in which they are shown
- * @param configuration statements in the language of crmsh
+ * @param title a one-line title
+ * @param prepare the prerequisites on every node; null if there are none
+ * @param parameters the parameters by name, in display order
+ * @param configuration statements in crmsh syntax
  */
 public record Recipe(
     String title, String prepare, Map<String, Parameter> parameters, String configuration) {
 
-  /** The recipes of the program; the first one is a good start. */
+  /** The names of the built-in recipes; the first is a good starting point. */
   public static final List<String> NAMES =
       List.of(
           "web",
@@ -44,10 +44,10 @@ public record Recipe(
           "address",
           "ping");
 
-  /** The parameter that every recipe has: the resources are named after it. */
+  /** The parameter that every recipe has, from which the resource names are derived. */
   public static final String NAME = "name";
 
-  /** Stands for the names of all nodes of the cluster. */
+  /** The placeholder for the names of all cluster nodes. */
   private static final String NODES = "nodes";
 
   private static final Pattern OPTION = Pattern.compile(" +[\\w-]+=\\{([\\w-]+)\\}");
@@ -55,11 +55,12 @@ public record Recipe(
   private static final Pattern PLAIN = Pattern.compile("[\\w./:@%+,-]+");
 
   /**
-   * A parameter.
+   * A recipe parameter.
    *
-   * @param about one line
-   * @param kind what its value has to look like
-   * @param value the default; null if it must be given, empty if it may be absent
+   * @param about a one-line description
+   * @param kind the type of its value
+   * @param value the default; null if the parameter is required, empty if it is optional and has no
+   *     default
    */
   public record Parameter(
       String about, @JsonProperty("is") ParameterType kind, @JsonProperty("default") String value) {
@@ -67,7 +68,7 @@ public record Recipe(
       kind = kind == null ? ParameterType.TEXT : kind;
     }
 
-    /** Whether it must be given. */
+    /** Returns whether a value must be given. */
     public boolean required() {
       return value == null;
     }
@@ -78,10 +79,10 @@ public record Recipe(
   }
 
   /**
-   * Reads a recipe of the program, or a file.
+   * Reads a built-in recipe or a recipe file.
    *
-   * @param name one of {@link #NAMES}, or a path that ends with {@code .yml}
-   * @throws RecipeException if there is none, or if it is not in order
+   * @param name one of {@link #NAMES}, or a path that ends with {@code .yml} or {@code .yaml}
+   * @throws RecipeException if the recipe does not exist or is invalid
    */
   public static Recipe read(String name) throws RecipeException {
     boolean file = name.endsWith(".yml") || name.endsWith(".yaml");
@@ -119,9 +120,9 @@ public record Recipe(
   }
 
   /**
-   * All values: those given, and the defaults.
+   * Returns the values of all parameters: the given ones, completed with defaults.
    *
-   * @throws RecipeException if one is unknown, missing or of the wrong form
+   * @throws RecipeException if a parameter is unknown, missing or invalid
    */
   public Map<String, String> values(Map<String, String> given) throws RecipeException {
     for (String name : given.keySet()) {
@@ -155,9 +156,9 @@ public record Recipe(
   }
 
   /**
-   * The configuration with values.
+   * Returns the configuration with the placeholders substituted.
    *
-   * @param values of all parameters, as {@link #values} gives them
+   * @param values the values of all parameters, as returned by {@link #values}
    * @param nodes the names of the cluster's nodes
    */
   public String configuration(Map<String, String> values, List<String> nodes) {
@@ -182,7 +183,7 @@ public record Recipe(
             });
   }
 
-  /** Values as people may see them: without passwords. */
+  /** Returns the values for display, with passwords masked. */
   public Map<String, String> shown(Map<String, String> values) {
     Map<String, String> shown = new LinkedHashMap<>(values);
     parameters.forEach(

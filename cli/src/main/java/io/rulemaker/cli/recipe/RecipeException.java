@@ -3,7 +3,10 @@ package io.rulemaker.cli.recipe;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 
-/** A recipe that cannot be used, or not with these values: one line for the user. */
+/**
+ * Thrown if a recipe or its parameter values are invalid. The one-line message is shown to the
+ * user.
+ */
 public final class RecipeException extends CommandFailure {
   private static final long serialVersionUID = 1L;
 

@@ -1,2 +1,2 @@
-/** Configurations for common applications, with parameters. */
+/** Parameterized configuration templates for common applications. */
 package io.rulemaker.cli.recipe;

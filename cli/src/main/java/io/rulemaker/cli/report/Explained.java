@@ -12,18 +12,18 @@ import io.rulemaker.engine.place.ScoreListener;
 import io.rulemaker.rules.PolicySet;
 
 /**
- * A decision that can be asked for its reasons.
+ * A decision together with its explanation.
  *
- * @param decision what was decided
- * @param explainer why
+ * @param decision the decision
+ * @param explainer provides the reasons for it
  */
 public record Explained(Decision decision, Explainer explainer) {
 
   /**
-   * Decides a cluster.
+   * Runs the scheduler on a CIB and records the reasons for its decision.
    *
-   * @param cib in the newest schema
-   * @param nowSeconds epoch seconds
+   * @param cib the CIB, in the newest schema
+   * @param nowSeconds the decision time, in epoch seconds
    */
   public static Explained of(Element cib, PolicySet policies, long nowSeconds) {
     PlacementReasons recording = new PlacementReasons();
@@ -34,7 +34,10 @@ public record Explained(Decision decision, Explainer explainer) {
     return new Explained(decision, new Explainer(decision, recording));
   }
 
-  /** A resource by id, or an instance's primitive by the name that history gave it; or null. */
+  /**
+   * Returns the resource with the given ID, or else the top-level resource that contains instances
+   * of that name, or null.
+   */
   public Resource find(String name) {
     Resource resource = decision.cluster().resource(name);
     if (resource != null) {
@@ -46,7 +49,10 @@ public record Explained(Decision decision, Explainer explainer) {
         .orElse(null);
   }
 
-  /** Whether something of this name was cloned, or put into containers. */
+  /**
+   * Returns whether a top-level resource, such as a clone or bundle, contains instances of the
+   * named resource.
+   */
   private static boolean isWithin(Resource top, String name) {
     return top instanceof Clone clone && name.equals(clone.settings.child().id())
         || top.primitives().stream().anyMatch(p -> name.equals(p.config.definition().id()));

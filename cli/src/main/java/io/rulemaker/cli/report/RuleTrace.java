@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Which rules concluded what in one decision. */
+/** A trace of the conclusions that each rule derived in one decision. */
 public final class RuleTrace {
-  /** So many conclusions of a rule are shown. */
+  /** The maximum number of conclusions shown per rule. */
   private static final int MOST = 8;
 
   private static final int MOST_WARM_UPS = 200;
@@ -35,11 +35,11 @@ public final class RuleTrace {
   }
 
   /**
-   * Decides a cluster.
+   * Runs the scheduler on a CIB and traces the rule conclusions.
    *
-   * @param cib in the newest schema
-   * @param nowSeconds epoch seconds
-   * @param word only conclusions that name it; null for all
+   * @param cib the CIB, in the newest schema
+   * @param nowSeconds the decision time, in epoch seconds
+   * @param word shows only conclusions that contain this text; null for all
    * @return the lines to print
    */
   public static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
@@ -52,18 +52,18 @@ public final class RuleTrace {
   }
 
   /**
-   * How long the rules of the operator's take, and the whole decision.
+   * Measures the time taken by each user rule and by the whole decision.
    *
-   * @param cib in the newest schema
-   * @param nowSeconds epoch seconds
-   * @return the lines to print, the slowest rule first
+   * @param cib the CIB, in the newest schema
+   * @param nowSeconds the decision time, in epoch seconds
+   * @return the lines to print, slowest rule first
    */
   public static List<String> times(Element cib, PolicySet policies, long nowSeconds) {
     Scheduler scheduler = new Scheduler(policies);
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     long begin = System.nanoTime();
     for (int i = 0; i < MOST_WARM_UPS && System.nanoTime() - begin < WARM_UP_NANOS; i++) {
-      scheduler.schedule(snapshot); // a service decides with compiled code
+      scheduler.schedule(snapshot); // warm up the JIT to match a running service
     }
     long[] whole = new long[1];
     List<RuleTimes.Spent> rules =

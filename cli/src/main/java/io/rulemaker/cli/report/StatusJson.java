@@ -17,9 +17,9 @@ import io.rulemaker.engine.report.ShownHealth;
 import java.util.Locale;
 import java.util.Objects;
 
-/** The status of a cluster as JSON. */
+/** Renders the cluster status as JSON. */
 public record StatusJson(ObjectMapper mapper) {
-  /** The status of an observed cluster. */
+  /** Returns the status of an observed cluster. */
   public ObjectNode of(Cluster cluster) {
     ObjectNode status = mapper.createObjectNode();
     status.put("quorate", cluster.quorate);

@@ -1,2 +1,2 @@
-/** What is shown of clusters and decisions from files and of the running cluster alike. */
+/** Reports on clusters and decisions, shared by the commands for files and for live clusters. */
 package io.rulemaker.cli.report;

@@ -33,13 +33,13 @@ class ArchiveWriterTest {
   }
 
   @Test
-  void halfAnArchiveIsNone() throws IOException {
+  void deletesIncompleteArchive() throws IOException {
     assertThrows(IOException.class, () -> write(true));
     assertEquals(List.of(), left());
   }
 
   @Test
-  void hasItsNameWhenAllIsInItAndReplacesNothing() throws IOException {
+  void renamesCompletedArchiveAndNeverOverwrites() throws IOException {
     write(false);
     assertThrows(FileAlreadyExistsException.class, () -> write(false));
     assertEquals(List.of("report.tar.gz"), left());

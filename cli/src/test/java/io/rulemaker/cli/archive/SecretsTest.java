@@ -8,7 +8,7 @@ import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import org.junit.jupiter.api.Test;
 
-/** Reports contain no passwords, keys, or private parameters of agents. */
+/** Verifies that reports contain no passwords, keys or private agent parameters. */
 class SecretsTest {
   private static final String CIB =
       "<cib><configuration><resources><primitive id='f'><instance_attributes id='i'>"
@@ -26,7 +26,7 @@ class SecretsTest {
   }
 
   @Test
-  void neitherValuesNorDigestsAreInADocument() throws CibException {
+  void redactsValuesAndDigestsFromCib() throws CibException {
     String shown = secrets().without(CibReader.parse(CIB, "the test"));
     for (String secret : new String[] {"Tr&", "&lt;me", "behind", "d1", "d2"}) {
       assertFalse(shown.contains(secret), shown);
@@ -35,7 +35,7 @@ class SecretsTest {
   }
 
   @Test
-  void whatADocumentHoldsIsTakenOutOfLogs() throws CibException {
+  void redactsCibSecretsFromLogs() throws CibException {
     String log =
         "fence_x -p Tr&s7 <me -a 10.0.0.9; <nvpair value=\"Tr&amp;s7 &lt;me\"/>; behind the door";
     assertEquals(
@@ -44,7 +44,7 @@ class SecretsTest {
   }
 
   @Test
-  void whatLooksLikeASecretIsTakenOutOfAnyText() {
+  void redactsSecretPatternsFromAnyText() {
     Secrets secrets = new Secrets();
     secrets.learnText(
         "bus:\n  sasl.jaas.config: 'x required username=\"a\" password=\"k4fka!\";'\n");

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The local socket answers its clients, and no client can harm the others. */
+/**
+ * Verifies that the local socket server replies to its clients and that no client can disrupt the
+ * others.
+ */
 @Timeout(120)
 class LocalServerTest {
   @TempDir Path folder;
@@ -51,7 +54,7 @@ class LocalServerTest {
                     answer.accept(new Reply.Done("confirmed " + down.node()));
                   } else if (command instanceof Command.Query) {
                     answer.accept(new Reply.Done("x".repeat(8_000_000)));
-                  } // nothing else is ever answered
+                  } // Other commands never get a reply.
                 });
     server.start();
   }
@@ -74,7 +77,7 @@ class LocalServerTest {
   }
 
   @Test
-  void answersOneQuestionAfterTheOther() throws IOException {
+  void repliesToSequentialRequests() throws IOException {
     try (LiveClient client = LiveClient.connect(socket)) {
       for (int i = 0; i < 100; i++) {
         assertEquals(
@@ -84,7 +87,7 @@ class LocalServerTest {
   }
 
   @Test
-  void carriesLargeReplies() throws IOException {
+  void deliversLargeReplies() throws IOException {
     try (LiveClient client = LiveClient.connect(socket)) {
       Reply.Done done = assertInstanceOf(Reply.Done.class, client.ask(new Command.Query()));
       assertEquals(8_000_000, done.text().length());
@@ -92,7 +95,7 @@ class LocalServerTest {
   }
 
   @Test
-  void knowsWhoAsks() throws IOException {
+  void identifiesClientUser() throws IOException {
     try (LiveClient client = LiveClient.connect(socket)) {
       assertEquals(
           new Reply.Done(System.getProperty("user.name")), client.ask(new Command.Record(0, 0)));
@@ -100,12 +103,12 @@ class LocalServerTest {
   }
 
   @Test
-  void isForOwnerAndGroupOnly() throws IOException {
+  void restrictsSocketToOwnerAndGroup() throws IOException {
     assertEquals("rw-rw----", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
   }
 
   @Test
-  void tellsTheSenderOfNonsenseAndCutsItOff() throws IOException {
+  void rejectsMalformedFrameAndDisconnects() throws IOException {
     try (SocketChannel stranger = stranger()) {
       stranger.write(ByteBuffer.wrap("nonsense\n".getBytes(StandardCharsets.UTF_8)));
       String answer =
@@ -116,7 +119,7 @@ class LocalServerTest {
   }
 
   @Test
-  void takesNoEventsAndNoReplies() throws IOException {
+  void rejectsMessageThatIsNotCommand() throws IOException {
     try (SocketChannel stranger = stranger()) {
       String event =
           "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":"
@@ -146,7 +149,7 @@ class LocalServerTest {
   }
 
   @Test
-  void cutsOffWhoSendsAnEndlessFrame() throws IOException {
+  void disconnectsClientThatSendsOversizedFrame() throws IOException {
     try (SocketChannel stranger = stranger()) {
       ByteBuffer chunk = ByteBuffer.allocate(1 << 20);
       assertThrows(
@@ -164,10 +167,10 @@ class LocalServerTest {
   }
 
   @Test
-  void waitsForNobody() throws IOException {
+  void doesNotBlockOnStalledClients() throws IOException {
     List<SocketChannel> lazy = new ArrayList<>();
     try {
-      for (int i = 0; i < 20; i++) { // they ask for much, and read nothing of it
+      for (int i = 0; i < 20; i++) { // each requests a large reply and never reads it
         SocketChannel stranger = stranger();
         lazy.add(stranger);
         String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}\n";
@@ -186,7 +189,7 @@ class LocalServerTest {
   }
 
   @Test
-  void turnsAwayWhoComesWhenItIsFull() throws Exception {
+  void recoversAfterConnectionLimitIsExceeded() throws Exception {
     List<SocketChannel> many = new ArrayList<>();
     try {
       for (int i = 0; i < LocalServer.MOST_CLIENTS + 10; i++) {
@@ -200,7 +203,7 @@ class LocalServerTest {
     answersSoon();
   }
 
-  /** The server needs a moment to see that the others are gone. */
+  /** Retries the request, because the server needs a moment to notice the closed connections. */
   private void answersSoon() throws Exception {
     for (int attempt = 0; ; attempt++) {
       try {
@@ -216,7 +219,7 @@ class LocalServerTest {
   }
 
   @Test
-  void noUserTakesThePlacesOfOthers() {
+  void enforcesPerUserConnectionLimits() {
     List<String> ofJoe = Collections.nCopies(LocalServer.MOST_OF_ONE_USER, "joe");
     assertFalse(LocalServer.isPlaceFor("joe", ofJoe));
     assertTrue(LocalServer.isPlaceFor("ann", ofJoe));
@@ -232,7 +235,7 @@ class LocalServerTest {
   }
 
   @Test
-  void saysThatNoAnswerCame() throws IOException {
+  void reportsReplyTimeout() throws IOException {
     try (LiveClient client = LiveClient.connect(socket)) {
       IOException late =
           assertThrows(IOException.class, () -> client.ask(new Command.FenceNow("n1", "off"), 100));
@@ -241,14 +244,14 @@ class LocalServerTest {
   }
 
   @Test
-  void saysThatNobodyIsThere() {
+  void reportsMissingSocket() {
     IOException nobody =
         assertThrows(IOException.class, () -> LiveClient.connect(folder.resolve("none")));
     assertTrue(nobody.getMessage().contains("no such socket"), nobody.getMessage());
   }
 
   @Test
-  void takesOverAnAbandonedSocketButNoLivingOne() throws IOException {
+  void replacesStaleSocketButNotActiveOne() throws IOException {
     assertThrows(
         IOException.class, () -> new LocalServer(socket, null, "n2", user -> (c, a) -> {}));
     Path abandoned = folder.resolve("abandoned");

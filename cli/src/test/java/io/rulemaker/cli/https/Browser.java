@@ -25,12 +25,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Controls a real Chromium without a window through its DevTools protocol. */
+/** Controls a headless Chromium through the DevTools protocol. */
 final class Browser implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PATIENCE_MS = 20_000;
 
-  /** Errors of scripts, and violations of the security policy. */
+  /** Script errors and content security policy violations reported by the browser. */
   final List<String> complaints = new CopyOnWriteArrayList<>();
 
   private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
@@ -44,7 +44,7 @@ final class Browser implements AutoCloseable {
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "chromium")));
   }
 
-  /** Starts Chromium with a profile of its own. */
+  /** Starts Chromium with a dedicated profile directory. */
   Browser(Path profile) throws Exception {
     List<String> command =
         new ArrayList<>(
@@ -71,7 +71,10 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Returns the address of the first page, from the line that Chromium writes when it is ready. */
+  /**
+   * Returns the debugger URL of the first page, using the address that Chromium prints when it is
+   * ready.
+   */
   private URI page() throws Exception {
     BufferedReader said =
         new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
@@ -104,13 +107,13 @@ final class Browser implements AutoCloseable {
     return answer.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
   }
 
-  /** Opens a page with a user's log-in. */
+  /** Opens a page with the given Authorization header. */
   void open(String url, String authorization) throws Exception {
     call("Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", authorization)));
     call("Page.navigate", Map.of("url", url));
   }
 
-  /** Returns the value of an expression in the page. */
+  /** Evaluates a JavaScript expression in the page and returns its value. */
   JsonNode value(String script) throws Exception {
     return call(
             "Runtime.evaluate",
@@ -135,7 +138,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Waits for an element with a text, and clicks it. */
+  /** Waits for an enabled element that contains the given text, and clicks it. */
   void click(String selector, String text) throws Exception {
     String find =
         "[...document.querySelectorAll(%s)].find(e => !e.disabled && e.innerText.includes(%s))"
@@ -154,7 +157,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Sets the size of the window, and the preference for a dark page. */
+  /** Sets the viewport size and the preferred color scheme. */
   void look(int width, int height, boolean dark) throws Exception {
     call(
         "Emulation.setDeviceMetricsOverride",
@@ -166,9 +169,9 @@ final class Browser implements AutoCloseable {
             List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
   }
 
-  /** Saves a picture of the page. */
+  /** Saves a screenshot of the page. */
   void picture(Path file) throws Exception {
-    Thread.sleep(800); // animations end meanwhile
+    Thread.sleep(800); // let animations finish
     String png = call("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
     Files.write(file, Base64.getDecoder().decode(png));
   }

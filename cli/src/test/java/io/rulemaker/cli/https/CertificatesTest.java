@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates: read, refused with a reason, renewed without a restart. */
+/**
+ * Tests reading certificates, rejecting invalid ones with a reason, and renewing them without a
+ * restart.
+ */
 class CertificatesTest {
   @TempDir static Path shop;
   private static String first;
@@ -43,7 +46,7 @@ class CertificatesTest {
   }
 
   @Test
-  void namesAndAddressesAreInIt() throws Exception {
+  void generatedCertificateContainsNamesAndAddresses() throws Exception {
     ServerCertificate made = ServerCertificate.read(shop.resolve("1"));
     String names = made.chain().get(0).getSubjectAlternativeNames().toString();
     assertTrue(names.contains("s1") && names.contains("10.0.0.1"), names);
@@ -54,7 +57,7 @@ class CertificatesTest {
   }
 
   @Test
-  void whatIsWrongIsSaidWithTheRemedy() throws Exception {
+  void rejectsInvalidCertificateFileWithReason() throws Exception {
     assertTrue(refused("nothing").contains("no certificate"));
     String certificate = first.substring(0, first.indexOf("-----BEGIN PRIVATE"));
     assertTrue(refused(certificate).contains("no private key"));
@@ -70,7 +73,7 @@ class CertificatesTest {
   }
 
   @Test
-  void aRenewedOneIsShownAndADamagedOneIsNot() throws Exception {
+  void reloadsRenewedCertificateAndIgnoresCorruptOne() throws Exception {
     Path file = write(first);
     CertificateKeeper keeper = new CertificateKeeper(file);
     Object before = keeper.getCertificateChain("")[0];
@@ -84,7 +87,7 @@ class CertificatesTest {
   }
 
   @Test
-  void attemptsAreForgivenWithTime() {
+  void failedLoginAttemptsExpireOverTime() {
     long[] nowNanos = {0};
     Attempts attempts = new Attempts(() -> nowNanos[0]);
     for (int i = 0; i < Attempts.MOST; i++) {

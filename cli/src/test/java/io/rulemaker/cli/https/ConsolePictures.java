@@ -14,11 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Makes the pictures of the console for the documents. It is no test, and runs only by name: {@code
- * -Dtest=ConsolePictures -Dpictures=FOLDER}.
+ * Generates the web console screenshots for the documentation. This is not a test and runs only
+ * when selected explicitly: {@code -Dtest=ConsolePictures -Dpictures=FOLDER}.
  */
 class ConsolePictures extends HttpsTest {
-  /** Names of pictures with their pages; dialogs lie over the page before them. */
+  /** Screenshot names and their pages; a dialog is shown on top of the preceding page. */
   private static final List<List<String>> PAGES =
       List.of(
           List.of("cluster", ""),
@@ -60,7 +60,7 @@ class ConsolePictures extends HttpsTest {
     }
   }
 
-  /** Returns the loss of a host, as a scenario plays it. */
+  /** Returns the timeline and incidents of a host failure, produced by replaying a scenario. */
   private static Reply.Account outage() throws Exception {
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long beginMs = 1_795_000_000_000L;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
-/** The console in a real browser. */
+/** Tests the web console in a real browser. */
 @Timeout(120)
 class ConsoleTest extends HttpsTest {
   private static final int TAB = 9;
@@ -56,7 +56,7 @@ class ConsoleTest extends HttpsTest {
   @AfterEach
   void nothingIsComplainedOf() throws Exception {
     assertEquals(List.of(), browser.complaints);
-    // or the page would show the loss of this test's cluster
+    // Leave the page; otherwise it would report the shutdown of this test's cluster.
     browser.value("location = 'about:blank'");
   }
 
@@ -65,7 +65,7 @@ class ConsoleTest extends HttpsTest {
     browser.await("document.querySelector('.node')");
   }
 
-  /** Returns the text of a node with all that runs on it. */
+  /** Returns the text of a node's card, including the resources that run on it. */
   private String node(String name) throws Exception {
     String card =
         "[...document.querySelectorAll('.node')].find(e => e.querySelector('h2').innerText"
@@ -73,9 +73,12 @@ class ConsoleTest extends HttpsTest {
     return browser.value(card.formatted(name)).asText();
   }
 
-  /** After the loss of a host the operator finds it, moves a service, undoes that, asks why. */
+  /**
+   * After a host fails, the operator sees the failover and can look up the reason for the new
+   * placement.
+   */
   @Test
-  void aHostLosesItsPower() throws Exception {
+  void showsFailoverAndReasonAfterHostLosesPower() throws Exception {
     open("alice", alicesToken);
     browser.await("document.querySelector('.node').innerText.includes('apache')");
     cluster.losePower("n1");
@@ -89,7 +92,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aReplayIsAPageThatNeedsNoServer() throws Exception {
+  void rendersReplayAsStandalonePage() throws Exception {
     Path page = folder.resolve("replay.html");
     StringWriter said = new StringWriter();
     Console console = new Console(new PrintWriter(said), new PrintWriter(said));
@@ -101,7 +104,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void everyPageIsDrawn() throws Exception {
+  void rendersEveryPage() throws Exception {
     cluster.playLosses();
     open("vera", verasToken);
     browser.click("header nav a", "Failures");
@@ -125,7 +128,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aRuleIsTriedBeforeItIsLoaded() throws Exception {
+  void triesRuleBeforeLoadingIt() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
     browser.click(".rule button", "Try it");
@@ -136,9 +139,9 @@ class ConsoleTest extends HttpsTest {
     assertTrue(cluster.text().contains("site.drl"), cluster.text());
   }
 
-  /** The operator can type any command of the program. */
+  /** The operator can type a CLI command into the console. */
   @Test
-  void aCommandIsTyped() throws Exception {
+  void previewsTypedCommand() throws Exception {
     open("alice", alicesToken);
     browser.value("document.querySelector('header input').focus()");
     browser.call("Input.insertText", Map.of("text", "resource meta db priority=5"));
@@ -147,7 +150,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void anOperatorSeesMovesAndUndoes() throws Exception {
+  void operatorMovesResourceAndUndoesMove() throws Exception {
     open("alice", alicesToken);
     assertTrue(node("n1").contains("apache"), node("n1"));
     browser.click(".group > a", "web");
@@ -164,7 +167,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aNodeTellsWhatItsLossWouldDo() throws Exception {
+  void nodeDialogShowsImpactOfNodeFailure() throws Exception {
     cluster.playLosses();
     open("alice", alicesToken);
     browser.click(".node h2 a", "n1");
@@ -172,14 +175,14 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aViewerIsOfferedNoActions() throws Exception {
+  void offersNoActionsToViewer() throws Exception {
     open("vera", verasToken);
     browser.click(".chip", "vip");
     browser.await("document.querySelector('dialog').innerText.includes('IPaddr2')");
     assertEquals(0, browser.value("document.querySelectorAll('a.button').length").asInt());
   }
 
-  /** Presses Tab until an element with this text has the focus, and then Enter. */
+  /** Presses Tab until the element with the given text has the focus, then presses Enter. */
   private void choose(String words) throws Exception {
     for (int i = 0; i < 60; i++) {
       browser.press("Tab", TAB);
@@ -192,7 +195,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void theKeyboardIsEnough() throws Exception {
+  void supportsKeyboardOnlyOperation() throws Exception {
     open("alice", alicesToken);
     choose("vip");
     browser.await("document.querySelector('dialog').open");
@@ -206,7 +209,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aPhoneIsWideEnough() throws Exception {
+  void pagesFitPhoneWidth() throws Exception {
     cluster.playLosses();
     browser.look(390, 800, false);
     try {
@@ -223,7 +226,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aServiceIsMadeByItsValues() throws Exception {
+  void createsServiceFromRecipeForm() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "New service");
     browser.click("summary", "address");
@@ -241,7 +244,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aRuleIsTriedWithoutEffect() throws Exception {
+  void loadsRuleInShadowModeAndPromotesIt() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
     browser.click(".rule button", "Load without effect");
@@ -254,7 +257,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void aChangeThatEndsIsConfirmed() throws Exception {
+  void confirmsUnconfirmedChange() throws Exception {
     new UnconfirmedChange("0.4", "0.5", 1_795_000_600_000L).writeTo(cluster.cib);
     open("alice", alicesToken);
     browser.click(".trouble a", "Keep it");
@@ -263,7 +266,7 @@ class ConsoleTest extends HttpsTest {
     assertEquals(List.of(new Command.ConfirmChange()), cluster.heard);
   }
 
-  /** Returns how long the page takes to draw the result of a script, in ms. */
+  /** Returns the time in milliseconds that the page takes to render the result of a script. */
   private long drawnAfterMs(String script) throws Exception {
     return browser
         .value(
@@ -274,10 +277,10 @@ class ConsoleTest extends HttpsTest {
         .asLong();
   }
 
-  /** Measured on an idle machine, with a browser that runs already. */
+  /** Requires an idle machine, and measures with a browser that is already running. */
   @Test
   @Tag("long")
-  void theFirstPictureComesWithinASecond(TestReporter reporter) throws Exception {
+  void rendersFirstPageWithinOneSecond(TestReporter reporter) throws Exception {
     open("alice", alicesToken);
     List<Long> ms = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
@@ -293,7 +296,7 @@ class ConsoleTest extends HttpsTest {
   /** 64 nodes with 1000 resources. */
   @Test
   @Tag("long")
-  void aLargeClusterRemainsUsable(TestReporter reporter) throws Exception {
+  void staysResponsiveWithLargeCluster(TestReporter reporter) throws Exception {
     StringBuilder text = new StringBuilder("property stonith-enabled=false\n");
     List<String> nodes = IntStream.rangeClosed(1, 64).mapToObj(i -> "n" + i).toList();
     nodes.forEach(node -> text.append("node ").append(node).append('\n'));
@@ -317,7 +320,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void itSpeaksOtherLanguages() throws Exception {
+  void switchesLanguage() throws Exception {
     open("alice", alicesToken);
     browser.value(
         "(s => { s.value = 'ja'; s.dispatchEvent(new Event('change', {bubbles: true})) })"

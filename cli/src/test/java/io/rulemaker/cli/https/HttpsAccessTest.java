@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The permissions of users over HTTPS. */
+/** Tests authentication and authorization over HTTPS. */
 @Timeout(120)
 class HttpsAccessTest extends HttpsTest {
 
@@ -21,7 +21,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void anOperatorChangesTheClusterAndIsNamed() throws Exception {
+  void attributesConfigurationChangeToOperator() throws Exception {
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "node", "standby", "n2"), errors);
     Command.ChangeConfiguration change = (Command.ChangeConfiguration) cluster.heard.get(0);
     assertTrue(change.origin().startsWith("alice over https ("), change.origin());
@@ -32,7 +32,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void aViewerOnlyLooks() throws Exception {
+  void viewerHasReadOnlyAccess() throws Exception {
     assertEquals(200, get("/status").statusCode());
     assertEquals(ExitCodes.DENIED, run("vera", verasToken, "node", "standby", "n2"));
     assertTrue(errors.contains("viewer"), errors);
@@ -44,7 +44,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void whoIsNotKnownSeesNothing() throws Exception {
+  void rejectsUnauthenticatedRequests() throws Exception {
     for (String path : List.of("/", "/status", "/metrics", "/explain/db", "/none")) {
       assertEquals(401, send(request(path)).statusCode(), path);
     }
@@ -59,7 +59,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void whoGuessesIsStoppedAndOthersAreNot() throws Exception {
+  void rateLimitsFailedLoginsWithoutAffectingOtherUsers() throws Exception {
     for (int i = 0; i < Attempts.MOST; i++) {
       assertEquals(401, statusOf("vera", "guess" + i));
     }
@@ -69,7 +69,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void usersAreReadAgainWhenTheyChange() throws Exception {
+  void reloadsUsersFileWhenItChanges() throws Exception {
     assertEquals(200, statusOf("vera", verasToken));
     UsersFile.write(users(), List.of(alice));
     assertEquals(401, statusOf("vera", verasToken));
@@ -78,7 +78,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void aDamagedFileOfUsersLetsInNobody() throws Exception {
+  void rejectsAllLoginsIfUsersFileIsInvalidOrReadableByOthers() throws Exception {
     assertEquals(200, statusOf("vera", verasToken));
     String good = Files.readString(users());
     Files.writeString(users(), good + "eve operator plain:secret\n");
@@ -90,7 +90,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void pagesOfOtherSitesChangeNothing() throws Exception {
+  void rejectsCrossSiteRequests() throws Exception {
     String question =
         "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":"
             + "{\"is\":\"ConfirmDown\",\"node\":\"n3\"}}";
@@ -124,7 +124,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void commandsSayWhyTheyCannotAsk() throws Exception {
+  void commandsExplainConnectionFailures() throws Exception {
     int port = address().getPort();
     assertEquals(
         ExitCodes.NOT_CONNECTED,

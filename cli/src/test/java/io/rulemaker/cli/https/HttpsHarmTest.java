@@ -15,7 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** No HTTPS client can harm the node or block others. */
+/** Verifies that no HTTPS client can disrupt the node or block other clients. */
 @Timeout(120)
 class HttpsHarmTest extends HttpsTest {
 
@@ -39,7 +39,7 @@ class HttpsHarmTest extends HttpsTest {
   }
 
   @Test
-  void withoutTlsNothingIsSaid() throws Exception {
+  void doesNotAnswerPlaintextRequests() throws Exception {
     try (Socket socket = plain()) {
       write(socket, "GET /health HTTP/1.1\r\nHost: x\r\n\r\n");
       byte[] said = allOf(socket);
@@ -54,12 +54,12 @@ class HttpsHarmTest extends HttpsTest {
     } catch (SocketTimeoutException e) {
       throw e;
     } catch (IOException e) {
-      return new byte[0]; // a closed connection is as good
+      return new byte[0]; // a reset connection also counts as no response
     }
   }
 
   @Test
-  void nonsenseDoesNoHarm() throws Exception {
+  void survivesRandomBytes() throws Exception {
     Random random = new Random(4711);
     String operator = "Authorization: " + basic("alice", alicesToken) + "\r\n";
     for (int i = 0; i < 60; i++) {
@@ -86,8 +86,8 @@ class HttpsHarmTest extends HttpsTest {
   }
 
   @Test
-  void bodiesThatAreTooLongAreNotEvenRead() throws Exception {
-    try (Socket cable = plain()) { // reset, because an orderly close would wait for the other end
+  void rejectsOversizedRequestsWithoutReadingThem() throws Exception {
+    try (Socket cable = plain()) { // closed abruptly: a graceful TLS close would wait for the peer
       Socket socket =
           trust.getSocketFactory().createSocket(cable, "localhost", address().getPort(), false);
       write(
@@ -108,7 +108,7 @@ class HttpsHarmTest extends HttpsTest {
   }
 
   @Test
-  void handshakesThatAreKeptUpByteByByteKeepNobodyOut() throws Exception {
+  void slowHandshakesDoNotBlockOtherClients() throws Exception {
     List<Socket> slow = new ArrayList<>();
     try {
       for (int i = 0; i < 300; i++) {
@@ -135,7 +135,7 @@ class HttpsHarmTest extends HttpsTest {
   }
 
   @Test
-  void whoIsSlowKeepsNobodyWaitingAndIsCutOff() throws Exception {
+  void disconnectsSlowClientsWithoutBlockingOthers() throws Exception {
     List<Socket> slow = new ArrayList<>();
     try {
       for (int i = 0; i < 60; i++) {

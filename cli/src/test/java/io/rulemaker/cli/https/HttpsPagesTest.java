@@ -27,13 +27,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What operators and monitoring get over HTTPS. */
+/** Tests the HTTPS endpoints used by operators and monitoring systems. */
 @Timeout(120)
 class HttpsPagesTest extends HttpsTest {
 
-  /** Follows the page's references, and those of the files that it refers to. */
+  /** Follows all references from the start page, recursively. */
   @Test
-  void theConsoleIsWholeAndAsksNobodyElse() throws Exception {
+  void consoleIsCompleteAndLoadsNothingExternal() throws Exception {
     Deque<String> wanted = new ArrayDeque<>(List.of("/"));
     Set<String> seen = new TreeSet<>(wanted);
     while (!wanted.isEmpty()) {
@@ -58,7 +58,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void theStatusSaysWhatIsWrongFirstWithTheRemedy() throws Exception {
+  void statusListsMostSevereProblemFirstWithRemedy() throws Exception {
     cluster.fencings.add(
         new Reply.Fencing("n2", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
     JsonNode troubles = new ObjectMapper().readTree(get("/status?as=json").body()).get("troubles");
@@ -69,7 +69,7 @@ class HttpsPagesTest extends HttpsTest {
     assertEquals("fencing-disabled", troubles.get(1).get("kind").asText(), troubles.toString());
     assertEquals("fencing", troubles.get(2).get("kind").asText(), troubles.toString());
     cluster.leader = null;
-    Thread.sleep(1_100); // the member is asked once a second
+    Thread.sleep(1_100); // the state is cached for one second
     assertTrue(
         get("/status?as=json")
             .body()
@@ -77,7 +77,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void whoFollowsHearsOfEachChange() throws Exception {
+  void streamsEachStatusChange() throws Exception {
     HttpResponse<Stream<String>> answer =
         client()
             .send(
@@ -96,7 +96,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void statusComesInThreeForms() throws Exception {
+  void servesStatusAsJsonXmlAndText() throws Exception {
     JsonNode json = new ObjectMapper().readTree(get("/status?as=json").body());
     assertEquals("n1", json.get("leader").asText());
     assertEquals(
@@ -109,14 +109,14 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void noFormHoldsParameters() throws Exception {
+  void statusAndMetricsOmitResourceParameters() throws Exception {
     for (String path : new String[] {"/status", "/status?as=json", "/status?as=xml", "/metrics"}) {
       assertFalse(get(path).body().contains("10.0.0.1"), path);
     }
   }
 
   @Test
-  void metricsAreAsPrometheusReadsThem() throws Exception {
+  void metricsConformToPrometheusFormat() throws Exception {
     cluster.fencings.add(
         new Reply.Fencing("a\"b\\c", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
     HttpResponse<String> answer = get("/metrics");
@@ -157,9 +157,9 @@ class HttpsPagesTest extends HttpsTest {
         "no sample twice");
   }
 
-  /** Alerts and dashboard use only existing metrics. */
+  /** The alert rules and the dashboard must refer only to metrics that exist. */
   @Test
-  void everyMetricThatIsWatchedExists() throws Exception {
+  void alertsAndDashboardUseOnlyExistingMetrics() throws Exception {
     Set<String> known = new TreeSet<>();
     for (String line : get("/metrics").body().split("\n")) {
       if (line.startsWith("# TYPE ")) {
@@ -181,10 +181,10 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void healthNeedsNoUserAndTellsNothingElse() throws Exception {
+  void healthNeedsNoLoginAndRevealsNoDetails() throws Exception {
     assertEquals(
         0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
-    Thread.sleep(1_100); // the member is asked once a second
+    Thread.sleep(1_100); // the state is cached for one second
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(200, answer.statusCode());
     assertEquals("ok\n", answer.body());
@@ -205,7 +205,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void withoutLeaderTheNodeIsNotHealthy() throws Exception {
+  void healthFailsWithoutLeader() throws Exception {
     cluster.leader = null;
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(503, answer.statusCode());
@@ -213,7 +213,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void reasonsAreThoseOfExplain() throws Exception {
+  void explainsResourcePlacement() throws Exception {
     String text = get("/explain/vip").body();
     assertTrue(text.startsWith("vip (ocf:heartbeat:IPaddr2)"), text);
     JsonNode json = new ObjectMapper().readTree(get("/explain/vip?as=json").body());
@@ -222,7 +222,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void otherPathsAndMethodsAreRefused() throws Exception {
+  void rejectsUnknownPathsAndMethods() throws Exception {
     assertEquals(404, get("/etc/passwd").statusCode());
     assertEquals(404, get("/..%2f..%2fetc/passwd").statusCode());
     assertEquals(405, get("/ask").statusCode());

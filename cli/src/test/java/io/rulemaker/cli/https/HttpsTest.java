@@ -29,9 +29,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Base of tests with an HTTPS server over real TLS, for a cluster that consists of a document. */
+/**
+ * Base class for tests that run an HTTPS server with real TLS against a fake cluster backed by a
+ * CIB.
+ */
 abstract class HttpsTest {
-  /** Time after which slow clients are cut off, in s; shorter than in a service. */
+  /**
+   * The timeout in seconds after which slow clients are disconnected; shorter than in production.
+   */
   static final int CUT_OFF_SECONDS = 2;
 
   private static final TaskTimer NO_TIMERS = (delayMs, task) -> () -> {};
@@ -108,7 +113,7 @@ abstract class HttpsTest {
     return client().send(request.build(), BodyHandlers.ofString());
   }
 
-  /** Returns the answer to a viewer. */
+  /** Sends a GET request as a viewer and returns the response. */
   HttpResponse<String> get(String path, String... headers) throws Exception {
     HttpRequest.Builder request = request(path).header("Authorization", basic("vera", verasToken));
     return send(headers.length == 0 ? request : request.headers(headers));

@@ -30,12 +30,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The API does what its description says: each path, each example, each answer. */
+/** Verifies that the API matches its OpenAPI description for every path, example and response. */
 @Timeout(120)
 class OpenApiTest extends HttpsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A word that all secret parameters contain. */
+  /** A configuration in which every secret parameter value contains "hidden-". */
   private static final String HIDDEN =
       """
 node n1
@@ -73,7 +73,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
             "Accept", "application/json");
   }
 
-  /** Returns a path with examples for its parameters. */
+  /** Returns the path with its parameters replaced by their example values. */
   private static String example(String path, JsonNode operation) {
     String made = path;
     for (JsonNode parameter : operation.path("parameters")) {
@@ -85,11 +85,12 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void everyAnswerIsAsDocumentedAndHoldsNoParameters() throws Exception {
+  void responsesMatchDescriptionAndOmitResourceParameters() throws Exception {
     cluster.playLosses();
     for (Map.Entry<String, JsonNode> path : fields(document.get("paths")).entrySet()) {
       JsonNode operation = path.getValue().path("get");
-      if (operation.isMissingNode() || path.getKey().equals("/events")) { // events do not end
+      if (operation.isMissingNode()
+          || path.getKey().equals("/events")) { // the event stream does not terminate
         continue;
       }
       HttpResponse<String> answer = send(as("vera", example(path.getKey(), operation)));
@@ -105,7 +106,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void theExamplesWork() throws Exception {
+  void documentedExamplesSucceed() throws Exception {
     JsonNode run = document.at("/paths/~1run/post");
     for (JsonNode example : run.at("/requestBody/content/application~1json/examples")) {
       String wish = example.get("value").toString();
@@ -119,7 +120,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void whatAnotherSystemTellsBecomesAnAttribute() throws Exception {
+  void convertsIncomingWebhookToNodeAttribute() throws Exception {
     HttpRequest.Builder told =
         as("alice", "/integrations/alert")
             .POST(BodyPublishers.ofString("{\"node\":\"n1\",\"name\":\"celsius\",\"value\":41}"));
@@ -134,9 +135,9 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     assertEquals(404, send(other).statusCode());
   }
 
-  /** Tries all that the description lists, with every method and in every content type. */
+  /** Requests every documented path with every method and content type. */
   @Test
-  void aViewerCanDoNothingAndSeesNoParameter() throws Exception {
+  void viewerCannotMakeChangesOrSeeParameters() throws Exception {
     Path file = folder.resolve("hidden.crm");
     Files.writeString(file, HIDDEN);
     cluster.begin(file, List.of("n1", "n2", "n3"));
@@ -154,7 +155,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
           HttpResponse<InputStream> answer = asViewer(method, place, form);
           try (InputStream body = answer.body()) {
             assertEquals(taken ? expected : 405, answer.statusCode(), what);
-            // Events do not end.
+            // The event stream does not terminate.
             boolean ends = !path.getKey().equals("/events") || answer.statusCode() != 200;
             String text = ends ? new String(body.readAllBytes(), UTF_8) : twoEvents(body);
             assertFalse(text.contains("hidden-"), what + " tells a parameter: " + text);
@@ -176,7 +177,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     return client().send(request.build(), BodyHandlers.ofInputStream());
   }
 
-  /** Reads two events: the user, and the status, with an empty line between them. */
+  /** Reads the first two events, user and status, which are separated by an empty line. */
   private static String twoEvents(InputStream body) {
     return new BufferedReader(new InputStreamReader(body, UTF_8))
         .lines()
@@ -185,7 +186,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void allCommandsAreListed() {
+  void descriptionListsAllAllowedCommands() {
     JsonNode command = document.at("/components/schemas/Wish/properties/command");
     assertEquals(RemoteCommands.ALLOWED, commands(command.get("x-commands")));
     assertEquals(RemoteCommands.WITH_FILES, commands(command.get("x-commands-with-files")));
@@ -202,7 +203,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     return commands;
   }
 
-  /** Checks a value against the part of JSON Schema that the description uses. */
+  /** Validates a value against the subset of JSON Schema that the API description uses. */
   private void check(String where, JsonNode schema, JsonNode value) {
     if (schema.has("$ref")) {
       check(where, document.at(schema.get("$ref").asText().substring(1)), value);

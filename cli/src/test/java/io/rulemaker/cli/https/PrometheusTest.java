@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The dashboard and the alerts in the documents work in a real Prometheus. */
+/** Verifies that the documented dashboard and alert rules work in a real Prometheus. */
 @Timeout(120)
 class PrometheusTest extends HttpsTest {
   private static final Path MONITORING = Path.of("../docs/monitoring").toAbsolutePath();
@@ -44,7 +44,7 @@ class PrometheusTest extends HttpsTest {
   private int port;
 
   @Test
-  void eachPanelShowsSomethingAndEachRuleIsEvaluated() throws Exception {
+  void everyPanelHasDataAndEveryRuleEvaluates() throws Exception {
     assumeTrue(Files.isExecutable(PROGRAM), "prometheus is not installed");
     cluster.playLosses();
     StatusDocument.setTransientAttribute(
@@ -107,7 +107,7 @@ class PrometheusTest extends HttpsTest {
     return failing;
   }
 
-  /** Returns the answer of Prometheus; empty while it starts. */
+  /** Calls the Prometheus API; returns an empty object while Prometheus is still starting. */
   private JsonNode ask(String what) throws Exception {
     URI address = URI.create("http://127.0.0.1:" + port + "/api/v1/" + what);
     try {

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Commands from HTTPS clients and the console. */
+/** Tests commands submitted by HTTPS clients and the web console. */
 @Timeout(120)
 class RemoteCommandsTest extends HttpsTest {
   private HttpResponse<String> post(String authorization, String body) throws Exception {
@@ -40,7 +40,7 @@ class RemoteCommandsTest extends HttpsTest {
   }
 
   @Test
-  void aPreviewChangesNothingAndTheCommandDoes() throws Exception {
+  void previewChangesNothingButRealCommandDoes() throws Exception {
     JsonNode preview = run(true, "resource", "move", "web", "n2");
     assertEquals(0, preview.get("exitCode").asInt(), preview.toString());
     assertTrue(preview.get("output").toString().contains("Move"), preview.toString());
@@ -53,9 +53,9 @@ class RemoteCommandsTest extends HttpsTest {
     assertTrue(!cluster.text().contains("cli-prefer-web"), cluster.text());
   }
 
-  /** For every command, and every way to ask for a preview. */
+  /** Covers every command and every way of requesting a preview. */
   @Test
-  void noPreviewChangesAnything() throws Exception {
+  void previewsNeverModifyCluster() throws Exception {
     String[] commands = {
       "resource move web n2",
       "resource ban web",
@@ -119,13 +119,13 @@ class RemoteCommandsTest extends HttpsTest {
         (name, verbs) ->
             verbs.stream()
                 .filter(verb -> !Set.of("list", "show", "history", "diff").contains(verb))
-                // these change no history
+                // undo and the policy commands are not covered by this test
                 .filter(verb -> !verb.equals("undo") && !name.equals("policy"))
                 .forEach(verb -> assertTrue(tried.contains(name + " " + verb), name + " " + verb)));
   }
 
   @Test
-  void aPreviewSaysWhatBecomesOfServicesAndForHowLong() throws Exception {
+  void previewReportsServiceEffectsAndDowntime() throws Exception {
     JsonNode move = run(true, "resource", "move", "web", "n2");
     assertEquals(
         "{\"service\":\"apache\",\"change\":\"moves\",\"from\":[\"n1\"],\"to\":[\"n2\"]"
@@ -140,7 +140,7 @@ class RemoteCommandsTest extends HttpsTest {
   }
 
   @Test
-  void whatWasDoneCanBeTakenBack() throws Exception {
+  void returnsUndoCommandThatRevertsChange() throws Exception {
     JsonNode stopped = run(false, "resource", "stop", "db");
     assertEquals("[\"configure\",\"undo\",\"0.5\"]", stopped.get("undo").toString());
     run(false, "resource", "unmanage", "web");
@@ -153,7 +153,7 @@ class RemoteCommandsTest extends HttpsTest {
   }
 
   @Test
-  void policiesComeWithTheirTexts() throws Exception {
+  void acceptsUploadedPolicyFiles() throws Exception {
     String rule =
         "package site; import io.rulemaker.rules.fact.ConfiguredResource;"
             + " import io.rulemaker.rules.place.NodeBan; rule \"web not on n1\""
@@ -176,21 +176,21 @@ class RemoteCommandsTest extends HttpsTest {
   }
 
   @Test
-  void whatIsWrongIsSaidAsOnATerminal() throws Exception {
+  void returnsExitCodeAndErrorOutput() throws Exception {
     JsonNode outcome = run(false, "resource", "move", "nothing", "n2");
     assertEquals(105, outcome.get("exitCode").asInt(), outcome.toString());
     assertTrue(outcome.get("errors").get(0).asText().contains("[nothing]"), outcome.toString());
   }
 
   @Test
-  void aViewerDoesNothing() throws Exception {
+  void rejectsCommandsFromViewer() throws Exception {
     String move = "{\"command\":[\"resource\",\"move\",\"web\",\"n2\"],\"preview\":true}";
     assertEquals(403, post(basic("vera", verasToken), move).statusCode());
     assertEquals(401, post(basic("vera", alicesToken), move).statusCode());
   }
 
   @Test
-  void filesOfTheHostAreOutOfReach() throws Exception {
+  void rejectsMalformedCommandsAndHostFileAccess() throws Exception {
     for (String command :
         List.of(
             "[\"configure\",\"load\",\"/etc/passwd\"]",

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Members tell a real web server what happens. */
+/** Tests the delivery of cluster events to a real web server. */
 @Timeout(60)
 class IntegrationsTest {
   private static final long AT_MS = 1_795_000_000_000L;
@@ -100,7 +100,7 @@ class IntegrationsTest {
     return member;
   }
 
-  /** The states of integrations are replicated like all attributes. */
+  /** Handles a member's commands; integration state is replicated like any other attribute. */
   private synchronized void ask(Command command, Consumer<Reply> answers) {
     if (command instanceof Command.Happen happen
         && happen.event() instanceof AttributeChanged change) {
@@ -129,7 +129,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void theNextLeaderGoesOnWhereTheOneBeforeStopped() throws Exception {
+  void newLeaderResumesDeliveryWherePreviousStopped() throws Exception {
     Integrations first = member("n1");
     Integrations second = member("n2");
     for (Integrations each : members) {
@@ -139,7 +139,7 @@ class IntegrationsTest {
     assertEquals("demo/3-7-0 n3 was lost", next());
     assertEquals("demo/3-8-0 web failed", next());
     while (!CibWriter.write(cluster.cib).contains("3-8-0")) {
-      first.look(); // as every second
+      first.look(); // in production, this is called every second
     }
     leader = "n2";
     first.look();
@@ -150,7 +150,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void whatIsRefusedComesAgainAndTheStatusSaysWhy() throws Exception {
+  void retriesRejectedEventAndReportsProblem() throws Exception {
     answer = 503;
     Integrations member = member("n1");
     happens(member, 7, "n3 was lost");
@@ -167,7 +167,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void aReceiverThatHangsHoldsUpNobody() throws Exception {
+  void hungReceiverDoesNotBlockMember() throws Exception {
     hangs = new CountDownLatch(1);
     Integrations member = member("n1");
     long begin = System.nanoTime();
@@ -182,7 +182,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void anIncidentIsToldWithItsAccount() throws Exception {
+  void sendsIncidentWithSummary() throws Exception {
     Integrations member = member("n1");
     List<Incident.Outage> outages = List.of(new Incident.Outage("web", "n1", "n2", 2_300));
     member.ended(
@@ -204,7 +204,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void aDecisionIsToldWithItsReasons() throws Exception {
+  void sendsDecisionWithReasons() throws Exception {
     Integrations member = member("n1");
     Element before = cluster.cib.copy().set("execution-date", Long.toString(AT_MS / 1000));
     before.childOrNew("status").children().get(0).set("crmd", "offline").set("in_ccm", "false");
@@ -219,7 +219,7 @@ class IntegrationsTest {
     assertEquals("n1 was lost", json.path("text").asText());
     assertEquals("vip: n2 was chosen: n1 is offline", json.at("/reasons/0").asText());
 
-    // The leader before decided something else under this number.
+    // The previous leader made a different decision with this number.
     decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
     line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
     member.happened(3, 8, line, new TimelineBuilder(1_000).take(line));
@@ -234,7 +234,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void alertsOfPrometheusBecomeAttributes() {
+  void convertsPrometheusAlertsToAttributes() {
     String message =
         """
         {"status": "firing", "alerts": [
@@ -251,7 +251,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void aSensorSaysWhatItSaysWhereItDoes() {
+  void mapsMessageFieldsUsingIntegrationParameters() {
     Map<String, String> mapping = Map.of("node", "/host", "name", "celsius", "value", "/t/now");
     assertEquals(
         List.of(new AttributeChanged("n2", "alert-celsius", "41")),

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A cluster that is handed over stays as it is, or stays held. */
+/** Verifies that an adopted cluster either continues unchanged or stays frozen. */
 class AdoptionTest extends LiveTest {
   private final StringWriter said = new StringWriter();
   private Element former;
@@ -25,7 +25,7 @@ class AdoptionTest extends LiveTest {
   @BeforeEach
   void handOver() throws CommandFailure {
     cluster.carriesOut = true;
-    ok("resource", "stop", "db"); // it failed; all others run by now
+    ok("resource", "stop", "db"); // db has failed; this lets all other resources start
     cluster.carriesOut = false;
     former = cluster.cib.copy();
     Element held = Adoption.held(cluster.cib);
@@ -40,21 +40,21 @@ class AdoptionTest extends LiveTest {
   }
 
   @Test
-  void meanwhileNothingIsTouched() throws CommandFailure {
+  void freezesClusterDuringHandover() throws CommandFailure {
     assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
     assertTrue(options().contains("name=\"stonith-enabled\" value=\"false\""), options());
     assertEquals(List.of(), Adoption.actions(cluster.cib));
   }
 
   @Test
-  void goesOnWhereEverythingIsWhereItWas() throws CommandFailure {
+  void unfreezesWhenAllResourcesAreInPlace() throws CommandFailure {
     Adoption.finish(session, former, false, 0);
     assertFalse(options().contains("maintenance-mode"), options());
     assertFalse(options().contains("before-adoption"), options());
   }
 
   @Test
-  void staysHeldWhereSomethingIsMissing() {
+  void staysFrozenWhenResourceIsMissing() {
     cluster.cib.walk(
         element ->
             element.removeChildren(child -> "vip".equals(child.id()) && child.is("lrm_resource")));
@@ -64,7 +64,7 @@ class AdoptionTest extends LiveTest {
   }
 
   @Test
-  void waitsForAManagerThatStillLooksForWhatRuns() throws CommandFailure {
+  void waitsForNewManagerToFinishProbing() throws CommandFailure {
     Element blind = cluster.cib.copy();
     blind.child("status").removeChildren(child -> true);
     Iterator<Element> known = List.of(blind, cluster.cib).iterator();

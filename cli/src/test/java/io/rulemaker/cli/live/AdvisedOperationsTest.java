@@ -17,13 +17,13 @@ class AdvisedOperationsTest {
           new Operation("meta-data", null, "5s", null, null, null));
 
   @Test
-  void theAgentsTimesStandInPlaceOfTheDefaultMonitor() {
+  void replacesDefaultMonitorWithAdvisedOperations() {
     assertEquals(
         "start 0s 60s null, monitor 9s 40s Promoted", completed(List.of("fs", "Filesystem")));
   }
 
   @Test
-  void whatWasTypedStays() {
+  void keepsExplicitlySpecifiedMonitor() {
     assertEquals(
         "monitor 10s null null, start 0s 60s null",
         completed(List.of("fs", "Filesystem", "op", "monitor", "interval=10s")));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is said of agents, with agents that are real programs. */
+/** Tests the warnings about agents, using real agent scripts. */
 @Timeout(60)
 class AgentCheckTest {
   private static final String METADATA =
@@ -101,7 +101,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void saysNothingOfWhatIsInOrder() throws Exception {
+  void reportsNothingForValidResources() throws Exception {
     String inOrder =
         primitive("p", "ocf:test:x", "ip", "nic", "trace_ra")
             + primitive("l", "lsb:nmb")
@@ -112,7 +112,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void namesAgentsThatAreNotInstalled() throws Exception {
+  void reportsAgentsThatAreNotInstalled() throws Exception {
     String missing =
         primitive("p", "ocf:test:y")
             + primitive("l", "lsb:smb")
@@ -128,7 +128,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void namesUnknownAndMissingParameters() throws Exception {
+  void reportsUnknownAndMissingParameters() throws Exception {
     assertEquals(
         List.of(
             "resource [p] gives parameter [ipp], which agent [ocf:test:x] does not know",
@@ -142,7 +142,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void asksAnAgentOnceAndSaysNothingOfWhatWasThereBefore() throws Exception {
+  void queriesEachAgentOnceAndSkipsUnchangedResources() throws Exception {
     String before = primitive("p", "ocf:test:x", "wrong");
     assertEquals(List.of(), said(before, before));
     assertTrue(Files.notExists(folder.resolve("calls")), "nothing new, nobody is asked");
@@ -152,7 +152,7 @@ class AgentCheckTest {
   }
 
   @Test
-  void saysThatAnAgentDoesNotDescribeItself() throws Exception {
+  void reportsAgentWithoutMetadata() throws Exception {
     List<String> said = said("", primitive("p", "ocf:test:mute") + primitive("q", "ocf:test:mute"));
     assertEquals(1, said.size(), said::toString);
     assertTrue(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Policies in the replicated configuration. */
+/** Tests the commands for policies in the replicated configuration. */
 class ClusterPoliciesTest extends LiveTest {
   private static final String NEVER_ON_N1 =
       """
@@ -39,7 +39,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void aPolicyIsLoadedListedShownAndRemoved() {
+  void loadsListsShowsAndRemovesPolicy() {
     assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
     assertEquals("loaded full.drl\n", ok("policy", "load", folder.toString()));
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
@@ -51,15 +51,15 @@ class ClusterPoliciesTest extends LiveTest {
     assertTrue(error.contains("there is no policy [full.drl]"), error);
   }
 
-  /** The leader decides by the former policies for a moment yet. */
+  /** The leader keeps using the previous policies for a short time after a change. */
   @Test
-  void whatWasJustRemovedCanBeLoadedAgain() {
+  void reloadsPolicyThatWasJustRemoved() {
     cluster.policies = List.of(new PolicySource("full.drl", NEVER_ON_N1));
     assertEquals("loaded full.drl\n", ok("policy", "load", file.toString()));
   }
 
   @Test
-  void aDryRunDecidesByThePolicyThatIsNotThereYet() {
+  void dryRunUsesPolicyWithoutLoadingIt() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
     ok("configure", "location", "l", "new", "inf:", "n1");
     assertTrue(ok("resource", "start", "new", "--dry-run").contains("n1 )"), output);
@@ -71,7 +71,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void aTextThatCannotSpeakOfPoliciesLeavesThemAsTheyAre() throws IOException {
+  void replaceWithCrmshTextKeepsPolicies() throws IOException {
     ok("policy", "load", file.toString());
     Path other =
         Files.writeString(folder.resolve("other.crm"), "primitive x ocf:heartbeat:Dummy\n");
@@ -80,7 +80,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void whatIsRefusedIsNamedWithItsLine() throws IOException {
+  void rejectsInvalidPolicyWithLineNumber() throws IOException {
     Files.writeString(file, NEVER_ON_N1.replace("ConfiguredResource(", "ConfiguredResorce("));
     String error = refused(78, "policy", "load", file.toString());
     assertTrue(error.contains("full.drl:6:"), error);
@@ -88,7 +88,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void changesOfBuiltInRulesAreListedAndThoseThatEndangerDataStandInTheStatus() throws IOException {
+  void listsOverriddenRulesAndWarnsInStatusIfDataIsAtRisk() throws IOException {
     String rule = "an unclean node is fenced";
     Files.writeString(
         file,
@@ -103,7 +103,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void aPolicyInShadowModeHasNoEffectUntilItIsPromoted() {
+  void shadowPolicyHasNoEffectUntilPromoted() {
     ok("policy", "load", "--shadow", file.toString());
     assertEquals(
         "no policies but the built-in ones\nin shadow mode: full.drl: nothing was decided since\n",
@@ -136,7 +136,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void whoEndsTheShadowModeOfAPolicyKeepsTheOneInForce() {
+  void removingShadowPolicyKeepsActiveOne() {
     ok("policy", "load", file.toString());
     ok("policy", "load", "--shadow", file.toString());
     assertEquals("removed full.drl from shadow mode\n", ok("policy", "remove", "full.drl"));
@@ -144,7 +144,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void twoFilesOfOneNameAreRefusedInsteadOfOneLost() throws IOException {
+  void rejectsTwoFilesWithSameName() throws IOException {
     Path other = Files.createDirectory(folder.resolve("other")).resolve("full.drl");
     Files.writeString(other, NEVER_ON_N1.replace("nothing new", "nothing"));
     String error = refused(78, "policy", "load", file.toString(), other.toString());
@@ -153,13 +153,13 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void aLongPolicyIsNoParameterOfAnAgent() throws IOException {
+  void loadsPolicyLargerThanAgentParameterLimit() throws IOException {
     Files.writeString(file, "// why\n".repeat(50_000) + NEVER_ON_N1);
     assertEquals("loaded full.drl\n", ok("policy", "load", file.toString()));
   }
 
   @Test
-  void aDifferenceIsShown() throws IOException {
+  void diffShowsChangedPolicyText() throws IOException {
     ok("policy", "load", file.toString());
     assertEquals("", ok("policy", "diff", file.toString()));
     Files.writeString(file, NEVER_ON_N1.replace("n1 is full", "n1 is slow"));
@@ -168,7 +168,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void earlierPoliciesComeBackWithoutTheRestOfThatTime() throws IOException {
+  void rollbackRestoresOnlyPolicies() throws IOException {
     ok("policy", "load", file.toString());
     Files.writeString(file, NEVER_ON_N1.replace("n1 is full", "n1 is slow"));
     ok("policy", "load", file.toString());
@@ -182,7 +182,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void aChangeOfTheConfigurationIsShownAndTakenBack() {
+  void showsAndUndoesConfigurationChange() {
     String before = section("resources");
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     assertTrue(ok("configure", "history").startsWith("0.6  "), output);
@@ -197,7 +197,7 @@ class ClusterPoliciesTest extends LiveTest {
   }
 
   @Test
-  void aPolicyIsTriedOnTheClusterAndOnPastSituations() throws IOException {
+  void triesPolicyOnLiveClusterAndPastInputs() throws IOException {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     Path inputs = Files.createDirectory(folder.resolve("inputs"));
     Files.writeString(inputs.resolve("pe-input-1"), CibWriter.write(cluster.cib));

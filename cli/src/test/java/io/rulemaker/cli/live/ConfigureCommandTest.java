@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code rulemaker configure …}. */
+/** Tests the {@code rulemaker configure} commands. */
 class ConfigureCommandTest extends LiveTest {
   @TempDir Path folder;
 
@@ -22,7 +22,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void asksBeforeAllResourcesAreRemoved() throws IOException {
+  void requiresForceToRemoveAllResources() throws IOException {
     String empty = file("<cib/>");
     String refusal = refused(ExitCodes.BAD_CONFIGURATION, "configure", "replace", empty);
     assertTrue(refusal.contains("would stop and remove all ["), refusal);
@@ -30,7 +30,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void showSpeaksTheLanguageOfCrmsh() {
+  void showPrintsCrmshSyntax() {
     assertEquals(
         """
         node 1: n1
@@ -58,7 +58,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void showAndReplaceGiveTheSameConfiguration() throws IOException {
+  void showOutputRoundTripsThroughReplace() throws IOException {
     String before = CibWriter.write(cluster.cib.child("configuration"));
     String text = ok("configure", "show");
     ok("configure", "replace", file(text));
@@ -72,7 +72,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void loadAddsAndReplaces() throws IOException {
+  void loadAddsAndReplacesObjects() throws IOException {
     ok(
         "configure",
         "load",
@@ -85,7 +85,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void loadedXmlIsMergedById() throws IOException {
+  void loadMergesXmlById() throws IOException {
     ok(
         "configure",
         "load",
@@ -106,7 +106,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void replaceForgetsWhatIsNotNamedButTheNodes() throws IOException {
+  void replaceRemovesUnlistedObjectsButKeepsNodes() throws IOException {
     ok("configure", "replace", file("primitive only ocf:heartbeat:Dummy\nproperty a=1"), "--force");
     assertEquals(
         """
@@ -121,7 +121,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void inputThatIsNoneIsRefusedInOneLine() throws IOException {
+  void rejectsInvalidInputInOneLine() throws IOException {
     assertTrue(refused(65, "configure", "load", folder + "/none").contains("no such file"));
     assertTrue(refused(65, "configure", "load", file("<cib><configuration>")).lines().count() == 1);
     assertTrue(refused(65, "configure", "load", file("<other/>")).contains("<other>"));
@@ -133,7 +133,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void aPatchIsAppliedToTheVersionItWasMadeFrom() throws IOException {
+  void appliesPatchOnlyToItsSourceVersion() throws IOException {
     String patch =
         """
 <diff format="2">
@@ -169,7 +169,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void statementsAreCommands() {
+  void acceptsCrmshStatementsAsCommands() {
     ok(
         "configure",
         "primitive",
@@ -195,7 +195,7 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void anAgentThatIsNotInstalledHereIsWorthAWarning() throws IOException {
+  void warnsAboutAgentNotInstalledLocally() throws IOException {
     cluster.onThisMachine = true;
     ok("configure", "primitive", "new", "ocf:nobody:Nothing");
     assertTrue(
@@ -210,19 +210,19 @@ class ConfigureCommandTest extends LiveTest {
   }
 
   @Test
-  void aMemberElsewhereMayHaveOtherAgents() {
+  void skipsAgentCheckForRemoteMember() {
     ok("configure", "primitive", "new", "ocf:nobody:Nothing", "op", "monitor", "interval=10s");
     assertEquals("", errors);
   }
 
   @Test
-  void whatIsWrongIsShown() {
+  void verifyPrintsResult() {
     run("configure", "verify");
     assertFalse(output.isEmpty());
   }
 
   @Test
-  void oneChangeIsOneCommandWithItsVersion() throws IOException {
+  void sendsLoadAsSingleCommandWithExpectedVersion() throws IOException {
     ok("configure", "load", file("primitive x lsb:x\nprimitive y lsb:y"));
     assertEquals("0.5", heard(Command.ChangeConfiguration.class).expected());
   }

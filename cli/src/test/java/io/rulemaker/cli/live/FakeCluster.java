@@ -43,7 +43,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A member that holds a CIB and takes changes by version, and does nothing else. */
+/** A fake member that holds a CIB and accepts version-checked configuration changes. */
 public final class FakeCluster implements Live {
   public Element cib = read(DOCUMENT);
   public final List<Command> heard = new ArrayList<>();
@@ -51,25 +51,31 @@ public final class FakeCluster implements Live {
   final List<PeerLink> links = new ArrayList<>();
   Voting voting = Voting.NONE;
 
-  /** The versions of the configuration, the newest first. */
+  /** The configuration versions, newest first. */
   private final List<Reply.Past> past = new ArrayList<>(List.of(version("made", cib)));
 
-  /** The policies in force. */
+  /** The active policies. */
   List<PolicySource> policies = List.of();
 
-  /** What the leader found out beside its decisions. */
+  /** The results of the leader's background analyses. */
   Reply.Findings findings = Reply.Findings.NONE;
 
-  /** Answers to the next changes in place of carrying them out. */
+  /** Replies to return for the next changes instead of applying them. */
   final Deque<Reply> refusals = new ArrayDeque<>();
 
-  /** Called when a command that changes something arrives, for example to make a faster change. */
+  /** Called when a modifying command arrives, for example to simulate a concurrent change. */
   Runnable meanwhile = () -> {};
 
-  /** Whether it does what follows from a change; operations in {@link #failing} fail. */
+  /**
+   * Whether to simulate the actions that follow from a change; the operations in {@link #failing}
+   * fail.
+   */
   public boolean carriesOut;
 
-  /** As {@code crm_simulate --op-fail} takes them: {@code db_start_0@n2=5}. */
+  /**
+   * The operations that fail, in the format of {@code crm_simulate --op-fail}: {@code
+   * db_start_0@n2=5}.
+   */
   final List<String> failing = new ArrayList<>();
 
   List<String> members = List.of("n1", "n2", "n3");
@@ -154,7 +160,7 @@ public final class FakeCluster implements Live {
 </cib>
 """;
 
-  /** What it went through: n3 lost its power. */
+  /** The timeline and incidents that the member reports: a power failure of n3. */
   public Reply.Account account = lossOfN3();
 
   private static Reply.Account lossOfN3() {
@@ -200,7 +206,7 @@ public final class FakeCluster implements Live {
         Incident.in(timeline).stream().map(each -> each.withRemedy("node online n2")).toList());
   }
 
-  /** What the leader finds out after each change. */
+  /** Computes the failure analysis that the leader runs after each change. */
   public void playLosses() throws CibException {
     playLosses(new RuntimeFacts(1, 2_000, 5_000));
   }
@@ -287,7 +293,7 @@ public final class FakeCluster implements Live {
     try {
       return SurvivalWarnings.after((Reply.State) ask(new Command.Query()), change.configuration());
     } catch (CommandFailure e) {
-      return List.of(); // a policy that cannot be used, which some tests send by force
+      return List.of(); // an invalid policy, which some tests load with --force
     }
   }
 
@@ -302,12 +308,15 @@ public final class FakeCluster implements Live {
         cib.child("configuration").copy());
   }
 
-  /** A node loses its power, and the others do what follows. */
+  /** Simulates a node's power failure and the resulting actions. */
   public void losePower(String node) {
     carryOut(request -> request.injections().nodesFailed().add(node));
   }
 
-  /** Takes another configuration, given in the language of crmsh, and starts it on all nodes. */
+  /**
+   * Loads a new configuration in crmsh syntax, brings the given nodes online and starts the
+   * resources.
+   */
   public void begin(Path file, List<String> nodes) {
     try {
       cib = ClusterReader.read(file, ClusterReader.Status.NONE).set("have-quorum", "1");
@@ -330,7 +339,10 @@ public final class FakeCluster implements Live {
     carryOut(request -> {});
   }
 
-  /** Until nothing is left to do: what failed may be tried elsewhere. */
+  /**
+   * Simulates several transitions so that the cluster converges, because a failed resource may be
+   * retried elsewhere.
+   */
   private void carryOut(Consumer<SimulationRequest> beginning) {
     SimulationRequest first = new SimulationRequest(SimulationRequest.Stage.SIMULATE, null);
     beginning.accept(first);
@@ -352,17 +364,17 @@ public final class FakeCluster implements Live {
     }
   }
 
-  /** The whole document. */
+  /** Returns the complete CIB as XML. */
   public String text() {
     return CibWriter.write(cib);
   }
 
-  /** Others are in touch now. */
+  /** Sets the connected members. */
   public void members(List<String> names) {
     members = names;
   }
 
-  /** A node is in standby until it is started anew. */
+  /** Puts a node in standby until it restarts. */
   public void standbyUntilRestart(String node) {
     Element state =
         cib.child("status").children("node_state").stream()
@@ -372,7 +384,7 @@ public final class FakeCluster implements Live {
     StatusDocument.setTransientAttribute(state, "standby", "on");
   }
 
-  /** Changes the configuration as another client. */
+  /** Increments the configuration version, as a change by another client would. */
   void touch() {
     CibVersion.of(cib).afterConfigurationChange().writeTo(cib);
   }

@@ -2,11 +2,11 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.engine.cib.Element;
 
-/** Pieces of configuration for tests. */
+/** Configuration fragments for tests. */
 final class FakeClusterParts {
   private FakeClusterParts() {}
 
-  /** Defaults by which no resource runs. */
+  /** Returns resource defaults that keep all resources stopped. */
   static Element stoppedByDefault() {
     Element defaults = new Element("rsc_defaults");
     defaults

@@ -16,9 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What goes wrong in the first hour with a new cluster, and what the operator is told then. That
- * mended parameters and expired failures let a service start is shown by {@code scenarios/mended}
- * and {@code scenarios/first-hour}; that the output of agents is kept by {@code AgentLogTest}.
+ * Tests the messages that an operator gets for common problems with a new cluster. Related
+ * coverage: {@code scenarios/mended} and {@code scenarios/first-hour} show that a service starts
+ * after its parameters are fixed or its failures expire, and {@code AgentLogTest} shows that agent
+ * output is kept.
  */
 class FirstHourTest extends LiveTest {
   private static final String STATE =
@@ -46,9 +47,9 @@ class FirstHourTest extends LiveTest {
         FakeCluster.read(configuration + "<status>" + String.join("", states) + "</status></cib>");
   }
 
-  /** The next commands that a new cluster names can be typed as they stand. */
+  /** The follow-up commands suggested by {@code cluster init} can be run exactly as printed. */
   @Test
-  void theNextCommandOfANewClusterIsOneThatWorksHere() throws IOException {
+  void initSuggestsCommandsThatWorkOnThisHost() throws IOException {
     Path config = folder.resolve("node.yaml");
     String[] init = {
       "cluster",
@@ -78,14 +79,14 @@ class FirstHourTest extends LiveTest {
   }
 
   @Test
-  void whoIsWaitedForIsSaidInTheStatus() {
+  void statusShowsAwaitedMembers() {
     cluster.links.add(
         new PeerLink("web2", 0, "127.0.1.1:7800", false, 1_795_000_000_000L, "refused"));
     assertTrue(ok("status").contains("Waits for: web2 (127.0.1.1:7800): refused"));
   }
 
   @Test
-  void whoWaitsIsToldWhyNothingRuns() {
+  void waitReportsResourceThatFailedToStart() {
     cluster.carriesOut = true;
     cluster.failing.add("fresh_start_0@n1=5");
     cluster.failing.add("fresh_start_0@n2=5");
@@ -96,14 +97,14 @@ class FirstHourTest extends LiveTest {
   }
 
   @Test
-  void whatNobodyWouldMissIsNamed() {
+  void warnsAboutResourceWithoutMonitor() {
     ok("configure", "primitive", "nginx", "systemd:nginx");
     assertTrue(errors.contains("no monitor: the cluster does not notice when it dies"), errors);
     assertTrue(ok("configure", "verify").contains("<primitive id=\"nginx\">: no monitor"));
   }
 
   @Test
-  void whatHoldsANodeThatLeavesIsNamed() {
+  void statusNamesResourceThatBlocksNodeShutdown() {
     String leaving =
         "<transient_attributes id=\"2\"><instance_attributes id=\"status-2\"><nvpair id=\"s\""
             + " name=\"shutdown\" value=\"1795000000\"/></instance_attributes>"
@@ -116,7 +117,7 @@ class FirstHourTest extends LiveTest {
   }
 
   @Test
-  void instancesOfADeletedCloneAreNoServiceThatRunsTwice() {
+  void doesNotReportDeletedCloneAsMultipleActive() {
     String dummy = "class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"";
     statusOf(
         STATE.formatted(1, 1, running("deleted", dummy, 0)),
@@ -127,7 +128,7 @@ class FirstHourTest extends LiveTest {
   }
 
   @Test
-  void aServiceThatWasEnabledAtBootIsNamed() {
+  void statusSuggestsDisablingServiceFoundOnMultipleNodes() {
     String dummy = "class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"";
     statusOf(
         STATE.formatted(1, 1, running("db", dummy, 0)),

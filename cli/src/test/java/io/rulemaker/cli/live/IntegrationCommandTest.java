@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Integrations in the configuration, by the commands of the document. */
+/** Tests the commands that configure integrations, including those in the documentation. */
 class IntegrationCommandTest extends LiveTest {
 
   @Test
-  void theCommandsOfTheDocumentWork() throws IOException {
+  void documentedCommandsSucceed() throws IOException {
     List<String> commands =
         Files.readAllLines(Path.of("../docs/how-to/integrations.md")).stream()
             .filter(line -> line.matches("# rulemaker (integration|configure) .*"))
@@ -29,7 +29,7 @@ class IntegrationCommandTest extends LiveTest {
   }
 
   @Test
-  void secretsAreNotShown() {
+  void listHidesSecrets() {
     run("integration", "add", "a", "webhook", "url=https://x.org/T0/s3cret", "token=s3cret");
     assertEquals(0, run("integration", "list"));
     assertTrue(output.contains("https://x.org/"), output);
@@ -37,7 +37,7 @@ class IntegrationCommandTest extends LiveTest {
   }
 
   @Test
-  void whatIsMissingOrUnknownIsNamed() {
+  void rejectsMissingOrUnknownParameters() {
     assertEquals(64, run("integration", "add", "a", "webhook"));
     assertTrue(errors.contains("add url="), errors);
     assertEquals(64, run("integration", "add", "a", "syslog", "server=x", "port=5"));
@@ -47,7 +47,7 @@ class IntegrationCommandTest extends LiveTest {
   }
 
   @Test
-  void whatIsRemovedIsGone() {
+  void removesIntegration() {
     run("integration", "add", "a", "syslog", "server=x");
     run("integration", "add", "b", "syslog", "server=y");
     assertEquals(0, run("integration", "remove", "a"));

@@ -9,20 +9,20 @@ import io.rulemaker.engine.cib.Element;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
-/** Runs commands against a cluster that is only a document. */
+/** Base class for tests that run commands against a fake cluster backed by a CIB. */
 abstract class LiveTest {
   final FakeCluster cluster = new FakeCluster();
   String output;
   String errors;
 
-  /** Runs a command that must end with 0; its output is kept. */
+  /** Runs a command that must exit with 0, and returns its output. */
   String ok(String... args) {
     int code = run(args);
     assertEquals(0, code, errors + output);
     return output;
   }
 
-  /** Runs a command that must end with an exit code; gives what it wrote to standard error. */
+  /** Runs a command that must exit with the given code, and returns its standard error. */
   String refused(int code, String... args) {
     assertEquals(code, run(args), errors + output);
     return errors;
@@ -38,13 +38,13 @@ abstract class LiveTest {
     return code;
   }
 
-  /** The only command that reached the cluster, questions not counted. */
+  /** Returns the only command that the cluster received, not counting queries. */
   <C> C heard(Class<C> type) {
     assertEquals(1, cluster.heard.size(), cluster.heard.toString());
     return type.cast(cluster.heard.get(0));
   }
 
-  /** A section of the configuration in force, as text. */
+  /** Returns a section of the active configuration as XML. */
   String section(String name) {
     Element section = cluster.cib.child("configuration").child(name);
     return section == null ? "" : CibWriter.write(section);

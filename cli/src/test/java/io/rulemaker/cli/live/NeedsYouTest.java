@@ -12,11 +12,14 @@ import io.rulemaker.engine.port.PeerLink;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster waits for a person: status and explanation say for what. */
+/**
+ * Verifies that {@code status} and {@code explain} report when, and why, the cluster needs operator
+ * action.
+ */
 class NeedsYouTest extends LiveTest {
   private static final String NOTHING_STARTS = "Nothing is started or stopped: fencing is enabled";
 
-  /** Fencing is on, and n1, which runs the group web, is lost. */
+  /** Sets up a cluster with fencing enabled in which n1, which runs the group web, has failed. */
   private void lostWithDeviceFor(String hosts) {
     String member = "crmd=\"online\" join=\"member\" expected=\"member\"";
     String device =
@@ -45,14 +48,14 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void withoutAnyFenceDeviceStatusSaysWhyNothingStarts() {
+  void statusExplainsThatNothingStartsWithoutFenceDevice() {
     assertFalse(ok("status").contains(NOTHING_STARTS), output);
     ok("property", "set", "--force", "stonith-enabled=true");
     assertTrue(ok("status").contains(NOTHING_STARTS), output);
   }
 
   @Test
-  void statusStartsWithAWarningWhileFencingIsDisabled() {
+  void statusStartsWithWarningWhileFencingIsDisabled() {
     assertTrue(ok("status").startsWith("WARNING: Fencing is disabled."), output);
     assertTrue(ok("status", "--output-as=json").contains("fencing-disabled"), output);
     ok("property", "set", "--force", "stonith-enabled=true");
@@ -60,7 +63,7 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void onlyAFencingWithTheCurrentDevicesProvesThem() {
+  void onlyFencingWithCurrentDevicesCountsAsVerification() {
     lostWithDeviceFor("n1 n2 n3");
     long now = System.currentTimeMillis();
     String digest = FencingDigest.of(cluster.cib);
@@ -77,7 +80,7 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void aNodeThatCouldNotBeFencedIsNamedWithWhatToDo() {
+  void suggestsFenceConfirmAfterFencingFails() {
     lostWithDeviceFor("n2 n3");
     String command = "'rulemaker fence confirm n1 --force'";
     cluster.fencings.add(new Reply.Fencing("n1", "reboot", "n2", 1, "pending", "", 0));
@@ -90,7 +93,7 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void whoAsksAboutAServiceOfALostNodeHearsOfTheFencingAndItsFailuresInOneLine() {
+  void explainsPendingFencingAndCollapsesRepeatedFailures() {
     lostWithDeviceFor("n1 n2 n3");
     assertTrue(ok("explain", "--live", "web").contains("only after the fencing of [n1]"), output);
     for (int second = 1; second <= 3; second++) {
@@ -103,7 +106,7 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void aLoneServerSaysWhomItWaitsForAndWhatToTypeIfThatOneIsGone() {
+  void statusWithoutQuorumNamesMissingNodesAndRemedy() {
     String command = "'rulemaker fence confirm n2 --force'";
     cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT.replaceAll("<node id=\"3\"[^>]*/>", ""));
     cluster.members = List.of("n1");
@@ -120,7 +123,7 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void statusReportsWhetherTheWitnessWouldGrantItsVote() {
+  void statusReportsWhetherWitnessWouldGrantVote() {
     cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", true, 0));
     for (Voting.WitnessVerdict verdict : Voting.WitnessVerdict.values()) {
       cluster.voting = new Voting(List.of(), verdict);
@@ -141,14 +144,14 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void aFenceDeviceThatIsUsedBeforeItsFormerHostIsFencedIsNoServiceThatRunsTwice() {
+  void doesNotReportRecoveredFenceDeviceAsMultipleActive() {
     lostWithDeviceFor("n1 n2 n3");
     assertTrue(ok("status").matches("(?s).*power[^\n]*Started \\[ n1 n2 \\].*"), output);
     assertFalse(output.contains("at once"), output);
   }
 
   @Test
-  void ifAllNodesAreOutOfServiceEachAnswerSaysSoWithTheCommandThatEndsIt() {
+  void reportsRemedyWhenAllNodesAreOutOfService() {
     assertFalse(ok("status").contains("stays stopped"), output);
     cluster.carriesOut = true;
     ok("node", "standby", "--all", "--force");
@@ -165,7 +168,7 @@ class NeedsYouTest extends LiveTest {
   }
 
   @Test
-  void withoutQuorumTheFirstLineNamesWhoIsMissingAndStatusHowToSeeWhetherTheyHavePower() {
+  void namesMissingNodesAndSuggestsPowerCheckWithoutQuorum() {
     lostWithDeviceFor("n1 n2 n3");
     cluster.members = List.of("n2");
     cluster.quorate = false;

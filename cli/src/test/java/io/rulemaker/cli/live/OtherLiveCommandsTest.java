@@ -25,11 +25,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Status, nodes, options, attributes, fencing, tickets, and the offline commands with --live. */
+/**
+ * Tests the status, node, property, attribute, fence and ticket commands, and the offline commands
+ * with {@code --live}.
+ */
 class OtherLiveCommandsTest extends LiveTest {
 
   @Test
-  void statusSaysWhoLeadsAndHowThingsAreAndThatN3IsJoining() {
+  void statusShowsLeaderResourcesAndPendingNode() {
     cluster.fencings.add(
         new Reply.Fencing("n3", "reboot", "n1", 1_795_000_000_000L, "done", "by ipmi", 0));
     assertEquals(
@@ -71,7 +74,7 @@ Fencing History:
   }
 
   @Test
-  void statusAsJsonAndXml() throws IOException {
+  void printsStatusAsJsonAndXml() throws IOException {
     JsonNode json = new ObjectMapper().readTree(ok("status", "--output-as=json"));
     assertEquals("n1", json.get("leader").asText());
     assertEquals(65, json.get("epoch").asInt());
@@ -86,7 +89,7 @@ Fencing History:
   }
 
   @Test
-  void linksAreShownEachAndThoseThatAreDownInTheStatus() throws IOException {
+  void listsAllLinksAndShowsDownLinksInStatus() throws IOException {
     assertFalse(ok("status").contains("Links"));
     assertEquals("One link only: in touch are n1, n2, n3.\n", ok("cluster", "links"));
     assertEquals("[ ]\n", ok("cluster", "links", "--output-as=json"));
@@ -111,7 +114,7 @@ Fencing History:
   }
 
   @Test
-  void whoIsWaitedForIsSaidWithAddressAndReason() throws IOException {
+  void showsAwaitedMemberWithAddressAndReason() throws IOException {
     cluster.links.add(
         new PeerLink("n4", 0, "10.0.0.4:7800", false, 1_795_000_000_000L, "connection refused"));
     String status = ok("status");
@@ -128,13 +131,13 @@ Fencing History:
   }
 
   @Test
-  void withoutLeaderTheStatusIsShownAllTheSame() {
+  void showsStatusWithoutLeader() {
     cluster.leader = null;
     assertTrue(ok("status").contains("Current DC: NONE (epoch 65)"));
   }
 
   @Test
-  void whereNobodyAnswersTheExitCodeSaysSo() {
+  void exitsWithNotConnectedWhenNoMemberResponds() {
     StringWriter err = new StringWriter();
     int code =
         Main.run(
@@ -149,7 +152,7 @@ Fencing History:
   }
 
   @Test
-  void nodesGoToStandbyAndComeBack() {
+  void setsAndClearsStandbyAndMaintenance() {
     ok("node", "standby");
     assertTrue(section("nodes").contains("id=\"nodes-1-standby\" name=\"standby\" value=\"on\""));
     ok("node", "online", "n1");
@@ -164,7 +167,7 @@ Fencing History:
   }
 
   @Test
-  void standbyUntilRestartIsATransientAttribute() {
+  void standbyUntilRestartSetsTransientAttribute() {
     ok("node", "standby", "n2", "--until-restart");
     assertEquals(
         new Command.Happen(new Event.AttributeChanged("n2", "standby", "on")),
@@ -172,7 +175,7 @@ Fencing History:
   }
 
   @Test
-  void attributesOfBothKinds() {
+  void showsAndSetsPermanentAndTransientAttributes() {
     assertEquals("b\n", ok("node", "attribute", "n2", "rack"));
     ok("attribute", "--permanent", "-N", "n2", "rack=c");
     assertEquals("rack=c\n", ok("node", "attribute", "n2"));
@@ -190,7 +193,7 @@ Fencing History:
   }
 
   @Test
-  void optionsAreListedSetAndUnset() {
+  void listsSetsAndUnsetsProperties() {
     assertEquals("stonith-enabled=false\ncluster-name=demo\n", ok("property", "list"));
     ok("property", "set", "maintenance-mode=true", "no-quorum-policy=freeze");
     assertEquals("freeze\n", ok("property", "get", "no-quorum-policy"));
@@ -200,7 +203,7 @@ Fencing History:
   }
 
   @Test
-  void fencingByHand() {
+  void fencesNodeManually() {
     ok("fence", "node", "n2");
     assertEquals(new Command.FenceNow("n2", "reboot"), heard(Command.FenceNow.class));
     cluster.heard.clear();
@@ -227,14 +230,14 @@ Fencing History:
   }
 
   @Test
-  void devicesAreAskedOnlyFromTheHostOfAMember() {
+  void fenceCheckRequiresLocalMember() {
     assertTrue(refused(64, "fence", "check").contains("run it there"));
     cluster.onThisMachine = true;
     assertTrue(refused(1, "fence", "check").contains("no fence device is configured"));
   }
 
   @Test
-  void theOperatorsWordMustBeMeant() {
+  void fenceConfirmRequiresForce() {
     assertTrue(refused(107, "fence", "confirm", "n3").contains("--force"));
     assertTrue(cluster.heard.isEmpty());
     ok("fence", "confirm", "n3", "--force");
@@ -242,7 +245,7 @@ Fencing History:
   }
 
   @Test
-  void fencingHistory() {
+  void showsFencingHistory() {
     cluster.fencings.add(
         new Reply.Fencing("n3", "off", "n1", 1_795_000_000_000L, "failed", null, 0));
     cluster.fencings.add(
@@ -268,7 +271,7 @@ Fencing History:
   }
 
   @Test
-  void simulateExplainAndVerifyTakeTheRunningCluster() {
+  void simulateExplainAndVerifyAcceptLiveCluster() {
     assertTrue(ok("simulate", "--live", "-R").contains("Transition Summary"));
     assertTrue(ok("explain", "--live", "web").contains("web"));
     assertTrue(refused(105, "explain", "--live", "wbe").contains("'status' lists"));
@@ -278,13 +281,13 @@ Fencing History:
   }
 
   @Test
-  void completionKnowsTheCommands() {
+  void completionScriptIncludesSubcommands() {
     String script = ok("completion");
     assertTrue(script.contains("rulemaker_resource_move"), script);
   }
 
   @Test
-  void anIncidentThatLastsIsNotOver() {
+  void showsOngoingIncidentAsNotOver() {
     assertTrue(ok("incident", "show").contains("n3 was lost; over after "), output.toString());
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long atMs = 1_795_000_000_000L;

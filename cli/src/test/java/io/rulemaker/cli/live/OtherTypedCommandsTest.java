@@ -14,8 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Commands as manuals and runbooks have them, beyond those of the documented table: each is carried
- * out ({@code +}), or answered by one line that names the command to use ({@code !}).
+ * Tests commands as they appear in manuals and runbooks, beyond those in the documented table. Each
+ * is either executed ({@code +}) or rejected with one line that names the command to use instead
+ * ({@code !}).
  */
 class OtherTypedCommandsTest extends LiveTest {
   private static final Path COMMANDS = Path.of("src/test/resources/typed-commands.txt");
@@ -28,7 +29,7 @@ class OtherTypedCommandsTest extends LiveTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void isCarriedOutOrAnsweredWithTheCommandToUse(String line) throws IOException {
+  void executesCommandOrSuggestsAlternative(String line) throws IOException {
     Path primitive = folder.resolve("PRIMITIVE");
     Path whole = folder.resolve("CIB");
     Files.writeString(
@@ -39,7 +40,7 @@ class OtherTypedCommandsTest extends LiveTest {
     cluster.carriesOut = line.matches(".*(restart|--wait| -w ).*");
     List<String> words =
         Stream.of(line.substring(2).split(" "))
-            .map(word -> word.replace('\u00a0', ' ')) // within quotes
+            .map(word -> word.replace('\u00a0', ' ')) // stands for a space inside quotes
             .map(word -> word.replace("PRIMITIVE", primitive.toString()))
             .map(word -> word.replace("CIB", whole.toString()))
             .toList();

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Mistakes that are made again and again: {@code survive} names what they do harm to and the
- * command that mends them, and after that command the harm is gone.
+ * Tests common configuration mistakes: {@code survive} reports the affected resources and a command
+ * that fixes the mistake, and running that command removes the risk.
  */
 class PlantedFaultsTest extends LiveTest {
   private static final String SOUND =
@@ -48,9 +48,10 @@ class PlantedFaultsTest extends LiveTest {
   }
 
   /**
-   * Looks for the harm, applies the remedy, and looks again.
+   * Asserts that the impact is reported, applies the suggested fix, and asserts that the impact is
+   * gone.
    *
-   * @param kind of the harm, as the report calls it
+   * @param kind the kind of impact, as named in the report
    */
   private void isMended(String loss, String kind, String harm, String remedy) throws Exception {
     JsonNode found = forecast(loss);
@@ -61,13 +62,13 @@ class PlantedFaultsTest extends LiveTest {
   }
 
   @Test
-  void aForgottenBan() throws Exception {
+  void detectsAndFixesForgottenBan() throws Exception {
     begin("location cli-ban-web-on-n2 web -inf: n2\nlocation cli-ban-web-on-n3 web -inf: n3\n");
     isMended("node n1 loses power", "stops", "[\"web\"]", "resource clear web");
   }
 
   @Test
-  void anUncoveredFenceDevice() throws Exception {
+  void detectsAndFixesNodeNotCoveredByFenceDevice() throws Exception {
     begin("");
     ok("resource", "param", "power", "pcmk_host_list=n2,n3");
     isMended(
@@ -78,7 +79,7 @@ class PlantedFaultsTest extends LiveTest {
   }
 
   @Test
-  void aCloneWithoutInterleave() throws Exception {
+  void detectsAndFixesCloneWithoutInterleave() throws Exception {
     begin(
         """
         primitive lock ocf:pacemaker:controld op monitor interval=10s
@@ -95,7 +96,7 @@ class PlantedFaultsTest extends LiveTest {
   }
 
   @Test
-  void twoServicesOnOneDisk() throws Exception {
+  void detectsAndFixesTwoServicesSharingDisk() throws Exception {
     String disk = "ocf:heartbeat:Filesystem params device=/dev/drbd1 fstype=ext4 directory=";
     begin(
         "primitive data %s/data op monitor interval=10s\n".formatted(disk)
@@ -110,7 +111,7 @@ class PlantedFaultsTest extends LiveTest {
   }
 
   @Test
-  void aMissingSecondLink() throws Exception {
+  void detectsMissingRedundantLink() throws Exception {
     begin("");
     String loss = "the only link between members fails";
     cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000));

@@ -7,9 +7,7 @@ import io.rulemaker.rules.PolicySource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * What is said in advance is what the cluster would do, by the policies that are in force there.
- */
+/** Verifies that previews match what the cluster would do under its active policies. */
 class PreviewTest extends LiveTest {
   private static final PolicySource NEVER_ON_N1 =
       new PolicySource(
@@ -29,7 +27,7 @@ class PreviewTest extends LiveTest {
   private static final String[] ONLY_ON_N1 = {"configure", "location", "l", "new", "inf:", "n1"};
 
   @Test
-  void aDryRunHeedsTheOperatorsPolicies() {
+  void dryRunHonorsUserPolicies() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
     String[] change = {"resource", "start", "new", "--dry-run"};
     ok(ONLY_ON_N1);
@@ -40,7 +38,7 @@ class PreviewTest extends LiveTest {
   }
 
   @Test
-  void explainAndSimulateHeedThemToo() {
+  void explainAndSimulateHonorUserPolicies() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     ok(ONLY_ON_N1);
     assertTrue(ok("explain", "--live", "new", "n1").contains("n1."), output);
@@ -51,9 +49,11 @@ class PreviewTest extends LiveTest {
     assertFalse(startsOnN1(ok("simulate", "--live-check", "-R")), output);
   }
 
-  /** The leader forgets the failure, for its parameters are not those that failed. */
+  /**
+   * The leader clears the failure, because the parameters have changed since the failed operation.
+   */
   @Test
-  void whatFailedWithOtherParametersIsSeenToStart() {
+  void previewStartsFailedResourceAfterParameterChange() {
     newOnN1(
         """
 <lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
@@ -62,9 +62,9 @@ class PreviewTest extends LiveTest {
     assertTrue(startsOnN1(ok("resource", "param", "new", "state=/run/new", "--dry-run")), output);
   }
 
-  /** The leader forgets the failure of a monitor, and not that the resource runs. */
+  /** The leader clears the monitor failure but keeps the record that the resource is running. */
   @Test
-  void whatRunsInSpiteOfAnOldFailureIsNotStartedAnew() {
+  void previewRestartsRunningResourceWithOldFailure() {
     newOnN1(
         """
 <lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
@@ -76,7 +76,10 @@ class PreviewTest extends LiveTest {
     assertTrue(preview.contains("Restart"), preview);
   }
 
-  /** Configures a resource that may run on n1 only, with this history there. */
+  /**
+   * Configures a resource that prefers n1 with score INFINITY and has the given operation history
+   * there.
+   */
   private void newOnN1(String history) {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     ok(ONLY_ON_N1);

@@ -20,11 +20,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the operator of a new cluster gets by {@code recipe apply}. */
+/** Tests {@code recipe apply} on a new cluster. */
 class RecipesTest extends LiveTest {
   private static final Path CATALOGUE = Path.of("..", "scenarios", "applications");
 
-  /** What agents would tell of n1 stands in it: it may be promoted, and reaches the network. */
+  /**
+   * An empty cluster. It presets the attributes that agents would set for n1: promotion scores and
+   * network connectivity.
+   */
   private static final String EMPTY =
       """
 <cib validate-with="pacemaker-4.0" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
@@ -54,7 +57,7 @@ class RecipesTest extends LiveTest {
     cluster.carriesOut = true;
   }
 
-  /** What {@code application.yml} says of each application, by its name. */
+  /** Returns the contents of each application's {@code application.yml}, by application name. */
   private static Map<String, JsonNode> applications() throws IOException {
     Map<String, JsonNode> found = new TreeMap<>();
     try (Stream<Path> folders = Files.list(CATALOGUE)) {
@@ -66,9 +69,12 @@ class RecipesTest extends LiveTest {
     return found;
   }
 
-  /** The lab proves with real programs what the recipes make; here all of it starts. */
+  /**
+   * The lab tests the recipes with real programs; this test only checks that the resources start in
+   * a simulation.
+   */
   @Test
-  void everyRecipeMakesResourcesThatRun() throws IOException {
+  void everyRecipeCreatesResourcesThatStart() throws IOException {
     Map<String, JsonNode> applications = applications();
     assertEquals(
         new TreeSet<>(Recipe.NAMES),
@@ -96,7 +102,7 @@ class RecipesTest extends LiveTest {
   }
 
   @Test
-  void isShownAndNotDoneWithoutConfirmation() {
+  void showsButDoesNotApplyRecipeWithoutConfirmation() {
     String why = refused(107, "recipe", "apply", "web", "ip=10.0.0.100");
     assertTrue(why.contains("--yes"), why);
     assertTrue(output.contains("params ip=10.0.0.100 cidr_netmask=24"), output);
@@ -105,7 +111,7 @@ class RecipesTest extends LiveTest {
   }
 
   @Test
-  void whatItMadeIsConfigurationLikeAnyOther() {
+  void appliedRecipeIsOrdinaryConfiguration() {
     ok("recipe", "apply", "web", "ip=10.0.0.100", "--yes");
     assertTrue(ok("configure", "show", "web").contains("group web web-ip web-server"), output);
     ok("resource", "param", "web-ip", "ip=10.0.0.101");
@@ -114,7 +120,7 @@ class RecipesTest extends LiveTest {
   }
 
   @Test
-  void valuesThatAreUnknownMissingOrWrongAreRefusedInOneLine() {
+  void rejectsUnknownMissingOrInvalidValuesInOneLine() {
     for (String[] each :
         new String[][] {
           {"web", "give ip=… (address of the site)"},
@@ -134,7 +140,7 @@ class RecipesTest extends LiveTest {
   }
 
   @Test
-  void operatorsWriteRecipesOfTheirOwn() throws IOException {
+  void appliesCustomRecipeFile() throws IOException {
     Path own = folder.resolve("own.yml");
     Files.writeString(
         own,

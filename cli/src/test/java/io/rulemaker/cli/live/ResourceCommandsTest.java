@@ -9,11 +9,11 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import org.junit.jupiter.api.Test;
 
-/** {@code rulemaker resource …}. */
+/** Tests the {@code rulemaker resource} commands. */
 class ResourceCommandsTest extends LiveTest {
 
   @Test
-  void listShowsTheStateOfAll() {
+  void listShowsStateOfAllResources() {
     assertEquals(
         """
         Full List of Resources:
@@ -32,7 +32,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void whereSaysItAsCrmResourceDoes() {
+  void whereUsesOutputFormatOfCrmResource() {
     assertEquals("resource web is running on: n1\n", ok("resource", "where", "web"));
     assertEquals(
         "resource ms is running on: n1 Promoted\nresource ms is running on: n2\n",
@@ -47,7 +47,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void scriptsAskByExitCodeWhetherItRunsHere() {
+  void whereReportsLocationByExitCode() {
     assertEquals("", ok("resource", "where", "web", "--here"));
     assertEquals(1, run("resource", "where", "web", "--on", "n2"));
     assertEquals(0, run("resource", "where", "st", "--on", "n2"));
@@ -56,12 +56,12 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void whatFailedDoesNotCountAsRunning() {
+  void failedResourceDoesNotCountAsRunning() {
     assertEquals(1, run("resource", "where", "db", "--on", "n2"));
   }
 
   @Test
-  void aMoveWritesThePreferenceThatAllToolsKnow() {
+  void moveCreatesStandardCliPreferConstraint() {
     ok("resource", "move", "web", "n2");
     assertTrue(
         section("constraints")
@@ -74,7 +74,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void aMoveWithoutNodeIsABanFromWhereItRuns() {
+  void moveWithoutNodeBansCurrentNode() {
     ok("resource", "move", "web");
     assertTrue(section("constraints").contains("cli-ban-web-on-n1"));
     ok("resource", "clear", "web");
@@ -82,14 +82,14 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void aMoveToWhereItRunsIsRefused() {
+  void rejectsMoveToCurrentNode() {
     assertEquals(
         "rulemaker: web runs on [n1] already; to keep it there, give it a location constraint\n",
         refused(108, "resource", "move", "web", "n1"));
   }
 
   @Test
-  void aMoveWithoutNodeNeedsOnePlace() {
+  void moveWithoutNodeRequiresSingleLocation() {
     assertEquals(
         "rulemaker: ms runs on [n1, n2]; name the node meant\n",
         refused(64, "resource", "move", "ms"));
@@ -98,7 +98,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void aLifetimeBecomesARule() {
+  void lifetimeCreatesExpiryRule() {
     ok("resource", "move", "web", "n2", "--lifetime", "P1DT1H");
     assertTrue(section("constraints").contains("cli-prefer-lifetime-end-web"));
     assertTrue(
@@ -106,7 +106,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void unknownNamesAreRefusedBeforeAnythingIsSent() {
+  void rejectsUnknownNamesBeforeSending() {
     assertEquals(
         "rulemaker: resource [wbe] is not configured; there are [web, vip, apache, ms, st, db]\n",
         refused(105, "resource", "move", "wbe", "n2"));
@@ -117,7 +117,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void startAndStopSetTheTargetRole() {
+  void startAndStopSetTargetRole() {
     ok("resource", "stop", "web", "st");
     assertTrue(section("resources").contains("id=\"web-meta_attributes-target-role\""));
     assertTrue(section("resources").contains("id=\"ms-meta-target-role\""));
@@ -126,14 +126,14 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void aStartOverridesADefaultThatStops() {
+  void startOverridesStoppedDefault() {
     cluster.cib.child("configuration").add(FakeClusterParts.stoppedByDefault());
     ok("resource", "start", "db");
     assertTrue(section("resources").contains("name=\"target-role\" value=\"Started\""));
   }
 
   @Test
-  void promoteDemoteManageAndUnmanage() {
+  void promoteDemoteManageAndUnmanageSetMetaAttributes() {
     ok("resource", "demote", "ms");
     assertTrue(section("resources").contains("value=\"Unpromoted\""));
     ok("resource", "promote", "ms");
@@ -145,7 +145,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void parametersAreShownSetAndRemoved() {
+  void showsSetsAndRemovesParameters() {
     assertEquals("ip=10.0.0.1\n", ok("resource", "param", "vip"));
     assertEquals("10.0.0.1\n", ok("resource", "param", "vip", "ip"));
     ok("resource", "param", "vip", "ip=10.0.0.2", "nic=eth0");
@@ -163,13 +163,13 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void aChangeThatIsNoneIsNotSent() {
+  void doesNotSendNoOpChange() {
     assertTrue(ok("resource", "param", "vip", "ip=10.0.0.1").contains("nothing to change"));
     assertTrue(cluster.heard.isEmpty());
   }
 
   @Test
-  void aChangeIsMadeAgainIfSomebodyElseWasFaster() {
+  void retriesChangeAfterConflict() {
     boolean[] once = {false};
     cluster.meanwhile =
         () -> {
@@ -184,14 +184,14 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void itGivesUpIfSomebodyElseIsAlwaysFaster() {
+  void givesUpAfterRepeatedConflicts() {
     cluster.meanwhile = cluster::touch;
     assertTrue(refused(75, "resource", "move", "web", "n2").contains("holds meanwhile"));
     assertEquals(10, cluster.heard.size());
   }
 
   @Test
-  void withoutQuorumOrLeaderTheExitCodeSaysSo() {
+  void exitCodeIndicatesMissingQuorumOrLeader() {
     cluster.refusals.add(new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"));
     assertEquals("rulemaker: no quorum\n", refused(106, "resource", "stop", "web"));
     cluster.refusals.add(new Reply.Refused(Reply.Kind.NO_LEADER, "no leader"));
@@ -199,25 +199,25 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void errorsThatAChangeMakesAreRefusedUnlessForced() {
+  void rejectsChangeThatIntroducesErrorsUnlessForced() {
     String error = refused(78, "resource", "meta", "db", "is-managed=maybe");
     assertTrue(error.contains("nothing was changed") && error.contains("[maybe]"), error);
     assertTrue(cluster.heard.isEmpty());
     ok("resource", "meta", "db", "is-managed=maybe", "--force");
     assertEquals(1, cluster.heard.size());
-    // It is there now, and hinders no other change.
+    // The error now exists already, so it does not block other changes.
     ok("resource", "stop", "web");
   }
 
   @Test
-  void aDryRunSaysWhatWouldFollowAndSendsNothing() {
+  void dryRunShowsActionsAndSendsNothing() {
     String shown = ok("resource", "move", "web", "n2", "--dry-run");
     assertTrue(shown.contains("Move       vip"), shown);
     assertTrue(cluster.heard.isEmpty());
   }
 
   @Test
-  void restartStopsWaitsAndGivesBackWhatWasWritten() {
+  void restartStopsResourceAndRestoresTargetRole() {
     cluster.carriesOut = true;
     ok("resource", "meta", "web", "target-role=Started");
     cluster.heard.clear();
@@ -231,7 +231,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void restartGivesBackWhatMembersHadOfTheirOwn() {
+  void restartRestoresTargetRolesOfGroupMembers() {
     cluster.carriesOut = true;
     ok("resource", "meta", "vip", "target-role=Started");
     ok("resource", "restart", "web");
@@ -240,14 +240,14 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void aRestartThatDoesNotStopInTimeLeavesNothingStopped() {
+  void restartRestoresTargetRoleAfterStopTimeout() {
     cluster.settled = false;
     assertTrue(refused(124, "resource", "restart", "vip", "--timeout=1").contains("still at work"));
     assertFalse(section("resources").contains("target-role"));
   }
 
   @Test
-  void waitingEndsInTime() {
+  void waitTimesOutIfClusterDoesNotConverge() {
     cluster.settled = false;
     assertTrue(
         refused(124, "resource", "stop", "web", "--wait", "--timeout=1").contains("after [1] s"));
@@ -256,7 +256,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void cleanupAndRefreshAreEvents() {
+  void cleanupAndRefreshSendHistoryClearedEvents() {
     ok("resource", "cleanup", "db", "n2");
     assertEquals(
         new Command.Happen(new Event.HistoryCleared("db", "n2", true)),
@@ -271,7 +271,7 @@ class ResourceCommandsTest extends LiveTest {
   }
 
   @Test
-  void whoIsHeldByItsGroupIsToldSo() {
+  void reportsGroupSettingThatOverridesRequest() {
     ok("configure", "primitive", "ua", "ocf:heartbeat:Dummy", "meta", "is-managed=false");
     ok("configure", "group", "ug", "ua", "meta", "is-managed=false");
     String said = ok("resource", "manage", "ua");

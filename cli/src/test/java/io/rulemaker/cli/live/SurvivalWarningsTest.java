@@ -6,19 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A change after which the cluster survives fewer failures is made, with a warning. */
+/** Verifies that a change that reduces fault tolerance is applied, with a warning. */
 class SurvivalWarningsTest extends LiveTest {
   private static final String WORSE =
       "rulemaker: after this, apache, vip would stop if node n1 loses power\n";
 
-  /** Of three nodes two are up: without quorum nothing would survive anyway. */
+  /**
+   * Only two of the three nodes are up, so ignore quorum; otherwise no resource would survive a
+   * node failure anyway.
+   */
   @BeforeEach
   void oneNodeIsEnough() {
     ok("property", "set", "no-quorum-policy=ignore");
   }
 
   @Test
-  void configureWarns() {
+  void warnsWhenChangeReducesFaultTolerance() {
     ok("configure", "location", "not-on-n2", "web", "-inf:", "n2");
     assertTrue(errors.startsWith(WORSE), errors);
     ok("resource", "meta", "web", "priority=5");
@@ -26,7 +29,7 @@ class SurvivalWarningsTest extends LiveTest {
   }
 
   @Test
-  void aDryRunWarns() {
+  void dryRunWarnsAboutReducedFaultTolerance() {
     ok("resource", "ban", "web", "n2", "--dry-run");
     assertTrue(errors.startsWith(WORSE), errors);
     ok("node", "standby", "n2", "--dry-run");
@@ -35,9 +38,9 @@ class SurvivalWarningsTest extends LiveTest {
     assertEquals("", errors, "who stops a service does not want it to survive");
   }
 
-  /** The leader knows over how many networks members talk. */
+  /** The number of networks that connect the members comes from the leader. */
   @Test
-  void theRunningClusterIsAskedForItsLinks() throws Exception {
+  void surviveUsesLinkCountOfRunningCluster() throws Exception {
     cluster.playLosses();
     assertEquals(1, run("survive", "--live"), errors);
     assertTrue(output.contains("the only link between members fails"), output);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Commands as people know them from crm, pcs and the programs of Pacemaker and Corosync. */
+/** Tests commands in the syntax of crm, pcs and the Pacemaker and Corosync tools. */
 class TypedCommandsTest extends LiveTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
@@ -62,7 +62,7 @@ class TypedCommandsTest extends LiveTest {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void everyLineOfTheDocumentedTableDoesWhatItSays(String typed, String said) {
+  void everyDocumentedCommandBehavesAsDescribed(String typed, String said) {
     Matcher commands = CODE.matcher(typed);
     while (commands.find()) {
       String command = commands.group(1);
@@ -78,7 +78,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void rulemakerStandsInPlaceOfPcsAndCrm() {
+  void acceptsPcsSyntaxWithoutProgramName() {
     ok("resource", "create", "a", "ocf:heartbeat:Dummy", "x=1", "op", "monitor", "interval=20s");
     assertTrue(
         section("resources").contains("name=\"monitor\" interval=\"20s\" id=\"a-monitor-20s\""));
@@ -94,14 +94,14 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void theLastWordOfTheStatusOfAResourceIsTheNode() {
+  void resourceStatusEndsWithNodeName() {
     String[] words = ok("crm", "resource", "status", "web").strip().split(" ");
     assertEquals("n1", words[words.length - 1]);
   }
 
-  /** What scripts take out of the answers, as the programs themselves give it. */
+  /** The output that scripts parse must match that of the original tools. */
   @Test
-  void scriptsFindWhatTheyLookFor() {
+  void scriptOutputMatchesOriginalTools() {
     assertEquals("n1\n", ok("crm_resource", "-QWr", "vip"));
     assertEquals("resource web is running on: n1\n", ok("crm_resource", "-W", "-r", "web"));
     assertEquals("", ok("crm_resource", "-W", "-Q", "-r", "db").replace("n2\n", ""));
@@ -123,9 +123,9 @@ class TypedCommandsTest extends LiveTest {
     assertEquals("resource db is NOT running\n", errors);
   }
 
-  /** Lists in which scripts search for a word, or take the line or column of one. */
+  /** Covers lists that scripts search for a word, or from which they extract a line or column. */
   @Test
-  void listsHaveTheFormOfThoseOfPcsAndCorosync() {
+  void listsMatchPcsAndCorosyncFormats() {
     assertTrue(ok("pcs", "resource").startsWith("  * Resource Group: web:\n"), output);
     assertEquals("", ok("pcs", "stonith").replace("  * No resources\n", ""));
     assertEquals("Node Attributes:\n n2: rack=b\n", ok("pcs", "node", "attribute"));
@@ -142,9 +142,9 @@ class TypedCommandsTest extends LiveTest {
     assertTrue(failed("crm", "status", "simple").startsWith("CLUSTER WARN"), output);
   }
 
-  /** Rules of pcs that the language of crmsh cannot say. */
+  /** Covers pcs rules that crmsh syntax cannot express. */
   @Test
-  void rulesNameAgentsAndOperationsAndHaveParentheses() {
+  void acceptsRulesWithAgentsOperationsAndParentheses() {
     String defaults = "resource defaults set create id=p meta priority=1 rule resource ::pgsql";
     ok(("pcs " + defaults).split(" "));
     assertTrue(section("rsc_defaults").contains("<rsc_expression type=\"pgsql\""));
@@ -156,9 +156,12 @@ class TypedCommandsTest extends LiveTest {
     assertTrue(output.contains("          Expression: site eq b\n"), output);
   }
 
-  /** {@code cibadmin --modify} keeps what it does not name; a push with a base, what others did. */
+  /**
+   * {@code cibadmin --modify} keeps unspecified attributes, and a push with a base keeps other
+   * clients' changes.
+   */
   @Test
-  void whatIsNotNamedStays(@TempDir Path folder) throws IOException {
+  void partialUpdatesKeepUnspecifiedSettings(@TempDir Path folder) throws IOException {
     ok("cibadmin", "-M", "-X", "<primitive id=\"vip\" description=\"x\"/>");
     assertTrue(section("resources").contains("value=\"10.0.0.1\""));
     assertTrue(section("resources").contains("type=\"IPaddr2\" description=\"x\""));
@@ -176,9 +179,12 @@ class TypedCommandsTest extends LiveTest {
     assertFalse(section("crm_config").contains("maintenance-mode"));
   }
 
-  /** A base that does not fit its successor would remove what only one of them has. */
+  /**
+   * A base that covers a different part of the configuration would remove objects that exist in
+   * only one of the two files.
+   */
   @Test
-  void aBaseOfAnotherExtentIsRefused(@TempDir Path folder) throws IOException {
+  void rejectsBaseWithDifferentScope(@TempDir Path folder) throws IOException {
     Path all = Files.writeString(folder.resolve("all"), FakeCluster.DOCUMENT);
     Path part = Files.writeString(folder.resolve("part"), "<constraints/>");
     Path text = Files.writeString(folder.resolve("text"), "primitive a Dummy");
@@ -196,9 +202,11 @@ class TypedCommandsTest extends LiveTest {
     assertTrue(section("resources").contains("vip"));
   }
 
-  /** What was typed may hold passwords: neither the screen nor the history shows it. */
+  /**
+   * Inline XML may contain passwords, so it must appear neither in the output nor in the history.
+   */
   @Test
-  void xmlInPlaceOfAFileIsNotRepeated(@TempDir Path folder) throws IOException {
+  void doesNotEchoInlineXml(@TempDir Path folder) throws IOException {
     ok("configure", "load", "--merge", "<primitive id=\"vip\" description=\"secret\"/>");
     assertFalse(
         (output + errors + heard(Command.ChangeConfiguration.class).what()).contains("secret"));
@@ -208,9 +216,11 @@ class TypedCommandsTest extends LiveTest {
     assertEquals("rw-rw----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
   }
 
-  /** What cibadmin deletes, creates and changes is what was named, and nothing that owns it. */
+  /**
+   * cibadmin deletes, creates and changes only the specified element, not the objects that own it.
+   */
   @Test
-  void cibadminChangesWhatIsNamed() {
+  void cibadminChangesOnlySpecifiedElement() {
     String set = "<resource_set id=\"s\"><resource_ref id=\"vip\"/><resource_ref id=\"db\"/>";
     String order = "<rsc_order id=\"o\">" + set + "</resource_set></rsc_order>";
     ok("cibadmin", "-C", "-o", "constraints", "-X", order);
@@ -248,7 +258,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void theFirstResourceOfANewClusterIsTakenAndWhatItWaitsForIsSaid() {
+  void acceptsFirstResourceAndExplainsMissingFenceDevice() {
     cluster.cib = FakeCluster.read(WELL.replaceAll("<primitive id=\"f\".*", ""));
     ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
     assertTrue(section("resources").contains("id=\"web\""));
@@ -258,7 +268,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void verifyIsSilentWhenAllIsWell() {
+  void crmVerifyPrintsNothingForValidConfiguration() {
     ok("crm_verify", "-LV");
     assertTrue(output.contains("no monitor"), output);
     cluster.cib = FakeCluster.read(WELL);
@@ -266,7 +276,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void changesOfAFileAreSentAsOne(@TempDir Path folder) throws IOException {
+  void pushesFileChangesAsSingleChange(@TempDir Path folder) throws IOException {
     String file = folder.resolve("cib.xml").toString();
     ok("pcs", "cluster", "cib", file);
     ok("pcs", "-f", file, "resource", "create", "a", "ocf:heartbeat:Dummy");
@@ -280,7 +290,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void crmReadsCommandsAndCommitsThemAsOne() {
+  void crmShellCommitsBatchedCommandsAsSingleChange() {
     String said =
         typed(
             """
@@ -300,7 +310,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void aCommandIsForTheLevelWhereItIsTyped() {
+  void runsCommandAtCurrentLevel() {
     String said = typed("resource\nstatus vip\nup\nconfigure\nproperty a=b\nshow changed\nend\n");
     assertTrue(said.contains("resource vip is running on: n1"), said);
     assertTrue(said.contains("property cib-bootstrap-options: stonith-enabled=false"), said);
@@ -308,7 +318,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void changesCanBeTriedOnACopyFirst() {
+  void supportsShadowCib() {
     String said =
         typed(
             """
@@ -331,7 +341,7 @@ class TypedCommandsTest extends LiveTest {
 
   /** Problems that exist only between the steps of a change are not reported. */
   @Test
-  void onlyTheWholeIsChecked() {
+  void validatesOnlyOnCommit() {
     String begin = "configure\nprimitive a ocf:heartbeat:Dummy\n";
     String said = typed(begin + "monitor a 30s\ncommit\n");
     assertFalse(said.contains("<primitive id=\"a\">: no monitor"), said);
@@ -341,7 +351,7 @@ class TypedCommandsTest extends LiveTest {
   }
 
   @Test
-  void whatWasNotCommittedIsNotSent() {
+  void doesNotSendUncommittedChanges() {
     typed("configure\nprimitive a ocf:heartbeat:Dummy\nnonsense a\ncommit\n");
     assertTrue(cluster.heard.isEmpty());
   }

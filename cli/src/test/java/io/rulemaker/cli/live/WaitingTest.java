@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code --wait} ends with 0 only if what was asked for came about. */
+/** Verifies that {@code --wait} exits with 0 only if the requested state was reached. */
 class WaitingTest extends LiveTest {
 
   @BeforeEach
@@ -15,7 +15,7 @@ class WaitingTest extends LiveTest {
   }
 
   @Test
-  void whatRunsAsAskedIsDone() {
+  void succeedsWhenRequestedStateIsReached() {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "--wait");
     ok("resource", "stop", "new", "--wait");
     ok("resource", "start", "new", "--wait");
@@ -26,7 +26,7 @@ class WaitingTest extends LiveTest {
   }
 
   @Test
-  void whatCannotStartIsSaidWithTheReason() {
+  void reportsReasonWhenResourceCannotStart() {
     cluster.failing.add("new_start_0@n1=5");
     cluster.failing.add("new_start_0@n2=5");
     cluster.failing.add("new_start_0@n3=5");
@@ -48,7 +48,7 @@ class WaitingTest extends LiveTest {
   }
 
   @Test
-  void whatWasStartedAlreadyAndDoesNotRunIsNoSuccess() {
+  void failsWhenAlreadyEnabledResourceIsNotRunning() {
     cluster.failing.add("new_start_0@n1=1");
     cluster.failing.add("new_start_0@n2=1");
     cluster.failing.add("new_start_0@n3=1");
@@ -57,7 +57,7 @@ class WaitingTest extends LiveTest {
   }
 
   @Test
-  void whatStandsInTheWayIsSaid() {
+  void reportsWhatBlocksRequest() {
     ok("configure", "location", "never", "web", "-inf:", "n2");
     String said = refused(1, "resource", "move", "web", "n2", "--wait");
     assertTrue(said.contains("web is not on [n2]: it is banned by [never]"), said);
@@ -67,7 +67,7 @@ class WaitingTest extends LiveTest {
   }
 
   @Test
-  void aCloneThatFailedOnANodeRunsOnlyInPart() {
+  void reportsPartiallyRunningCloneAfterInstanceFails() {
     cluster.failing.add("c_start_0@n2=1");
     ok("configure", "primitive", "c", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
     ok("configure", "clone", "cs", "c");

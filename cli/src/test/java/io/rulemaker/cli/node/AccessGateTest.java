@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Users of the local socket see only what the access control lists allow (L-37). */
+/** Tests that users of the local socket see only what the access control lists allow (L-37). */
 class AccessGateTest {
   private static final String CIB =
       """
@@ -82,9 +82,9 @@ class AccessGateTest {
     return answer.get(60, TimeUnit.SECONDS);
   }
 
-  /** Digests of parameters and messages of devices would tell whether a guess is right. */
+  /** Parameter digests and fence device messages would let a user verify a guessed secret. */
   @Test
-  void whoDoesNotSeeAllSeesNothingThatTellsOfTheRest() throws Exception {
+  void hidesDigestsAndFencingDetailsFromRestrictedUser() throws Exception {
     String history =
         "<node_state id='1' uname='n1'><lrm id='1'><lrm_rsc_op id='x' op-digest='d1'"
             + " op-restart-digest='d2' op-secure-digest='d3'/></lrm><transient_attributes id='1'>"
@@ -102,7 +102,7 @@ class AccessGateTest {
   }
 
   @Test
-  void nobodyChangesTheConfigurationInTheNameOfOthers() throws Exception {
+  void preventsSpoofingOriginOfConfigurationChange() throws Exception {
     Element configuration = cib.child("configuration").copy();
     for (String claimed : List.of("crm by root", "crm by bob")) {
       ask("bob", new Command.ChangeConfiguration(null, configuration, "x", claimed));
@@ -123,19 +123,19 @@ class AccessGateTest {
   }
 
   @Test
-  void whileTheListsAreOffNobodyIsRestricted() throws Exception {
+  void restrictsNoUserWhenAclsAreDisabled() throws Exception {
     cib = read(CIB.replace("value='true'", "value='false'"));
     assertTrue(cib.sameAs(((Reply.State) ask("joe", new Command.Query())).cib()));
   }
 
   @Test
-  void rootIsNeverRestricted() throws Exception {
+  void neverRestrictsRoot() throws Exception {
     assertTrue(cib.sameAs(((Reply.State) ask("root", new Command.Query())).cib()));
     assertEquals(new Reply.Done("done"), ask("root", new Command.FenceNow("n2", "off")));
   }
 
   @Test
-  void aUserSeesWhatIsAllowedAndNoNotes() throws Exception {
+  void showsRestrictedUserOnlyPermittedObjectsAndNoNotes() throws Exception {
     Reply.State state = (Reply.State) ask("bob", new Command.Query());
     String text = CibWriter.write(state.cib());
     assertTrue(text.contains("id=\"web\""), text);
@@ -146,9 +146,9 @@ class AccessGateTest {
         List.of("a note"), ((Reply.State) ask("zoe", new Command.Query())).notes(), "a group");
   }
 
-  /** The leader decides whether it is allowed, because only it knows the lists in force. */
+  /** The leader authorizes the command, because only it is certain to have the current ACLs. */
   @Test
-  void whatAUserAsksForIsPassedOnWithHisName() throws Exception {
+  void forwardsCommandWithUserNameAndGroups() throws Exception {
     Command wish = new Command.Happen(new Event.AttributeChanged("n2", "ping", "1"));
     ask("bob", wish);
     ask("zoe", wish);
@@ -162,7 +162,7 @@ class AccessGateTest {
   }
 
   @Test
-  void nobodySaysHimselfWhoHeIs() throws Exception {
+  void rejectsCommandThatImpersonatesAnotherUser() throws Exception {
     Command wish = new Command.FenceNow("n2", "off");
     Command claim = new Command.AskedBy("hacluster", List.of("ops"), wish);
     assertDenied("another user", ask("bob", claim));
@@ -170,7 +170,7 @@ class AccessGateTest {
   }
 
   @Test
-  void aUserOfNoGroupIsKnownToTheSystem() {
+  void looksUpSystemGroupsAndReturnsNoneForUnknownUser() {
     assertTrue(UserGroups.of("root").contains("root"));
     assertEquals(List.of(), UserGroups.of("nobody-of-that-name"));
   }

@@ -25,9 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code cluster adopt} writes for the node service, and which clusters it refuses. */
+/**
+ * Tests the node configuration that {@code cluster adopt} writes, and which clusters it rejects.
+ */
 class AdoptCommandTest {
-  /** Node names in the order of their ids, which is not the alphabetical one. */
+  /** Node names in node ID order, which differs from alphabetical order. */
   private static final List<String> NODES = List.of("web", "db", "app", "mail");
 
   @TempDir Path directory;
@@ -112,7 +114,7 @@ class AdoptCommandTest {
     "3, token: 5000;token_coefficient: 0, 5000",
     "4, token: 5000;token_coefficient: 1000, 7000"
   })
-  void carriesOverTheEffectiveTokenTimeout(int nodes, String totem, long ms) throws Exception {
+  void importsEffectiveTokenTimeout(int nodes, String totem, long ms) throws Exception {
     corosync(nodes, totem, "");
     adopted();
     assertEquals(ms, storedFailureTimeoutMs());
@@ -120,7 +122,7 @@ class AdoptCommandTest {
 
   @ParameterizedTest
   @CsvSource({"2, two_node: 1, true", "2, '', false", "3, two_node: 1, false"})
-  void usesTwoNodeOnlyWhereCorosyncDid(int nodes, String quorum, boolean expected)
+  void enablesTwoNodeOnlyIfEffectiveInCorosync(int nodes, String quorum, boolean expected)
       throws Exception {
     corosync(nodes, "", quorum);
     assertEquals(expected, adopted().quorum().twoNode());
@@ -128,7 +130,7 @@ class AdoptCommandTest {
 
   @ParameterizedTest
   @CsvSource({"'', web", "auto_tie_breaker_node: highest, mail", "auto_tie_breaker_node: 2, db"})
-  void choosesTheTieBreakerByNodeId(String option, String node) throws Exception {
+  void choosesTieBreakerByNodeId(String option, String node) throws Exception {
     corosync(4, "", "auto_tie_breaker: 1;" + option);
     QuorumCounter.Settings quorum = adopted().quorum();
     assertTrue(quorum.autoTieBreaker());
@@ -136,7 +138,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void carriesOverLastManStanding() throws Exception {
+  void importsLastManStanding() throws Exception {
     corosync(4, "", "wait_for_all: 1;last_man_standing: 1;last_man_standing_window: 25000");
     QuorumCounter.Settings quorum = adopted().quorum();
     assertTrue(quorum.waitForAll());
@@ -144,7 +146,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void carriesOverNamesLinksAndVotesAndListsTheRest() throws Exception {
+  void importsNamesLinksAndVotesAndListsOtherSettings() throws Exception {
     membership(
         "corosync.conf",
         "totem {;cluster_name: shop;consensus: 9000;key: s3cret;interface {;linknumber: 0;};};"
@@ -160,7 +162,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void readsHeartbeatsFile() throws Exception {
+  void importsHeartbeatHaCf() throws Exception {
     membership(
         "ha.cf", "keepalive 2;deadtime 20;node web db # both;ping 10.0.0.254;watchdog /dev/w");
     NodeConfig config = adopted();
@@ -185,7 +187,7 @@ class AdoptCommandTest {
     "2, token: 900000, '', out of range",
     "2, };nozzle {;name: n0, '', nozzle"
   })
-  void refusesSettingsWithoutAnEquivalent(int nodes, String totem, String quorum, String reason)
+  void rejectsSettingsWithoutEquivalent(int nodes, String totem, String quorum, String reason)
       throws Exception {
     corosync(nodes, totem, quorum);
     assertRefused(reason);
@@ -205,7 +207,7 @@ class AdoptCommandTest {
         "class='stonith' type='fence_sbd', SBD_DEVICE",
         "class='nagios' type='check_http', unsupported class"
       })
-  void refusesAgentsThatCannotWork(String agent, String reason) throws Exception {
+  void rejectsUnsupportedOrMissingAgents(String agent, String reason) throws Exception {
     corosync(3, "", "");
     resources = "<template id='t' " + agent + "/><primitive id='r' template='t'/>";
     assertRefused(reason);
@@ -217,7 +219,7 @@ class AdoptCommandTest {
     "instance, fstype, gfs2, r [fstype] needs the DLM",
     "instance, password, lrm://, r [password] is a secret"
   })
-  void refusesAttributesThatCannotWork(String set, String name, String value, String reason)
+  void rejectsUnsupportedResourceAttributes(String set, String name, String value, String reason)
       throws Exception {
     corosync(3, "", "");
     resources =
@@ -230,7 +232,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void takesOverTheWatchdogOfDisklessSbd() throws Exception {
+  void takesOverWatchdogOfDisklessSbd() throws Exception {
     corosync(3, "", "");
     property("stonith-watchdog-timeout", "30s");
     sbd = "#SBD_DEVICE=/dev/sdz\nSBD_WATCHDOG_DEV=\"/dev/watchdog1\"\nSBD_WATCHDOG_TIMEOUT=15\n";
@@ -240,7 +242,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void leavesTheWatchdogToDiskBasedSbd() throws Exception {
+  void leavesWatchdogToDiskBasedSbd() throws Exception {
     corosync(2, "", "two_node: 1");
     property("have-watchdog", "true");
     sbd = "SBD_DEVICE=/dev/sdz\n";
@@ -249,14 +251,14 @@ class AdoptCommandTest {
   }
 
   @Test
-  void refusesWatchdogFencingWithTwoNode() throws Exception {
+  void rejectsWatchdogFencingWithTwoNode() throws Exception {
     corosync(2, "", "two_node: 1");
     property("stonith-watchdog-timeout", "10s");
     assertRefused("watchdogs cannot fence with two_node");
   }
 
   @Test
-  void refusesWatchdogFencingThatIgnoresQuorum() throws Exception {
+  void rejectsWatchdogFencingThatIgnoresQuorum() throws Exception {
     corosync(3, "", "");
     property("stonith-watchdog-timeout", "10s");
     property("no-quorum-policy", "ignore");
@@ -271,7 +273,7 @@ class AdoptCommandTest {
     "nodelist {;node {;name: web;};}, ring0_addr",
     "totem {;}, names no members"
   })
-  void rejectsAnInvalidFile(String lines, String error) throws IOException {
+  void rejectsInvalidCorosyncConf(String lines, String error) throws IOException {
     membership("corosync.conf", lines);
     assertEquals(ExitCodes.BAD_INPUT, adopt("--force"));
     assertPrinted(error);

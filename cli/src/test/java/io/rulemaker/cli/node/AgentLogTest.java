@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The output of agents is stored. */
+/** Tests that agent output is logged to files. */
 class AgentLogTest {
   @TempDir Path folder;
 
@@ -41,7 +41,7 @@ class AgentLogTest {
   }
 
   @Test
-  void whatAnAgentPrintsIsKeptByResource() throws Exception {
+  void logsAgentOutputPerResource() throws Exception {
     AgentLog log = log();
     run(log, "start", 0, 1, "AH00526: Syntax error\n");
     run(log, "monitor", 10_000, 0, "running\n");
@@ -64,7 +64,7 @@ class AgentLogTest {
   }
 
   @Test
-  void itTakesNoMoreThanTwoFilesOfLimitedSize() throws Exception {
+  void rotatesLogToLimitItsSize() throws Exception {
     AgentLog log = log();
     for (int i = 0; i < 50; i++) {
       run(log, "start", 0, 0, "x".repeat(20_000));

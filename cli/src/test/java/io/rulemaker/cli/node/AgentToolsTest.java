@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs that agents call, run as agents run them. */
+/** Tests the tools that agents call, invoking them the way agents do. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 class AgentToolsTest {
@@ -94,7 +94,7 @@ class AgentToolsTest {
     }
   }
 
-  /** Runs a program with the environment of agents; the output contains both streams. */
+  /** Runs a tool with the agent environment, merging standard output and standard error. */
   private Ran run(String... words) throws Exception {
     List<String> command = new ArrayList<>(List.of(words));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -123,7 +123,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void aChangeOfACibFileDoesNotReachTheCluster() throws Exception {
+  void doesNotSendCibFileChangeToCluster() throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
             folder.resolve("tools/cibadmin").toString(),
@@ -140,7 +140,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void setsAPromotionScore() throws Exception {
+  void setsPromotionScore() throws Exception {
     for (String[] call :
         new String[][] {
           {"crm_master", "-l", "reboot", "-v", "10"},
@@ -157,21 +157,21 @@ class AgentToolsTest {
   }
 
   @Test
-  void leavesAloneWhatIsSoAlready() throws Exception {
+  void skipsUpdateThatChangesNothing() throws Exception {
     assertEquals(new Ran(0, ""), run("crm_master", "-l", "reboot", "-v", "5"));
     assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "pingd", "-D"));
     assertEquals(List.of(), commands);
   }
 
   @Test
-  void removesAPromotionScore() throws Exception {
+  void removesPromotionScore() throws Exception {
     assertEquals(new Ran(0, ""), run("crm_attribute", "--promotion", "-D"));
     assertEquals(
         List.of(new Command.Happen(new Event.AttributeChanged("n1", "master-db", null))), commands);
   }
 
   @Test
-  void addsToAScore() throws Exception {
+  void incrementsScore() throws Exception {
     assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value++"));
     assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value+=INFINITY"));
     assertEquals(
@@ -182,14 +182,14 @@ class AgentToolsTest {
   }
 
   @Test
-  void triesAgainWhenThereIsNoLeader() throws Exception {
+  void retriesWhileThereIsNoLeader() throws Exception {
     refusals = 2;
     assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "pingd", "-U", "1000"));
     assertEquals(1, commands.size());
   }
 
   @Test
-  void dampenedChangesWaitAtTheLeader() throws Exception {
+  void sendsDelayedUpdateAsDampenCommand() throws Exception {
     assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "pingd", "-U", "0", "-d", "2s"));
     assertEquals(
         List.of(new Command.Dampen(new Event.AttributeChanged("n1", "pingd", "0"), 2000)),
@@ -197,7 +197,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void changesPermanentAttributesInTheConfiguration() throws Exception {
+  void storesPermanentAttributeInConfiguration() throws Exception {
     assertEquals(
         new Ran(0, ""), run("crm_attribute", "-l", "forever", "-n", "rack", "-v", "a b\nc"));
     Command.ChangeConfiguration change = (Command.ChangeConfiguration) commands.get(0);
@@ -224,7 +224,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void saysWhoIsInTheCluster() throws Exception {
+  void reportsMembershipAndQuorum() throws Exception {
     assertEquals(new Ran(0, "n1\n"), run("crm_node", "-n"));
     assertEquals(new Ran(0, "1\n"), run("crm_node", "-q"));
     assertEquals(new Ran(0, "n2 n1\n"), run("crm_node", "-p"));
@@ -232,9 +232,9 @@ class AgentToolsTest {
     assertTrue(run("cibadmin", "-Q").output().contains("<nodes>"));
   }
 
-  /** Agents of replicated databases read this from the status. */
+  /** Agents of replicated databases parse these attributes from the status. */
   @Test
-  void showsTheStatusAsAgentsReadIt() throws Exception {
+  void printsStatusXmlInFormatAgentsParse() throws Exception {
     for (String[] call :
         new String[][] {
           {"crm_mon", "-1", "--output-as=xml"}, {"crm_mon", "-1X"}, {"crm_mon", "-r", "--as-xml"}
@@ -261,7 +261,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void tellsOfResources() throws Exception {
+  void queriesAndUpdatesResources() throws Exception {
     assertEquals(
         new Ran(0, "true\n"),
         run("crm_resource", "--resource", "db:0", "--meta", "--get-parameter", "notify"));
@@ -288,7 +288,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void attributesOfAgentsAloneLeadToNoDecision() throws Exception {
+  void sendsPrivateAttributeUpdateAsPrivate() throws Exception {
     String[] set = {
       "attrd_updater", "--private", "--lifetime", "reboot", "--name", "lsn", "--update", "7"
     };
@@ -298,7 +298,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void findsPartsOfTheDocument() throws Exception {
+  void queriesCibByXpathAndScope() throws Exception {
     Ran found = run("cibadmin", "-Q", "--xpath", "//node_state//nvpair[@name='master-db']");
     assertEquals("<nvpair id=\"s1\" name=\"master-db\" value=\"5\"/>", found.output().strip());
     assertEquals(
@@ -314,7 +314,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void bansOutdatedCopies() throws Exception {
+  void createsConstraintThatBansOutdatedReplica() throws Exception {
     String ban =
         "<rsc_location rsc=\"dbs\" id=\"drbd-fence\"><rule role=\"Master\" score=\"-INFINITY\""
             + " id=\"r\"><expression attribute=\"#uname\" operation=\"ne\" value=\"n1\""
@@ -322,13 +322,15 @@ class AgentToolsTest {
     assertEquals(new Ran(0, ""), run("cibadmin", "-C", "-o", "constraints", "-X", ban));
     assertTrue(changed().contains("drbd-fence"));
     commands.clear();
-    assertEquals(new Ran(0, ""), run("cibadmin", "-D", "-X", ban)); // it does not exist
+    assertEquals(
+        new Ran(0, ""),
+        run("cibadmin", "-D", "-X", ban)); // deleting a constraint that does not exist is a no-op
     assertEquals(List.of(), commands);
     assertEquals(64, run("cibadmin", "-C", "-X", "<primitive id=\"x\"/>").exitCode());
   }
 
   @Test
-  void saysWhatIsToBeDone() throws Exception {
+  void printsTransitionSummary() throws Exception {
     assertTrue(run("crm_simulate", "-Ls").output().startsWith("Transition Summary:\n"));
   }
 
@@ -339,14 +341,14 @@ class AgentToolsTest {
   }
 
   @Test
-  void refusesWhatItDoesNotKnow() throws Exception {
+  void rejectsUnknownOption() throws Exception {
     Ran refused = run("crm_attribute", "--frobnicate");
     assertEquals(64, refused.exitCode());
     assertEquals(1, refused.output().lines().count());
   }
 
   @Test
-  void saysThatTheServiceIsGone() throws Exception {
+  void exitsWithNotConnectedWhenServiceIsDown() throws Exception {
     tools.close();
     assertEquals(102, run("crm_node", "-n").exitCode());
     open(); // so that there is something to close after the test

@@ -21,9 +21,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alert agents run with the data of the event. */
+/** Tests that alert agents are run with the event data. */
 class AlertRunnerTest {
-  /** An agent that the distribution ships as an example. */
+  /** A sample agent that the distribution ships. */
   private static final Path SAMPLE = Path.of("/usr/share/pacemaker/alerts/alert_file.sh.sample");
 
   private static final AlertEvent LOST =
@@ -61,7 +61,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void anAgentOfTheDistributionWritesWhatHappened() throws IOException, InterruptedException {
+  void runsDistributionSampleAgent() throws IOException, InterruptedException {
     assumeTrue(Files.exists(SAMPLE), "[" + SAMPLE + "] is not installed");
     Path agent = Files.copy(SAMPLE, folder.resolve("alert_file.sh"));
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
@@ -76,7 +76,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void theEnvironmentIsThatOfAlertsAndWhatIsConfigured() throws IOException, InterruptedException {
+  void passesAlertVariablesAndConfiguredAttributes() throws IOException, InterruptedException {
     Path out = folder.resolve("out");
     Path agent = program("tell", "env | sort > $0.$$ && mv $0.$$ " + out + "\n");
     try (AlertRunner runner =
@@ -105,7 +105,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void whoDoesNotWantToKnowIsNotRun() throws IOException, InterruptedException {
+  void skipsAgentForUnselectedEventKind() throws IOException, InterruptedException {
     Path out = folder.resolve("out");
     Path agent = program("tell", "echo $CRM_alert_kind >> " + out + "\n");
     try (AlertRunner runner = new AlertRunner(() -> List.of(alert(agent, null, Map.of())), "1")) {
@@ -117,7 +117,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void ofManyEventsAFewAreToldAtOnceAndAllInTheEnd() throws IOException, InterruptedException {
+  void limitsConcurrencyAndDeliversAllEvents() throws IOException, InterruptedException {
     int count = 12;
     Path out = folder.resolve("out");
     Path busy = Files.createDirectory(folder.resolve("busy"));
@@ -144,8 +144,7 @@ class AlertRunnerTest {
   }
 
   @Test
-  void anAgentThatFailsDoesNotKeepTheNextEventFromBeingTold()
-      throws IOException, InterruptedException {
+  void deliversNextEventAfterAgentFails() throws IOException, InterruptedException {
     Path out = folder.resolve("out");
     Path agent = program("tell", "echo x >> " + out + "; echo no mail server >&2; exit 3\n");
     Path missing = folder.resolve("missing");

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whatever happens during a decision, there is an answer, and the next decision is made. */
+/**
+ * Tests that every decision request gets a response, however it fails, and that later decisions
+ * still succeed.
+ */
 @Timeout(60)
 class DecisionDeadlineTest {
   private static final long LONG_MS = 50_000;
@@ -65,7 +68,7 @@ class DecisionDeadlineTest {
   }
 
   @Test
-  void whateverIsThrownIsAnAnswer() throws InterruptedException {
+  void reportsExceptionsAndErrorsAsUndecided() throws InterruptedException {
     begin(
         LONG_MS,
         name -> {
@@ -87,7 +90,7 @@ class DecisionDeadlineTest {
   }
 
   @Test
-  void aThreadThatDoesNotEndIsLeftToItself() throws InterruptedException {
+  void abandonsThreadThatMissesDeadline() throws InterruptedException {
     CountDownLatch never = new CountDownLatch(1);
     begin(
         1_000,
@@ -109,7 +112,7 @@ class DecisionDeadlineTest {
   }
 
   @Test
-  void aLaterQuestionTakesThePlaceOfAnEarlierOne() throws InterruptedException {
+  void newRequestSupersedesPendingRequest() throws InterruptedException {
     CountDownLatch held = new CountDownLatch(1);
     begin(
         LONG_MS,

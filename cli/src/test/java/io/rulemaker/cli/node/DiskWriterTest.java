@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Every order gets an answer, and only when its document is on disk. */
+/**
+ * Tests that every store request gets a response, and that success is reported only after the
+ * write.
+ */
 @Timeout(60)
 class DiskWriterTest {
   private final List<Long> written = new CopyOnWriteArrayList<>();
@@ -53,7 +56,7 @@ class DiskWriterTest {
   }
 
   @Test
-  void writesTheNewestOfThoseThatWaitAndAnswersAll() throws Exception {
+  void writesNewestQueuedDocumentAndAcknowledgesAll() throws Exception {
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {
       for (long ticket = 1; ticket <= 5; ticket++) {
         writer.store(new MemberOutput.Store(ticket, new MemberDocument(ticket, 0, null)));
@@ -68,7 +71,7 @@ class DiskWriterTest {
   }
 
   @Test
-  void saysWhatTheDiskRefused() throws Exception {
+  void reportsWriteFailureAndRecovers() throws Exception {
     full = true;
     diskTurns.countDown();
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The resource of a cluster whose nodes are processes of one host. The agent cannot tell them
- * apart, so each node has a state file of its own, which shows where the resource runs.
+ * A test resource for a cluster whose nodes are processes on one host. The agent cannot distinguish
+ * the nodes, so each node has its own state file, which shows where the resource runs.
  *
- * @param folder of the test; each node has a folder of its name in it
- * @param nodes by name
+ * @param folder the test directory, with one subdirectory per node
+ * @param nodes the node names
  */
 record DummyResource(Path folder, Collection<String> nodes) {
   static final Path AGENT = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");
@@ -35,10 +35,10 @@ record DummyResource(Path folder, Collection<String> nodes) {
   }
 
   /**
-   * Adds the resource to the configuration, without fencing.
+   * Adds the resource to the configuration and disables fencing.
    *
-   * @param asked the node that gets the command
-   * @param constraints XML of further constraints
+   * @param asked the node to send the command to
+   * @param constraints additional constraints, as XML
    */
   void configure(TestNode asked, String constraints) throws Exception {
     String states =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two members and two executors as processes, with real agents and on each bus. */
+/** Tests two members and two executors running as processes, with real agents, on each bus. */
 @Timeout(300)
 class ExecutorServiceTest {
 
@@ -118,7 +118,7 @@ class ExecutorServiceTest {
   }
 
   @Test
-  void executorsRunWhatTheClusterDecides() throws Exception {
+  void executorsRunResourceThroughFailuresOverJGroups() throws Exception {
     bootstrap(CarriedBy.JGROUPS);
     TestNode host = runsOnAnExecutor();
     TestNode member = leaderIsLost(host);
@@ -127,10 +127,12 @@ class ExecutorServiceTest {
     leaves(spare, host);
   }
 
-  /** Uses one cluster for all steps: starting four services takes longer than most of them. */
+  /**
+   * Uses one cluster for all steps, because starting four services takes longer than most steps.
+   */
   @Test
   @Tag("long")
-  void executorsRunWhatTheClusterDecidesOverBrokers() throws Exception {
+  void executorsRunResourceThroughFailuresOverKafka() throws Exception {
     bootstrap(CarriedBy.KAFKA);
     TestNode host = runsOnAnExecutor();
     TestNode spare = hostIsLostWhileALeaderIsFrozen(host);
@@ -140,7 +142,7 @@ class ExecutorServiceTest {
     leaves(spare, host);
   }
 
-  /** Returns the executor on which the resource runs. */
+  /** Starts the resource and returns the executor on which it runs. */
   private TestNode runsOnAnExecutor() throws Exception {
     TestNode v2 = nodes.get("v2");
     await("both executors are known", () -> isConfigured(v2, "x1") && isConfigured(v2, "x2"));
@@ -154,7 +156,10 @@ class ExecutorServiceTest {
     return host;
   }
 
-  /** The resource is not restarted; returns the remaining member. */
+  /**
+   * Kills the leader, verifies that the resource is not restarted, and returns the remaining
+   * member.
+   */
   private TestNode leaderIsLost(TestNode host) throws Exception {
     TestNode leader = nodes.get(host.state().leader());
     TestNode other = nodes.get(leader.name.equals("v1") ? "v2" : "v1");
@@ -171,18 +176,22 @@ class ExecutorServiceTest {
     return other;
   }
 
-  /** Returns the executor to which the resource moves. */
+  /** Kills the executor that runs the resource and returns the executor to which it fails over. */
   private TestNode hostIsLost(TestNode host) throws Exception {
     TestNode spare = nodes.get(host.name.equals("x1") ? "x2" : "x1");
     host.killHard();
-    Files.deleteIfExists(dummy.stateFile(host.name)); // it would have ended with its host
+    Files.deleteIfExists(
+        dummy.stateFile(host.name)); // a real host failure would have stopped the resource
     await(
         "the resource runs with the other executor",
         () -> dummy.places().equals(List.of(spare.name)));
     return spare;
   }
 
-  /** The resumed leader sees a loss that it would have to handle, but gives no order. */
+  /**
+   * Verifies that a leader resumed after a pause dispatches no actions for an executor that failed
+   * in the meantime.
+   */
   private TestNode hostIsLostWhileALeaderIsFrozen(TestNode host) throws Exception {
     TestNode frozen = nodes.get(host.state().leader());
     TestNode next = nodes.get(frozen.name.equals("v1") ? "v2" : "v1");
@@ -220,7 +229,7 @@ class ExecutorServiceTest {
     return state != null && leader.name.equals(state.leader()) && state.epoch() >= epoch;
   }
 
-  /** Resources go on, and no node counts as lost. */
+  /** Verifies that during a broker outage resources keep running and no node is considered lost. */
   private void brokersAreAwayForAWhile(TestNode member) throws Exception {
     List<String> before = dummy.places();
     String started = starts(nodes.get(before.get(0)));
@@ -259,7 +268,7 @@ class ExecutorServiceTest {
     return state != null && state.settled();
   }
 
-  /** Returns whether an executor has its connection resource. */
+  /** Returns whether an executor's connection resource is configured. */
   private static boolean isConfigured(TestNode asked, String executor) {
     Reply.State state = asked.state();
     return state != null
@@ -268,7 +277,7 @@ class ExecutorServiceTest {
             .anyMatch(primitive -> executor.equals(primitive.id()));
   }
 
-  /** Returns whether the CIB shows the connection to an executor on a member. */
+  /** Returns whether the CIB shows an executor's connection resource started on a member. */
   private static boolean connected(TestNode asked, String executor) {
     Reply.State state = asked.state();
     if (state == null || !state.settled()) {
@@ -289,7 +298,7 @@ class ExecutorServiceTest {
     return active[0];
   }
 
-  /** Returns the lines about starts in an executor's log. */
+  /** Returns the log lines about resource starts on an executor. */
   private static String starts(TestNode node) {
     return node.logged().lines().filter(line -> line.contains("dummy start")).toList() + "";
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator's policies in a service; one of them fails with some values. */
+/** Tests user policies in a running service, using a rule that fails on some attribute values. */
 @Timeout(180)
 class FailingPolicyTest {
   private static final String POLICY =
@@ -68,7 +68,7 @@ class FailingPolicyTest {
   }
 
   @Test
-  void aValueThatARuleCannotDealWithEndsNothingAndIsNamed() throws Exception {
+  void disablesFailingPolicyAndReportsOffendingValue() throws Exception {
     String good = await("the policies decide", known -> known.good() != null).good();
     happens(new Event.AttributeChanged("p1", "free-memory", "7.5G"));
     PolicyRecord failed = await("they are set aside", known -> !known.setAside().isEmpty());
@@ -102,8 +102,7 @@ class FailingPolicyTest {
   }
 
   @Test
-  void aPolicyOfTheConfigurationIsInForceBesideTheFilesOfTheNodeAfterARestartToo()
-      throws Exception {
+  void configuredAndFilePoliciesStayActiveAcrossRestart() throws Exception {
     String files = await("the policies decide", known -> known.good() != null).good();
     Path loaded = folder.resolve("disk.drl");
     Files.writeString(loaded, POLICY.replace("memory", "disk"));
@@ -123,7 +122,7 @@ class FailingPolicyTest {
   }
 
   @Test
-  void aFileThatOthersCanWriteIsRefusedAndWhatWasGoodStays() throws Exception {
+  void rejectsWorldWritablePolicyFileAndKeepsLastValid() throws Exception {
     String good = await("the policies decide", known -> known.good() != null).good();
     Path file = node.config().resolveSibling("policies").resolve("memory.drl");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stored documents survive, and damaged ones are detected and not used. */
+/** Tests that stored documents are durable, and that corrupt ones are detected and skipped. */
 class FileConfigurationStoreTest {
   @TempDir Path parent;
   private Path folder;
@@ -64,12 +64,12 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void holdsNothingAtFirst() throws StoreException {
+  void isInitiallyEmpty() throws StoreException {
     assertTrue(store().load().isEmpty());
   }
 
   @Test
-  void holdsTheNewestVersionAcrossRestarts() throws StoreException {
+  void loadsNewestVersionAfterRestart() throws StoreException {
     store().store(document(64, 1));
     FileConfigurationStore again = store();
     again.store(document(64, 2));
@@ -82,7 +82,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void holdsAPromiseWithoutConfiguration() throws StoreException {
+  void persistsVoteWithoutConfiguration() throws StoreException {
     store().store(new MemberDocument(65, 0, null));
     MemberDocument loaded = store().load().orElseThrow();
     assertEquals(65, loaded.promised());
@@ -90,7 +90,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void isForTheOwnerOnly() throws Exception {
+  void restrictsPermissionsToOwner() throws Exception {
     store().store(document(64, 1));
     assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)));
     assertEquals(
@@ -98,7 +98,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void keepsTheLastHundredVersions() throws Exception {
+  void keepsLastHundredVersions() throws Exception {
     FileConfigurationStore store = store();
     for (int i = 1; i <= 130; i++) {
       store.store(document(64, i));
@@ -110,7 +110,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void takesAnOlderVersionAndTheNewestPromiseIfTheNewestFileIsCutShort() throws Exception {
+  void loadsOlderVersionAndNewestVoteIfNewestFileIsTruncated() throws Exception {
     store().store(document(64, 1));
     store().store(document(129, 2));
     byte[] content = Files.readAllBytes(newest());
@@ -124,7 +124,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void noticesEveryFlippedBit() throws Exception {
+  void detectsEveryFlippedBit() throws Exception {
     store().store(document(64, 1));
     store().store(document(129, 2));
     byte[] content = Files.readAllBytes(newest());
@@ -137,7 +137,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void noticesAMissingDigest() throws Exception {
+  void detectsMissingDigest() throws Exception {
     store().store(document(64, 1));
     store().store(document(64, 2));
     String content = Files.readString(newest());
@@ -146,7 +146,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void refusesToStartFromNothingIfNoVersionIsWhole() throws Exception {
+  void failsToLoadIfAllVersionsAreCorrupt() throws Exception {
     store().store(document(64, 1));
     Files.writeString(newest(), "nonsense");
     StoreException refused = assertThrows(StoreException.class, () -> store().load());
@@ -154,7 +154,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void goesOnAfterAnUnfinishedFile() throws Exception {
+  void ignoresPartiallyWrittenFile() throws Exception {
     store().store(document(64, 1));
     Files.writeString(folder.resolve("unfinished"), "half");
     assertEquals("1", epoch(store().load().orElseThrow()));
@@ -164,7 +164,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void saysInOneLineThatItCannotWrite() throws Exception {
+  void reportsWriteFailureInOneLine() throws Exception {
     Files.createDirectories(folder.getParent());
     Files.writeString(folder, "a file where the folder should be");
     StoreException refused =
@@ -172,7 +172,7 @@ class FileConfigurationStoreTest {
     assertEquals(1, refused.getMessage().lines().count());
   }
 
-  /** Writes versions as fast as it can, and prints each one whose writing was confirmed. */
+  /** Writes versions in a tight loop and prints the number of each one after it is stored. */
   static final class Writer {
     private Writer() {}
 
@@ -187,7 +187,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void losesNothingThatWasKeptWhenTheWriterIsKilled() throws Exception {
+  void losesNoAcknowledgedWriteWhenWriterIsKilled() throws Exception {
     long last = 0;
     for (int round = 0; round < 5; round++) {
       Path said = parent.resolve("said-" + round);

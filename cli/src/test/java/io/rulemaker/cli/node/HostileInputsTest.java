@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One input of each kind that once ended or froze services; now the service goes on. */
+/** Regression tests with one input of each kind that used to crash or hang the service. */
 @Timeout(300)
 class HostileInputsTest {
   @TempDir Path folder;
@@ -82,7 +82,7 @@ class HostileInputsTest {
   }
 
   @Test
-  void everyCommandIsAnsweredAndChangesNothing() throws Exception {
+  void answersEveryHostileCommandWithoutChangingConfiguration() throws Exception {
     String before = CibWriter.write(settled().cib().child("configuration"));
     for (String body : commands()) {
       Reply reply = answer(body);
@@ -103,9 +103,9 @@ class HostileInputsTest {
     }
   }
 
-  /** The service is also killed, as by a power cut. */
+  /** Also kills the service, as a power failure would. */
   @Test
-  void policiesThatWouldNeverEndAreRefusedWhileItRunsAndWhenItStarts() throws Exception {
+  void rejectsNonTerminatingPoliciesAtRuntimeAndStartup() throws Exception {
     isRefused(
         "recursion.drl",
         """

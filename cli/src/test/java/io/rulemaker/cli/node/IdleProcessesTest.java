@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class IdleProcessesTest {
-  /** Does not end by itself. */
+  /** A program that keeps running until it is killed. */
   static final class Endless {
     private Endless() {}
 
@@ -25,7 +25,7 @@ class IdleProcessesTest {
   }
 
   @Test
-  void endWithTheService() throws Exception {
+  void terminatesChildProcessesOnClose() throws Exception {
     ProcessHandle process;
     try (IdleProcesses idle = new IdleProcesses()) {
       idle.run(Endless.class, List.of(), "", outcome -> {});

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Inputs of decisions are kept as files that {@code simulate} reads. */
+/** Tests that scheduler inputs are saved as files that {@code simulate} can read. */
 class InputSeriesTest {
   @TempDir Path folder;
   private int limit = -1;
@@ -39,14 +39,14 @@ class InputSeriesTest {
   }
 
   @Test
-  void keepsInputsInOrder() throws Exception {
+  void numbersInputsSequentially() throws Exception {
     keep("pe-input", 5, 6);
     assertEquals("5", epoch("pe-input-0.bz2"));
     assertEquals("6", epoch("pe-input-1.bz2"));
   }
 
   @Test
-  void countsEachSeriesByItself() throws Exception {
+  void numbersEachSeriesIndependently() throws Exception {
     keep("pe-input", 5);
     keep("pe-error", 6);
     keep("pe-warn", 7);
@@ -55,17 +55,17 @@ class InputSeriesTest {
   }
 
   @Test
-  void goesOnAfterARestart() throws Exception {
+  void continuesNumberingAfterRestart() throws Exception {
     keep("pe-input", 5, 6);
     keep("pe-input", 7);
     assertEquals("7", epoch("pe-input-2.bz2"));
-    Files.delete(folder.resolve("pe-input.last")); // as after a loss of power
+    Files.delete(folder.resolve("pe-input.last")); // simulates a power failure
     keep("pe-input", 8);
     assertEquals("8", epoch("pe-input-3.bz2"));
   }
 
   @Test
-  void beginsAnewWhenTheSeriesIsFull() throws Exception {
+  void wrapsAroundWhenSeriesIsFull() throws Exception {
     limit = 2;
     keep("pe-warn", 1, 2, 3);
     assertEquals("3", epoch("pe-warn-0.bz2"));
@@ -74,14 +74,14 @@ class InputSeriesTest {
   }
 
   @Test
-  void keepsNothingIfNothingIsWanted() {
+  void savesNothingIfLimitIsZero() {
     limit = 0;
     keep("pe-input", 1);
     assertFalse(Files.exists(folder.resolve("pe-input-0.bz2")));
   }
 
   @Test
-  void doesNoHarmIfItCannotWrite() throws Exception {
+  void toleratesUnwritableDirectory() throws Exception {
     Path file = Files.writeString(folder.resolve("occupied"), "");
     try (InputSeries keeper = new InputSeries(file, (kept, at) -> {})) {
       keeper.keep(input("pe-input", 1));
@@ -90,7 +90,7 @@ class InputSeriesTest {
   }
 
   @Test
-  void simulateAndExplainTakeThemAsOfTheTimeOfTheDecision() throws Exception {
+  void simulateAndExplainReadSavedInputAtDecisionTime() throws Exception {
     Path cib =
         Files.writeString(
             folder.resolve("cib.xml"),

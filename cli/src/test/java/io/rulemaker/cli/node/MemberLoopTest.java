@@ -23,7 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Other nodes receive a leader's messages in one order, although two threads send them. */
+/**
+ * Tests that a leader's messages stay in order although two threads send them, and that output
+ * failures are handled.
+ */
 class MemberLoopTest {
   private static final MemberInput NEWS = new MemberInput.Viewed(new ClusterView(1, List.of("a")));
 
@@ -42,7 +45,7 @@ class MemberLoopTest {
   }
 
   @Test
-  void aSignOfLifeIsNotSentAfterTheWordToOneWhomItDoesNotName() throws Exception {
+  void doesNotSendStaleHeartbeatAfterResponseToNewFollower() throws Exception {
     CountDownLatch thinks = new CountDownLatch(1);
     CountDownLatch signs = new CountDownLatch(1);
     CountDownLatch told = new CountDownLatch(1);
@@ -106,9 +109,9 @@ class MemberLoopTest {
     assertEquals(1, ended.getCount());
   }
 
-  /** Each output fails: the member is told of those whose result it awaits. */
+  /** Every output handler throws; the member is notified for the outputs whose result it awaits. */
   @Test
-  void aWishThatCannotBeCarriedOutHasFailedAndTheServiceGoesOn() throws Exception {
+  void reportsFailedOutputsToMemberAndKeepsRunning() throws Exception {
     AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
     TransitionKey key = new TransitionKey(1, 1, 0, "c");
     OperationRequest start =

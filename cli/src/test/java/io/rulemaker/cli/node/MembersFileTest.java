@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A change of members changes only their part of {@code node.yaml}. */
+/** Tests that a membership change rewrites only the affected part of {@code node.yaml}. */
 class MembersFileTest {
   private static final String TWO =
       """
@@ -24,7 +24,7 @@ class MembersFileTest {
       Map.of("s1", List.of("10.0.0.1:7800"), "s2", List.of("10.0.0.2:7800"));
 
   @Test
-  void aThirdMemberEndsTwoNodeAndItsRemovalBringsItBack() {
+  void removesTwoNodeForThirdMemberAndRestoresItOnRemoval() {
     Map<String, List<String>> all =
         Map.of(
             "s1", List.of("10.0.0.1:7800"),
@@ -47,7 +47,7 @@ class MembersFileTest {
   }
 
   @Test
-  void otherSettingsOfTheQuorumStay() {
+  void preservesOtherQuorumSettings() {
     String waits = TWO.replace("two_node", "wait_for_all");
     String both = TWO.replace("  two_node", "  two_node: true\n  wait_for_all");
     assertEquals(both, MembersFile.updated(waits, OF_TWO, true));
@@ -56,7 +56,7 @@ class MembersFileTest {
   }
 
   @Test
-  void withBrokersOnlyNamesAreWritten() {
+  void writesOnlyNamesForBrokerBus() {
     Map<String, List<String>> names = Map.of("s1", List.of(), "s3", List.of());
     assertEquals(
         "members: [s1, s3]\nbus: x\n",

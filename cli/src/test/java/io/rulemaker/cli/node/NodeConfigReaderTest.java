@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads {@code node.yaml}, and reports errors in it. */
+/** Tests the parsing of {@code node.yaml} and its error messages. */
 class NodeConfigReaderTest {
   private static final String GOOD =
       """
@@ -46,7 +46,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void readsWhatIsWritten() throws Exception {
+  void readsValidFileAndAppliesDefaults() throws Exception {
     NodeConfig config = read(GOOD);
     assertEquals("s1", config.node());
     assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
@@ -58,7 +58,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void answersOverHttpsOnlyWhereThatIsWritten() throws Exception {
+  void enablesHttpsOnlyIfConfigured() throws Exception {
     assertNull(read(GOOD).http());
     HttpsSettings http = read(GOOD + "http:\n  listen: 0.0.0.0:7801\n").http();
     assertEquals(List.of("0.0.0.0:7801"), http.listen());
@@ -72,7 +72,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void membersMayHaveSeveralAddresses() throws Exception {
+  void acceptsMultipleAddressesPerMember() throws Exception {
     String two =
         GOOD.replace("10.0.0.1:7800", "[10.0.0.1:7800, 10.1.0.1:7800]")
             .replace("10.0.0.2:7800", "\n    - 10.0.0.2:7800\n    - 10.1.0.2:7800");
@@ -89,14 +89,14 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void twoNodesWaitForEachOtherByTheRuleForTwoAndNotWithAWitness() throws Exception {
+  void setsWaitForAllOnlyIfExplicitlyConfigured() throws Exception {
     assertEquals(false, read(GOOD).quorum().waitForAll());
     String patient = GOOD.replace("two_node: true", "two_node: true\n  wait_for_all: true");
     assertEquals(true, read(patient).quorum().waitForAll());
   }
 
   @Test
-  void theLastManStandsOnlyWhereOneVoteIsNotEnoughAnyway() throws Exception {
+  void acceptsLastManStandingOnlyWithoutTwoNode() throws Exception {
     String both = GOOD.replace("two_node: true", "two_node: true\n  last_man_standing: true");
     ConfigException refused = assertThrows(ConfigException.class, () -> read(both));
     assertTrue(refused.getMessage().contains("cannot be used with [two_node]"));
@@ -121,7 +121,7 @@ class NodeConfigReaderTest {
       """;
 
   @Test
-  void readsABusOfBrokers() throws Exception {
+  void readsKafkaBusSettings() throws Exception {
     NodeConfig config = read(KAFKA);
     assertEquals(
         new Bus.Kafka(
@@ -134,7 +134,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void aSecretIsNotReadFromAFileThatIsOpenToOthers() throws Exception {
+  void rejectsSecretInWorldReadableFile() throws Exception {
     String secret = KAFKA + "      ssl.keystore.password: hidden\n";
     ConfigException refused = assertThrows(ConfigException.class, () -> read(secret));
     assertEquals(
@@ -161,7 +161,7 @@ class NodeConfigReaderTest {
         "members: [s1, s2, s3]|members: [s2, s3]|1|is none of the members",
         "node: s1|node: s1@loss-detection: 500ms|2|is no time from 1000ms"
       })
-  void saysWhatIsWrongWithABusOfBrokersAndWhere(String good, String bad, int line, String what) {
+  void reportsInvalidKafkaSettingWithLineNumber(String good, String bad, int line, String what) {
     ConfigException refused =
         assertThrows(
             ConfigException.class, () -> read(KAFKA.replace(good, bad.replace('@', '\n'))));
@@ -172,7 +172,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void aBusOfBrokersNeedsToKnowThem() {
+  void rejectsKafkaBusWithoutBrokers() {
     for (String bus : List.of("bus: kafka\n", "bus: {}\n", "bus: {kafka: }\n")) {
       assertTrue(
           assertThrows(ConfigException.class, () -> read(GOOD + bus))
@@ -210,7 +210,7 @@ class NodeConfigReaderTest {
         "loss-detection: 1500ms|log-level: chatty|8|is none of",
         "loss-detection: 1500ms|log-level: @x|8|not YAML"
       })
-  void saysWhatIsWrongAndWhere(String good, String bad, int line, String what) {
+  void reportsInvalidSettingWithLineNumber(String good, String bad, int line, String what) {
     ConfigException refused =
         assertThrows(ConfigException.class, () -> read(GOOD.replace(good, bad)));
     String start = file() + ":" + line + ": ";
@@ -220,7 +220,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void saysWhatIsMissing() {
+  void reportsMissingMembersOrFile() {
     assertTrue(
         assertThrows(ConfigException.class, () -> read("node: s1\ncluster: c\n"))
             .getMessage()

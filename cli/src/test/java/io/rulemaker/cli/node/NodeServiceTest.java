@@ -38,7 +38,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three node services as processes, on real agents: bootstrap, failover, return, clean leave. */
+/**
+ * Tests three node services running as processes with real agents: bootstrap, failover, rejoin and
+ * graceful shutdown.
+ */
 @Timeout(420)
 class NodeServiceTest {
   private static final long PATIENCE_MS = 90_000;
@@ -118,7 +121,7 @@ class NodeServiceTest {
   }
 
   @Test
-  void survivesTheLossOfItsLeader() throws Exception {
+  void survivesLeaderFailure() throws Exception {
     await("a cluster of three", () -> agreed(nodes));
     dummy.configure(nodes.get(1), "");
     await("the resource runs once", () -> dummy.places().size() == 1);
@@ -137,7 +140,8 @@ class NodeServiceTest {
         "property", "set", "tried=yes", "--undo-after", "5s", "--socket", "" + leader.socket());
     assertTrue(isTried(watcher));
     leader.killHard();
-    Files.deleteIfExists(dummy.stateFile(leader.name)); // it would have ended with its host
+    Files.deleteIfExists(
+        dummy.stateFile(leader.name)); // a real host failure would have stopped the resource
     List<TestNode> survivors = without(leader);
     await("the survivors agree", () -> agreed(survivors));
     await("the resource runs with a survivor", () -> dummy.places().size() == 1);
@@ -166,7 +170,7 @@ class NodeServiceTest {
         () -> dummy.places().size() == 1 && !dummy.places().contains(host.name));
   }
 
-  /** The report covers all hosts, and contains no secrets of the cluster. */
+  /** Verifies that the diagnostic report covers all hosts and contains no secrets. */
   private void reportsWithoutSecrets(TestNode asked) throws IOException {
     asked.run(
         "configure",
@@ -203,7 +207,10 @@ class NodeServiceTest {
     return CibWriter.write(node.state().cib()).contains("name=\"tried\"");
   }
 
-  /** Returns whether a file contains the beginning of a recording, with the configuration. */
+  /**
+   * Returns whether the start of a recording, including the configuration, has been written to a
+   * file.
+   */
   private static boolean isWritten(Path recording) {
     try {
       return Files.exists(recording) && Files.size(recording) > 500;
@@ -226,7 +233,7 @@ class NodeServiceTest {
     }
   }
 
-  /** Returns whether exactly these nodes are in touch and follow one leader, which is idle. */
+  /** Returns whether exactly these nodes are connected, have quorum and agree on the leader. */
   private static boolean agreed(List<TestNode> expected) {
     String leader = null;
     for (TestNode node : expected) {

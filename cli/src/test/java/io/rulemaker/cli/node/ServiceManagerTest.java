@@ -16,12 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reports to systemd arrive at its socket. */
+/** Tests that sd_notify messages arrive at the systemd socket. */
 @EnabledOnOs(OS.LINUX)
 class ServiceManagerTest {
   @TempDir Path folder;
 
-  /** Functions of the C library for the other end. */
+  /** The C library functions for the receiving side. */
   interface Receiver extends Library {
     int socket(int domain, int type, int protocol);
 
@@ -35,7 +35,7 @@ class ServiceManagerTest {
   @ParameterizedTest
   @ValueSource(strings = {"notify", "@rulemaker-test-"})
   @Timeout(60)
-  void tellsThatItIsReadyAndAlive(String name) {
+  void sendsReadyAndWatchdogNotifications(String name) {
     String socket =
         name.startsWith("@") ? name + ProcessHandle.current().pid() : folder + "/" + name;
     Receiver c = Native.load("c", Receiver.class);
@@ -59,14 +59,14 @@ class ServiceManagerTest {
   }
 
   @Test
-  void isSilentWithoutSystemd() {
+  void doesNothingWithoutNotifySocket() {
     ServiceManager manager = new ServiceManager(Map.of("WATCHDOG_USEC", "30000000"));
     manager.ready();
     assertEquals(0, manager.watchdogMs());
   }
 
   @Test
-  void survivesASocketThatIsGone() {
+  void toleratesMissingSocket() {
     new ServiceManager(Map.of("NOTIFY_SOCKET", folder + "/none")).ready();
   }
 }

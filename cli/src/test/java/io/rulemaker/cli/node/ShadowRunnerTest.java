@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Decisions with policies in shadow mode and simulated failures run in another process. */
+/** Tests shadow-mode decisions and failure simulations, which run in a child process. */
 class ShadowRunnerTest {
   private static final String CIB =
       """
@@ -63,7 +63,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   private final BlockingQueue<MemberInput> answers = new LinkedBlockingQueue<>();
 
   @Test
-  void itsDifferenceToThePoliciesInForceIsTold() throws Exception {
+  void reportsDifferenceBetweenShadowAndActivePolicies() throws Exception {
     List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
     PolicySource shadow = new PolicySource("site.drl", BAN.formatted("n1"));
     try (IdleProcesses idle = new IdleProcesses();
@@ -85,7 +85,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   }
 
   @Test
-  void whatTheClusterSurvivesIsTold() throws Exception {
+  void reportsFailureToleranceUnderActivePolicies() throws Exception {
     List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
     TaskTimer soon =
         (delayMs, work) -> {

@@ -17,7 +17,7 @@ class StartedFilesTest {
   @TempDir Path folder;
 
   @Test
-  void anotherRunOfTheServiceKnowsWhatWasStartedAndNotStopped() throws IOException {
+  void reloadsOnlyResourcesThatWereStartedAndNotStopped() throws IOException {
     StartedFiles files = new StartedFiles(folder.resolve("started"), "n1");
     OperationRequest web =
         new OperationRequest(

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A node service in a process of its own. */
+/** A node service running in a separate process. */
 final class TestNode {
   final String name;
   private final Path folder;
@@ -33,7 +33,7 @@ final class TestNode {
   /**
    * Makes this node the only member of a new cluster.
    *
-   * @return the folder of the operator's policies, which is empty
+   * @return the user policy directory, which is empty
    */
   Path initAlone() throws IOException {
     run(
@@ -84,7 +84,7 @@ final class TestNode {
     return command;
   }
 
-  /** Runs a command within this process, which is quicker than to start one. */
+  /** Runs a command in this process, which is faster than starting a new one. */
   void run(String... arguments) throws IOException {
     StringWriter said = new StringWriter();
     PrintWriter out = new PrintWriter(said);
@@ -93,7 +93,7 @@ final class TestNode {
     assertEquals(0, exitCode, () -> String.join(" ", arguments) + "\n" + logged());
   }
 
-  /** Starts a process with a command to this node. */
+  /** Starts a CLI command against this node in a separate process. */
   Process begin(String... arguments) throws IOException {
     List<String> words = new ArrayList<>(List.of(arguments));
     words.addAll(List.of("--socket", socket().toString()));
@@ -122,7 +122,7 @@ final class TestNode {
     assertEquals(0, new ProcessBuilder("kill", "-" + signal, pid).start().waitFor());
   }
 
-  /** Sends TERM. */
+  /** Sends SIGTERM. */
   void askToEnd() {
     process.destroy();
   }
@@ -144,7 +144,7 @@ final class TestNode {
     }
   }
 
-  /** Returns the state as this node knows it; null if it does not answer. */
+  /** Returns this node's view of the cluster state, or null if it does not respond. */
   Reply.State state() {
     try {
       return ask(new Command.Query()) instanceof Reply.State state ? state : null;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The reports on incidents that a member keeps. */
+/** Tests the incident reports that a member stores. */
 @Timeout(60)
 class TimelineRecorderTest {
   private static final long BEGIN_MS = 1_795_000_000_000L;
@@ -66,7 +66,7 @@ class TimelineRecorderTest {
   }
 
   @Test
-  void aFailureIsKeptOnDisk() throws Exception {
+  void persistsIncidentAndCompletesItAfterRestart() throws Exception {
     lines.add(beginning(BEGIN_MS));
     lines.add(
         new Recording.StepTaken(
@@ -89,7 +89,7 @@ class TimelineRecorderTest {
     assertInstanceOf(
         Reply.Refused.class, later.answer(new Command.LookBack("../incidents/unfinished")));
 
-    // The service is started anew; meanwhile all runs again.
+    // The service restarts; in the meantime, all resources have recovered.
     assertTrue(incidents.get(0).lasts(), incidents.toString());
     lines.add(beginning(BEGIN_MS + 80_000));
     Incident over = recorded(2).get(0);
@@ -110,7 +110,9 @@ class TimelineRecorderTest {
         0);
   }
 
-  /** Lets a member record until it has told of a number of reports; returns the incidents. */
+  /**
+   * Runs a recorder until it has reported the given number of incidents, and returns the incidents.
+   */
   private List<Incident> recorded(int reports) throws InterruptedException {
     try (TimelineRecorder timelineRecorder = timelineRecorder()) {
       timelineRecorder.start();
