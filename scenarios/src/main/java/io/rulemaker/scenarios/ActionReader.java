@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads the actions of a step: each word that a step may contain, and its value. */
+/** Parses the actions of a scenario step, each given as a keyword and its value. */
 final class ActionReader {
   private static final Set<String> TASKS =
       Set.of(
@@ -58,19 +58,19 @@ final class ActionReader {
 
   private ActionReader() {}
 
-  /** Reads the value of a word. */
+  /** Parses the value of an action keyword. */
   @FunctionalInterface
   private interface Word {
     StepAction read(Fields step, String word) throws ScenarioException;
   }
 
-  /** Reads an action from its fields. */
+  /** Parses an action from its fields. */
   @FunctionalInterface
   private interface FieldsReader {
     StepAction read(Fields fields) throws ScenarioException;
   }
 
-  /** Reads what is written below a word; fields that nothing asks for are refused. */
+  /** Returns a parser for the mapping under a keyword. Unknown fields are rejected. */
   private static Word fields(FieldsReader reader) {
     return (step, word) -> {
       Fields fields = step.fields(word);
@@ -194,7 +194,10 @@ final class ActionReader {
     return new StepClocks(nodes(part, "node"), forwardMs - backMs);
   }
 
-  /** Reads {@code cut: n1}, {@code cut: [n1, n2]}, or a cut between two sets, perhaps one way. */
+  /**
+   * Parses {@code cut: n1}, {@code cut: [n1, n2]}, or a cut between two sets of nodes, optionally
+   * one-way.
+   */
   private static StepAction cut(Fields step, String word) throws ScenarioException {
     if (!(step.part(word) instanceof Entries)) {
       return new Cut(nodes(step, word), List.of(), false);
@@ -213,7 +216,7 @@ final class ActionReader {
     return new SetNodeAttribute(nodes(step, word), name, value);
   }
 
-  /** Reads {@code service-fails: web}, or the same with node and return code. */
+  /** Parses {@code service-fails: web}, or the long form with a node and a return code. */
   private static StepAction breakService(Fields step, String word) throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       return new BreakService(scalar.text(), null, ExitCode.NOT_RUNNING);
@@ -249,7 +252,7 @@ final class ActionReader {
     return action;
   }
 
-  /** Reads {@code repair: all}, {@code repair: web}, or the same with a node. */
+  /** Parses {@code repair: all}, {@code repair: web}, or the long form with a node. */
   private static StepAction repair(Fields step, String word) throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       return new Repair(scalar.text().equals("all") ? null : scalar.text(), null);
@@ -257,7 +260,10 @@ final class ActionReader {
     return fields(part -> new Repair(part.text("resource"), part.text("node"))).read(step, word);
   }
 
-  /** Reads {@code move: {resource: web, to: s2}}; without a node, the resource moves away. */
+  /**
+   * Parses {@code move: {resource: web, to: s2}}. Without a target, the resource moves off its
+   * current node.
+   */
   private static StepAction move(Fields step, String word) throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       return new Move(scalar.text(), null);

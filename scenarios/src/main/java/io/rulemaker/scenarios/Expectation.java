@@ -3,53 +3,57 @@ package io.rulemaker.scenarios;
 import java.util.List;
 import java.util.Set;
 
-/** An expectation, checked when the cluster has come to rest after a step. */
+/** An assertion that is checked once the cluster has converged after a step. */
 public sealed interface Expectation {
 
-  /** The line of the expectation in the scenario file. */
+  /** Returns the line of the expectation in the scenario file. */
   int line();
 
-  /** A resource really runs on exactly these nodes. */
+  /** Expects a resource to be actually running on exactly these nodes. */
   record Running(int line, String resource, Set<String> nodes) implements Expectation {}
 
-  /** A resource is really promoted on exactly these nodes. */
+  /** Expects a resource to be actually promoted on exactly these nodes. */
   record Promoted(int line, String resource, Set<String> nodes) implements Expectation {}
 
-  /** A resource really runs on exactly these nodes without being promoted there. */
+  /** Expects a resource to be actually running unpromoted on exactly these nodes. */
   record Unpromoted(int line, String resource, Set<String> nodes) implements Expectation {}
 
-  /** The cluster believes that a resource runs on exactly these nodes. */
+  /** Expects the cluster status to show a resource as running on exactly these nodes. */
   record Believed(int line, String resource, Set<String> nodes) implements Expectation {}
 
-  /** The cluster shows a node as {@code online}, {@code offline}, {@code standby} … */
+  /**
+   * Expects the cluster status to show a node in a state such as {@code online}, {@code offline} or
+   * {@code standby}.
+   */
   record NodeState(int line, String node, String state) implements Expectation {}
 
-  /** Exactly these nodes were fenced in this step. */
+  /** Expects exactly these nodes to have been fenced in this step. */
   record Fenced(int line, Set<String> nodes) implements Expectation {}
 
-  /** An action that matches a pattern ran in this step. */
+  /** Expects an action matching the pattern to have run in this step. */
   record Done(int line, String pattern) implements Expectation {}
 
-  /** No action that matches a pattern ran in this step. */
+  /** Expects no action matching the pattern to have run in this step. */
   record NotDone(int line, String pattern) implements Expectation {}
 
-  /** Actions that match these patterns ran in this step, in this order. */
+  /** Expects actions matching these patterns to have run in this step, in this order. */
   record Order(int line, List<String> patterns) implements Expectation {}
 
-  /** No resource was touched in this step: only probes and monitors ran. */
+  /** Expects no actions other than probes and monitors to have run in this step. */
   record NothingMoved(int line) implements Expectation {}
 
-  /** The reasons given for a resource or node in this step contain this text. */
+  /** Expects the reasons given for a resource or node in this step to contain this text. */
   record Because(int line, String subject, String text) implements Expectation {}
 
-  /** The fail count of a resource on a node has this value; 0 for none. */
+  /** Expects the fail count of a resource on a node to have this value; 0 means no failures. */
   record FailCount(int line, String resource, String node, String count) implements Expectation {}
 
   /**
-   * The cluster shows a resource with a flag: {@code blocked}, {@code unmanaged}, {@code failed}.
+   * Expects the cluster status to show a resource with a flag: {@code blocked}, {@code unmanaged}
+   * or {@code failed}.
    */
   record Flagged(int line, String resource, String flag) implements Expectation {}
 
-  /** The cluster has quorum, or not. */
+  /** Expects the cluster to have quorum, or not to have it. */
   record Quorum(int line, boolean quorate) implements Expectation {}
 }

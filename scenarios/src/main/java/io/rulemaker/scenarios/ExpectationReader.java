@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads the expectations of a step. */
+/** Parses the expectations of a scenario step. */
 final class ExpectationReader {
   private static final Set<String> STATES =
       Set.of("online", "offline", "standby", "maintenance", "unclean", "pending");
@@ -42,7 +42,7 @@ final class ExpectationReader {
     return reader.found;
   }
 
-  /** Makes an expectation of a resource and its nodes. */
+  /** Creates an expectation about a resource and its nodes. */
   @FunctionalInterface
   private interface Place {
     Expectation of(int line, String resource, Set<String> nodes);

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads the entries of a map, and refuses unknown ones. */
+/** Provides typed access to the entries of a YAML map and rejects unknown ones. */
 final class Fields {
   private final String file;
   private final String where;
@@ -30,7 +30,7 @@ final class Fields {
   /**
    * Returns the fields of a map.
    *
-   * @param where describes the map, for messages
+   * @param where a description of the map, used in error messages
    */
   static Fields of(String file, String where, Part part) throws ScenarioException {
     if (part instanceof Entries entries) {
@@ -54,7 +54,7 @@ final class Fields {
     return entries.parts().containsKey(name);
   }
 
-  /** Returns the names in the order written. */
+  /** Returns the field names in file order. */
   Set<String> names() {
     return entries.parts().keySet();
   }
@@ -65,9 +65,9 @@ final class Fields {
   }
 
   /**
-   * Refuses the fields that were not read.
+   * Rejects any field that has not been read.
    *
-   * @param known the names to propose instead
+   * @param known the valid names to list in the error message
    */
   void done(Set<String> known) throws ScenarioException {
     for (String name : entries.parts().keySet()) {
@@ -78,7 +78,7 @@ final class Fields {
     }
   }
 
-  /** Refuses the fields that were not read. */
+  /** Rejects any field that has not been read. */
   void done() throws ScenarioException {
     done(asked);
   }
@@ -87,7 +87,7 @@ final class Fields {
     return new ScenarioException(file + ":" + line(name) + ": " + message);
   }
 
-  /** Returns a text; null if the field is absent. */
+  /** Returns a field's string value, or null if the field is absent. */
   String text(String name) throws ScenarioException {
     Part part = part(name);
     if (part == null) {
@@ -147,7 +147,7 @@ final class Fields {
     return ms.getAsLong();
   }
 
-  /** Returns one value or a list of values. */
+  /** Returns a field that holds a single value or a list of values, as a list. */
   List<String> texts(String name) throws ScenarioException {
     Part part = part(name);
     return part == null ? List.of() : texts(name, part);
@@ -198,7 +198,7 @@ final class Fields {
     return map;
   }
 
-  /** Returns the fields of a map within this one. */
+  /** Returns the fields of a nested map. */
   Fields fields(String name) throws ScenarioException {
     return Fields.of(file, "[" + name + "]", part(name));
   }

@@ -5,14 +5,14 @@ import java.util.List;
 /**
  * A failure scenario.
  *
- * @param file its path, for messages
- * @param title one line
- * @param cluster the CIB as text
- * @param clusterName the name of the cluster's document, for messages
- * @param policies files or folders with the operator's policies
- * @param nodes that are up at the start; empty for all configured ones
- * @param quorum how votes are counted; null for the defaults of {@code cluster init}
- * @param timing how long operations take; null for the defaults
+ * @param file the scenario's path, used in messages
+ * @param title a one-line title
+ * @param cluster the inline CIB text, or null if the CIB is in a separate file
+ * @param clusterName the path of the CIB file, or the location of the inline CIB
+ * @param policies files or directories containing user policies
+ * @param nodes the nodes that are up at the start; empty for all configured nodes
+ * @param quorum the quorum settings; null for the defaults of {@code cluster init}
+ * @param timing the durations of operations; null for the defaults
  * @param steps the steps in order
  */
 public record Scenario(
@@ -26,21 +26,21 @@ public record Scenario(
     Times timing,
     List<Step> steps) {
 
-  /** The settings by which votes are counted (chapter 10, L-33). */
+  /** The quorum settings (specification chapter 10, L-33). */
   public record Quorum(
       boolean twoNode, boolean waitForAll, boolean autoTieBreaker, String tieBreaker) {}
 
-  /** Durations in ms; a negative one stands for the default. */
+  /** Durations in ms. A negative value selects the default. */
   public record Times(
       long operationMs, long monitorMs, long fencingMs, long lossMs, long rebootMs) {}
 
   /**
-   * A step.
+   * A step of a scenario.
    *
-   * @param line its line in the file
-   * @param name its title
-   * @param actions the actions, which happen at the same time
-   * @param expected the expectations when the cluster has come to rest
+   * @param line the step's line in the file
+   * @param name the step's title
+   * @param actions the actions, which happen simultaneously
+   * @param expected the expectations to check once the cluster has converged
    */
   public record Step(int line, String name, List<StepAction> actions, List<Expectation> expected) {}
 }

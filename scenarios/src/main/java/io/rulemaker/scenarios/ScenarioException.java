@@ -1,6 +1,9 @@
 package io.rulemaker.scenarios;
 
-/** A scenario that cannot be used. The message is one line: {@code file:line: what; remedy}. */
+/**
+ * Thrown when a scenario is invalid. The message is a single line: {@code file:line: problem;
+ * remedy}.
+ */
 public final class ScenarioException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -29,16 +29,16 @@ public final class ScenarioReader {
   }
 
   /**
-   * Reads a scenario.
+   * Reads a scenario file.
    *
-   * @throws ScenarioException with {@code file:line: what; remedy}
+   * @throws ScenarioException with a message of the form {@code file:line: problem; remedy}
    */
   public static Scenario read(Path path) throws ScenarioException {
     Path parent = path.toAbsolutePath().getParent();
     return new ScenarioReader(path.toString(), parent).scenario(text(path, path.toString()));
   }
 
-  /** Returns whether a value of a scenario is a configuration itself, not the name of a file. */
+  /** Returns whether a scenario value is an inline configuration rather than a file name. */
   public static boolean isDocument(String word) {
     return word.stripLeading().startsWith("<") || word.contains("\n");
   }

@@ -3,47 +3,52 @@ package io.rulemaker.scenarios;
 import java.util.List;
 import java.util.Map;
 
-/** An action of a step. */
+/** An action in a scenario step. */
 public sealed interface StepAction {
 
-  /** Nodes lose their power, all at the same time. */
+  /** Powers off nodes simultaneously. */
   record LoseNodes(List<String> nodes) implements StepAction {}
 
   /**
-   * Messages from some nodes to others are lost; the nodes of each side stay in touch.
+   * Drops messages between two sets of nodes. Nodes on the same side stay connected.
    *
-   * @param to empty for all other nodes
-   * @param oneWay whether messages in the other direction still arrive
+   * @param to the other side; empty for all other nodes
+   * @param oneWay whether messages in the reverse direction still arrive
    */
   record Cut(List<String> from, List<String> to, boolean oneWay) implements StepAction {}
 
-  /** The connections of nodes work again, without delay; an empty list stands for all nodes. */
+  /**
+   * Restores the connectivity of nodes and removes added latency. An empty list means all nodes.
+   */
   record Heal(List<String> nodes) implements StepAction {}
 
-  /** Messages from and to nodes take longer, by a time in ms. */
+  /** Adds latency, in ms, to messages from and to nodes. */
   record SlowDown(List<String> nodes, long byMs) implements StepAction {}
 
-  /** Nodes, or only their cluster services, freeze or resume. */
+  /** Freezes or resumes hosts, or only their cluster services. */
   record Freeze(List<String> nodes, boolean host, boolean frozen) implements StepAction {}
 
-  /** Disks refuse writes, or work again. */
+  /** Makes disks reject writes, or accept them again. */
   record FillDisks(List<String> nodes, boolean full) implements StepAction {}
 
-  /** Each write to the disks of nodes takes longer, by a time in ms. */
+  /** Adds latency, in ms, to each disk write of nodes. */
   record SlowDisks(List<String> nodes, long byMs) implements StepAction {}
 
-  /** Nodes are isolated for {@code downMs}, connected for {@code upMs}, and then stay isolated. */
+  /**
+   * Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, and then leaves them
+   * isolated.
+   */
   record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
 
-  /** A backup is taken on a node; it replaces the previous backup. */
+  /** Takes a backup on a node, replacing the previous backup. */
   record Backup(String node) implements StepAction {}
 
-  /** Nodes lose their power, and their disks are replaced. They stay off. */
+  /** Powers off nodes and replaces their disks. The nodes stay off. */
   record ReplaceDisks(List<String> nodes, DiskContent content) implements StepAction {}
 
   /** The content of a replaced disk. */
   enum DiskContent {
-    /** Nothing. */
+    /** An empty disk. */
     EMPTY,
     /** The backup, as {@code cluster restore} writes it. */
     RESTORED,
@@ -51,35 +56,35 @@ public sealed interface StepAction {
     IMAGE
   }
 
-  /** The operator runs {@code cluster recover} on a node. */
+  /** Runs {@code cluster recover} on a node. */
   record Recover(String node) implements StepAction {}
 
-  /** Nodes come up. */
+  /** Starts nodes. */
   record JoinNodes(List<String> nodes) implements StepAction {}
 
-  /** Nodes leave in order, one after the other. */
+  /** Shuts down nodes gracefully, one after the other. */
   record LeaveNodes(List<String> nodes) implements StepAction {}
 
-  /** A permanent node attribute is set; an empty value removes it. */
+  /** Sets a permanent node attribute. An empty value removes it. */
   record SetNodeAttribute(List<String> nodes, String name, String value) implements StepAction {}
 
-  /** A transient node attribute is set; an empty value removes it. */
+  /** Sets a transient node attribute. An empty value removes it. */
   record SetTransientAttribute(String node, String name, String value) implements StepAction {}
 
   /**
-   * A running service fails.
+   * Makes a running service fail.
    *
-   * @param node null for each node where it runs
-   * @param exitCode the result of its monitor from now on
+   * @param node the node, or null for every node on which it runs
+   * @param exitCode the result that its monitor returns from now on
    */
   record BreakService(String resource, String node, int exitCode) implements StepAction {}
 
   /**
-   * Operations fail from now on.
+   * Makes an operation fail from now on.
    *
-   * @param node null for all nodes
-   * @param hangs whether they never end
-   * @param times how often; negative for always
+   * @param node the node, or null for all nodes
+   * @param hangs whether the operation hangs instead of returning an error
+   * @param times the number of failures; negative for unlimited
    */
   record FailOperation(
       String resource,
@@ -91,43 +96,46 @@ public sealed interface StepAction {
       int times)
       implements StepAction {}
 
-  /** Broken services, agents and devices work again; null stands for all resources or nodes. */
+  /** Repairs broken services, agents and devices. Null means all resources or all nodes. */
   record Repair(String resource, String node) implements StepAction {}
 
-  /** A resource moves to a node; null for any other node than its present one. */
+  /** Moves a resource to a node, or off its current node if {@code node} is null. */
   record Move(String resource, String node) implements StepAction {}
 
-  /** The wall clocks of nodes are set; a negative time sets them back. */
+  /** Steps the wall clocks of nodes. A negative offset sets them back. */
   record StepClocks(List<String> nodes, long byMs) implements StepAction {}
 
-  /** A resource is banned from a node; a lifetime of 0 means forever. */
+  /** Bans a resource from a node. A lifetime of 0 means the ban never expires. */
   record Ban(String resource, String node, long lifetimeMs) implements StepAction {}
 
-  /** Moves and bans of a resource are taken back. */
+  /** Removes the moves and bans of a resource. */
   record Clear(String resource) implements StepAction {}
 
-  /** Failures are removed; null stands for all resources or all nodes. */
+  /**
+   * Clears failures, or the whole operation history unless {@code failuresOnly}. Null means all
+   * resources or all nodes.
+   */
   record CleanUp(String resource, String node, boolean failuresOnly) implements StepAction {}
 
-  /** A meta-attribute of resources is set; an empty value removes it. */
+  /** Sets a meta-attribute of resources. An empty value removes it. */
   record SetMeta(List<String> resources, String name, String value) implements StepAction {}
 
-  /** Parameters of a resource are changed. */
+  /** Changes parameters of a resource. */
   record SetParameters(String resource, Map<String, String> parameters) implements StepAction {}
 
-  /** The state of tickets is changed; null leaves a value as it is. */
+  /** Changes the state of tickets. Null leaves a value unchanged. */
   record ChangeTickets(List<String> tickets, Boolean granted, Boolean standby)
       implements StepAction {}
 
-  /** Cluster options are set; an empty value removes one. */
+  /** Sets cluster options. An empty value removes an option. */
   record SetProperties(Map<String, String> properties) implements StepAction {}
 
-  /** The configuration is replaced by another document. */
+  /** Replaces the configuration. */
   record Configure(String document) implements StepAction {}
 
-  /** The fence devices of nodes break, or work again. */
+  /** Makes the fence devices of nodes fail, or work again. */
   record BreakFencing(List<String> nodes, boolean broken) implements StepAction {}
 
-  /** Time passes. */
+  /** Advances time. */
   record Wait(long ms) implements StepAction {}
 }

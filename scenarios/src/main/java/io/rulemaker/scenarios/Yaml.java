@@ -10,23 +10,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A YAML document in which each part knows its line, for error messages. */
+/** Parses YAML into a tree whose nodes record their line numbers for error messages. */
 record Yaml(String file, JsonParser parser) {
-  /** A part of a document. */
+  /** A node of the YAML tree. */
   sealed interface Part {
     int line();
   }
 
-  /** A single value as written; an empty one is the empty text. */
+  /** A scalar value as written. An absent value is the empty string. */
   record Scalar(String text, int line) implements Part {}
 
-  /** A list. */
+  /** A YAML sequence. */
   record Items(List<Part> parts, int line) implements Part {}
 
-  /** Names and values. */
+  /** A YAML mapping, with the line number of each key. */
   record Entries(Map<String, Part> parts, Map<String, Integer> lines, int line) implements Part {}
 
-  /** Reads a document. */
+  /** Parses a YAML document. */
   static Part read(String file, String text) throws ScenarioException {
     try (JsonParser parser = new YAMLFactory().createParser(text)) {
       Yaml yaml = new Yaml(file, parser);

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Scenario files, and the messages for invalid ones. */
+/** Tests parsing of scenario files and the error messages for invalid ones. */
 class ScenarioReaderTest {
   private static final String HEAD = "cluster: <cib/>\n";
 
@@ -25,7 +25,7 @@ class ScenarioReaderTest {
     return ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text));
   }
 
-  /** Returns the error message without the folder. */
+  /** Returns the error message with the directory removed. */
   private String refused(String text) {
     String message = assertThrows(ScenarioException.class, () -> read(text)).getMessage();
     assertEquals(1, message.lines().count(), message);
@@ -33,7 +33,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void readsStepsWithTheirLines() throws ScenarioException, IOException {
+  void parsesStepsWithLineNumbers() throws ScenarioException, IOException {
     Scenario scenario =
         read(
             """
@@ -68,7 +68,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void namesTheLineAndWhatIsPossible() {
+  void reportsLineAndValidAlternatives() {
     String unknown = refused(HEAD + "steps:\n  - node-lots: a\n");
     assertTrue(
         unknown.startsWith("s.yaml:3: [node-lots] is unknown in a step; there are [attribute,"),
@@ -92,7 +92,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void namesWhatIsMissing() {
+  void reportsMissingRequiredParts() {
     assertEquals("s.yaml:1: a scenario needs [cluster]", refused("steps: []\n"));
     assertTrue(
         refused("title: x\ncluster: no.xml\nsteps: []\n")
@@ -102,13 +102,13 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void saysWhereItIsNoYaml() {
+  void reportsLineOfYamlSyntaxError() {
     String message = refused("cluster: x\nsteps: [\n  - {a: b\n");
     assertTrue(message.matches("s\\.yaml:\\d+: this is not YAML: .*"), message);
   }
 
   @Test
-  void aMissingFileIsNamed() {
+  void reportsMissingScenarioFile() {
     Path none = folder.resolve("none.yaml");
     assertEquals(
         none + ": there is no such file; check the path",

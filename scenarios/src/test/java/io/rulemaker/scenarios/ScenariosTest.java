@@ -16,7 +16,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Replays every scenario of this folder, each as a test of its own. */
+/** Replays every scenario in this module's directory as a separate test. */
 class ScenariosTest {
   private static final Path HERE = Path.of("").toAbsolutePath();
 
@@ -32,7 +32,7 @@ class ScenariosTest {
   }
 
   @TestFactory
-  Stream<DynamicTest> everyScenario() throws IOException {
+  Stream<DynamicTest> replaysEveryScenario() throws IOException {
     return files().stream()
         .map(file -> DynamicTest.dynamicTest(HERE.relativize(file).toString(), () -> replay(file)));
   }
@@ -48,7 +48,7 @@ class ScenariosTest {
   }
 
   @Test
-  void theUsersClustersAndThePatternsAreThere() throws IOException {
+  void includesUserClusterAndPatternScenarios() throws IOException {
     List<String> folders =
         files().stream()
             .map(file -> HERE.relativize(file).getName(0).toString())

@@ -22,48 +22,52 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Times decisions on large clusters. */
+/** Benchmarks decisions on large clusters. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
     description = {
-      "Generates large clusters and times their decision: whole cold processes, ours beside"
-          + " crm_simulate where it is installed, and a warm JVM, from scratch and after one"
-          + " failed monitor. Prints medians. The largest clusters need a large heap:"
-          + " RULEMAKER_JAVA_OPTS=-Xmx8g."
+      "Benchmark decisions on large generated clusters. Measures cold processes,"
+          + " compared with crm_simulate if it is installed, and a warm JVM, both from"
+          + " scratch and after one failed monitor. Prints medians. The largest clusters"
+          + " need a large heap: RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
     exitCodeList = {"0:done", "64:wrong option", "74:a file cannot be written"})
 final class BenchCommand implements Callable<Integer> {
   private final Console console;
 
-  @Option(names = "--runs", defaultValue = "5", description = "Counted runs of each (default: 5).")
+  @Option(
+      names = "--runs",
+      defaultValue = "5",
+      description = "Number of measured runs per benchmark (default: 5).")
   private int runs;
 
   @Option(
       names = "--limit",
       defaultValue = "300",
       paramLabel = "SECONDS",
-      description = "Stop a process after this time (default: 300).")
+      description = "Kill a process after this many seconds (default: 300).")
   private int limitSeconds;
 
   @Option(
       names = "--only",
       paramLabel = "processes|warm",
-      description = "Only whole processes, or only the warm JVM.")
+      description = "Measure only cold processes, or only the warm JVM.")
   private String only;
 
   @Option(
       names = "--policy",
       paramLabel = "FILE|FOLDER",
-      description = "Time warm decisions with these policies, in place of ten usual rules.")
+      description = "Measure warm decisions with these policies instead of ten typical rules.")
   private List<Path> policies = new ArrayList<>();
 
   @Parameters(
       arity = "0..*",
       paramLabel = "CLUSTER",
       description = {
-        "start-NODESxRESOURCES (nothing runs yet) or running-NODESxRESOURCES;"
-            + " default: start-32x500 running-32x500 running-64x1000"
+        "Clusters to generate: start-NODESxRESOURCES (no resource is running yet) or"
+            + " running-NODESxRESOURCES (default: start-32x500 running-32x500"
+            + " running-64x1000)."
       })
   private List<String> clusters = new ArrayList<>();
 
@@ -97,21 +101,22 @@ final class BenchCommand implements Callable<Integer> {
       name = "bus",
       mixinStandardHelpOptions = true,
       description = {
-        "Measures how fast a cluster of three processes decides what happens on a follower, with"
-            + " members that talk directly and with members that talk through a real Kafka broker."
-            + " Prints a table."
+        "Measure how fast a three-process cluster decides on follower events. Compares"
+            + " members that communicate directly with members that communicate through a real"
+            + " Kafka broker. Prints a table."
       },
       exitCodeList = {"0:done", "69:the cluster or the broker cannot be started"})
   void bus(
       @Option(
               names = "--events",
               defaultValue = "5000",
-              description = "How many, one after the other and then many at once (default: 5000).")
+              description =
+                  "Number of events, sent first sequentially and then concurrently (default: 5000).")
           int events,
       @Option(
               names = "--at-once",
               defaultValue = "32",
-              description = "How many are under way when there are many (default: 32).")
+              description = "Number of events in flight in the concurrent phase (default: 32).")
           int atOnce)
       throws CommandFailure, InterruptedException {
     try {
@@ -142,7 +147,10 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  /** The script that started this program; processes are measured with it as users start them. */
+  /**
+   * Returns the launcher script of this program, so that processes are measured as users start
+   * them.
+   */
   private static String launcher() throws CommandFailure {
     String launcher = System.getenv("RULEMAKER_LAUNCHER");
     if (launcher == null) {

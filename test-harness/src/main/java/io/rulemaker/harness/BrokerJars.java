@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds Kafka's server jars for trials: a broker is not part of the installed program. */
+/**
+ * Locates Kafka's server jars for tests and benchmarks. The installed program does not include a
+ * broker.
+ */
 final class BrokerJars {
   private BrokerJars() {}
 
-  /** The class path of a broker, which the build leaves beside the program. */
+  /** Returns the broker's class path, read from a file that the build generates. */
   static String classPath() throws CommandFailure {
     Path file =
         Path.of(LabCommand.launcher()).resolveSibling("test-harness/target/broker-classpath");

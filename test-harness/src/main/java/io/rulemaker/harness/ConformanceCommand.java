@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
     name = "conformance",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs a corpus of recorded clusters and compares every decision with the expected one.",
-      "Ends with 0 if all levels of all cases are equal, else with 1."
+      "Compare decisions on recorded clusters with the expected results.",
+      "Exits with 0 if all cases match at all levels, otherwise with 1."
     })
 final class ConformanceCommand implements Callable<Integer> {
   private final Console console;
@@ -37,15 +37,18 @@ final class ConformanceCommand implements Callable<Integer> {
   @ArgGroup(multiplicity = "1")
   private Place place;
 
-  /** The folder can be named with and without the option. */
+  /** The corpus directory, given either as an argument or as an option. */
   private static final class Place {
     @Parameters(
         index = "0",
         paramLabel = "DIR",
-        description = "The corpus: cases.tsv with xml/, summary/, exp/, scores/.")
+        description = "Corpus directory, containing cases.tsv, xml/, summary/, exp/ and scores/.")
     private Path folder;
 
-    @Option(names = "--cts", paramLabel = "DIR", description = "The same.")
+    @Option(
+        names = "--cts",
+        paramLabel = "DIR",
+        description = "Corpus directory; an alternative to the DIR argument.")
     private Path option;
 
     Path get() {
@@ -56,29 +59,31 @@ final class ConformanceCommand implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "OUTDIR",
-      description = "Write NAME.summary, NAME.exp, NAME.scores, NAME.error and levels.tsv here.")
+      description =
+          "Write NAME.summary, NAME.exp, NAME.scores, NAME.error and levels.tsv to this"
+              + " directory.")
   private Path output;
 
   @Option(
       names = "--names",
       paramLabel = "FILE",
-      description = "Only the cases named in this file, one a line.")
+      description = "Run only the cases listed in this file, one per line.")
   private Path names;
 
-  @Option(names = "--tiers", paramLabel = "1-5", description = "Only cases of these tiers.")
+  @Option(names = "--tiers", paramLabel = "1-5", description = "Run only the cases in these tiers.")
   private String tiers;
 
   @Option(
       names = "--show",
       paramLabel = "CASE",
       split = ",",
-      description = "Run only this case (or several, by commas) and show what differs.")
+      description = "Run only these cases (comma-separated) and show the differences.")
   private List<String> shown;
 
   @Option(
       names = "--threads",
       defaultValue = "2",
-      description = "Cases run at once (default: ${DEFAULT-VALUE}).")
+      description = "Number of cases to run in parallel (default: ${DEFAULT-VALUE}).")
   private int threads;
 
   @picocli.CommandLine.Spec private picocli.CommandLine.Model.CommandSpec spec;

@@ -21,15 +21,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tests the applications of a catalogue in a lab of its own. */
+/** Tests the applications of a catalogue in a dedicated lab. */
 @Command(
     name = "applications",
     mixinStandardHelpOptions = true,
     description = {
-      "Leads real applications through one life each, in a lab of its own: created, changed while"
-          + " they run, killed, node on standby and back, moved, service restarted, host without"
-          + " power, deleted. After each step what runs on the hosts is compared with what the"
-          + " status says. Ends with a table."
+      "Test the life cycle of real applications in a dedicated lab. Each application"
+          + " goes through creation, online reconfiguration, a kill, node standby and"
+          + " return, a move, a service restart, a host power failure, and deletion. After"
+          + " each step, the actual state of the hosts is compared with the cluster status."
+          + " Prints a table at the end."
     },
     exitCodeList = {
       "0:done, and every application was always as it should be",
@@ -43,26 +44,27 @@ final class LabApplicationsCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME",
-      description = "Only these applications, by the names of their folders.")
+      description = "Test only these applications, identified by directory name.")
   private List<String> names = List.of();
 
   @Option(
       names = "--catalogue",
       paramLabel = "DIR",
       defaultValue = "scenarios/applications",
-      description = "Where the applications are described (default: ${DEFAULT-VALUE}).")
+      description = "Directory of application descriptions (default: ${DEFAULT-VALUE}).")
   private Path folder;
 
   @Option(
       names = "--peer",
-      description = "The same lives with the distribution's Corosync and Pacemaker afterwards.")
+      description = "Repeat the tests with the distribution's Corosync and Pacemaker.")
   private boolean peer;
 
   @Option(
       names = "--evidence",
       paramLabel = "DIR",
       description =
-          "Where it is kept how all hosts were after a fault (default: ${DEFAULT-VALUE}).")
+          "Directory in which to save the state of all hosts after a failed check"
+              + " (default: ${DEFAULT-VALUE}).")
   private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
   LabApplicationsCommand(Console console) {

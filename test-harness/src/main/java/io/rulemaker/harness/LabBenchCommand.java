@@ -31,13 +31,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
 
-/** Measures a cluster in a lab of its own. */
+/** Benchmarks a cluster in a dedicated lab. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
     description = {
-      "Measures a cluster of real processes that serves a web page at a virtual address (real"
-          + " IPaddr2 and apache agents), in a lab of its own."
+      "Benchmark a real cluster in a dedicated lab. The cluster serves a web page at"
+          + " a virtual IP address, using the real IPaddr2 and apache agents."
     },
     exitCodeList = {
       "0:done, and nothing unsafe was seen",
@@ -48,7 +48,7 @@ import picocli.CommandLine.TypeConversionException;
 final class LabBenchCommand implements Callable<Integer> {
   private final Console console;
 
-  /** What is measured. */
+  /** The available benchmarks. */
   enum Trial {
     OUTAGE,
     FENCED_OUTAGE,
@@ -57,7 +57,7 @@ final class LabBenchCommand implements Callable<Integer> {
     SAFETY
   }
 
-  /** The cluster manager that is measured. */
+  /** The cluster stack to benchmark. */
   enum Stack {
     RULEMAKER,
     RULEMAKER_KAFKA,
@@ -71,28 +71,34 @@ final class LabBenchCommand implements Callable<Integer> {
       paramLabel = "TRIAL",
       converter = TrialName.class,
       description = {
-        "outage: a client asks every 10 ms, the active node loses power, without fencing;",
-        "fenced-outage: the same with fencing; move: a planned move of the address;",
-        "load: all processors busy, nothing may happen;",
-        "safety: kills, freezes, partitions, losses of power, with checks; those of executors in a",
-        "cluster with two of them."
+        "outage: measure downtime when the active node loses power, without fencing (a"
+            + " client polls every 10 ms).",
+        "fenced-outage: the same with fencing. move: measure downtime during a planned"
+            + " move of the address.",
+        "load: verify that saturating all CPUs causes no failover or fencing.",
+        "safety: inject kills, freezes, partitions and power failures, and check invariants.",
+        "Executor faults are injected in a cluster with two executors."
       })
   private List<Trial> trials;
 
-  @Option(names = "--runs", defaultValue = "10", description = "Repetitions (default: 10).")
+  @Option(
+      names = "--runs",
+      defaultValue = "10",
+      description = "Number of repetitions (default: 10).")
   private int runs;
 
   @Option(
       names = "--seconds",
       defaultValue = "120",
-      description = "How long load lasts (default: 120).")
+      description = "Duration of the load benchmark, in seconds (default: 120).")
   private int seconds;
 
   @Option(
       names = "--busy",
       paramLabel = "N",
       defaultValue = "8",
-      description = "Load: busy processes on each host for each processor (default: 8).")
+      description =
+          "Number of busy processes per CPU on each host in the load benchmark (default: 8).")
   private int busy;
 
   @Option(
@@ -101,9 +107,9 @@ final class LabBenchCommand implements Callable<Integer> {
       defaultValue = "rulemaker",
       converter = StackName.class,
       description = {
-        "Whose cluster: rulemaker, rulemaker-kafka (through a broker in the lab),"
-            + " rulemaker-watchdog (no fence device), rulemaker-witness (two hosts and a witness,"
-            + " no fence device), or pacemaker, the distribution's."
+        "Cluster stack to benchmark: rulemaker, rulemaker-kafka (with a broker in the"
+            + " lab), rulemaker-watchdog (no fence device), rulemaker-witness (two hosts and a"
+            + " witness, no fence device), or pacemaker (the distribution's packages)."
       })
   private Stack stackName;
 
@@ -111,7 +117,7 @@ final class LabBenchCommand implements Callable<Integer> {
       names = "--brokers",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How many brokers rulemaker-kafka has in the lab (default: 1).")
+      description = "Number of brokers for rulemaker-kafka (default: 1).")
   private int brokers;
 
   @Option(
@@ -119,22 +125,25 @@ final class LabBenchCommand implements Callable<Integer> {
       split = ",",
       converter = DisasterName.class,
       paramLabel = "NAME",
-      description = "Only these disasters, such as kill-leader,partition.")
+      description = "Inject only these faults, such as kill-leader,partition.")
   private List<Disaster> disasters = List.of(Disaster.values());
 
-  @Option(names = "--seed", defaultValue = "0", description = "For random timing; 0: by the clock.")
+  @Option(
+      names = "--seed",
+      defaultValue = "0",
+      description = "Seed for random timing; 0 derives the seed from the clock.")
   private long seed;
 
   @Option(
       names = "--evidence",
       paramLabel = "DIR",
       description = {
-        "Where safety keeps how all hosts were when something went wrong (default:"
-            + " ${DEFAULT-VALUE})."
+        "Directory in which the safety benchmark saves the state of all hosts after a"
+            + " failed check (default: ${DEFAULT-VALUE})."
       })
   private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
-  /** Reads {@code fenced-outage}. */
+  /** Parses a benchmark name such as {@code fenced-outage}. */
   static final class TrialName implements ITypeConverter<Trial> {
     @Override
     public Trial convert(String word) {
@@ -142,7 +151,7 @@ final class LabBenchCommand implements Callable<Integer> {
     }
   }
 
-  /** Reads {@code rulemaker-kafka}. */
+  /** Parses a stack name such as {@code rulemaker-kafka}. */
   static final class StackName implements ITypeConverter<Stack> {
     @Override
     public Stack convert(String word) {
@@ -150,7 +159,7 @@ final class LabBenchCommand implements Callable<Integer> {
     }
   }
 
-  /** Reads {@code kill-leader}. */
+  /** Parses a fault name such as {@code kill-leader}. */
   static final class DisasterName implements ITypeConverter<Disaster> {
     @Override
     public Disaster convert(String word) {
@@ -239,7 +248,10 @@ final class LabBenchCommand implements Callable<Integer> {
     return failovers == 0;
   }
 
-  /** Runs the disasters that need executors, or the others. */
+  /**
+   * Injects either the faults that need executors or those that do not, and returns whether all
+   * runs were safe.
+   */
   private boolean safety(List<LabHost> hosts, boolean onExecutors, Random chance)
       throws CommandFailure {
     ClusterStack stack = stack();

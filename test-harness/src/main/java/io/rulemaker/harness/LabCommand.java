@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** A cluster on this machine to try and to test: its hosts are Linux namespaces. */
+/** Manages a test cluster on this machine whose hosts are Linux namespaces. */
 @Command(
     name = "lab",
     scope = ScopeType.INHERIT,
@@ -28,10 +28,10 @@ import picocli.CommandLine.ScopeType;
     subcommands = {LabApplicationsCommand.class, LabBenchCommand.class, LabFailoverCommand.class},
     synopsisSubcommandLabel = "COMMAND",
     description = {
-      "Hosts on this machine, each with its own processes, network and files: a cluster to try, and"
-          + " to break. Needs root, Linux and iproute2.",
+      "Run a test cluster on this machine and inject faults into it. Each host has"
+          + " its own processes, network and files. Requires root, Linux and iproute2.",
       "",
-      "The host named 'client' stands outside of the cluster; it is never switched off."
+      "The host named 'client' is outside the cluster and is never powered off."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -50,40 +50,43 @@ final class LabCommand extends LabFaultCommands {
   @Command(
       name = "up",
       description = {
-        "Makes a lab with a cluster on it: fencing by the lab's power switch, and a web page at a"
-            + " virtual address where the agents IPaddr2 and apache are installed."
+        "Create a lab and start a cluster in it. The cluster fences through the lab's"
+            + " power switch and, if the IPaddr2 and apache agents are installed, serves a web"
+            + " page at a virtual IP address."
       })
   public void up(
       @Parameters(
               arity = "1..*",
               paramLabel = "COUNT|NAME[=ADDRESS]",
               description =
-                  "How many hosts (node1, node2 ...; 10.77.0.1 ...), or their names; addresses in"
-                      + " one /24 network.")
+                  "Number of hosts (named node1, node2 ... with addresses 10.77.0.1 ...), or a"
+                      + " list of host names. All addresses must be in one /24 network.")
           List<String> hosts,
       @Option(
               names = "--disk",
               paramLabel = "MB",
               defaultValue = "256",
-              description = "How much each host may write (default: ${DEFAULT-VALUE}).")
+              description = "Writable disk space per host, in MB (default: ${DEFAULT-VALUE}).")
           int disk,
       @Option(
               names = "--links",
               paramLabel = "COUNT",
               defaultValue = "1",
               description =
-                  "In how many networks hosts are (default: ${DEFAULT-VALUE}); members talk over"
-                      + " all of them.")
+                  "Number of networks that connect the hosts (default: ${DEFAULT-VALUE}). Members"
+                      + " communicate over all of them.")
           int links,
       @Option(
               names = "--executors",
               paramLabel = "COUNT",
               defaultValue = "0",
               description =
-                  "How many hosts besides (x1, x2 ...) execute without a vote (default:"
+                  "Number of additional non-voting executor hosts, named x1, x2 ... (default:"
                       + " ${DEFAULT-VALUE}).")
           int executors,
-      @Option(names = "--bare", description = "Only hosts: no service is installed on them.")
+      @Option(
+              names = "--bare",
+              description = "Create only the hosts, without installing the cluster service.")
           boolean bare,
       @Option(
               names = "--kernel",
@@ -124,7 +127,7 @@ final class LabCommand extends LabFaultCommands {
 
   @Command(
       name = "down",
-      description = "Ends a lab: no process, file or network interface of it is left.")
+      description = "Remove a lab and all its processes, files and network interfaces.")
   public void down() throws CommandFailure {
     demand(false);
     open();
@@ -133,7 +136,7 @@ final class LabCommand extends LabFaultCommands {
 
   @Command(
       name = "status",
-      description = "Shows the labs of this machine, and which hosts have power.")
+      description = "Show the labs on this machine and the power state of their hosts.")
   public void status() throws CommandFailure {
     demand(false);
     for (String name : Lab.names()) {
@@ -158,17 +161,18 @@ final class LabCommand extends LabFaultCommands {
   @Command(
       name = "exec",
       description = {
-        "Runs a command on a host or on the client, e.g.:",
+        "Run a command on a host or on the client, for example:",
         "  rulemaker lab exec node1 -- ip address",
         "  rulemaker lab exec client -- curl http://10.77.0.100/"
       })
   public int exec(
-      @Parameters(index = "0", paramLabel = "HOST", description = "A host, or client.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description = "Name of a host, or 'client'.")
+          String host,
       @Parameters(
               index = "1..*",
               arity = "1..*",
               paramLabel = "COMMAND",
-              description = "The command.")
+              description = "Command to run, with its arguments.")
           List<String> command)
       throws CommandFailure {
     Lab lab = host.equals(Lab.CLIENT) ? open() : open(host);
@@ -207,9 +211,9 @@ final class LabCommand extends LabFaultCommands {
   }
 
   /**
-   * Returns the root image for guests.
+   * Builds the root image for guest kernels and returns its path.
    *
-   * @param packages the directory with the packages to install; null for those of this checkout
+   * @param packages the directory with the packages to install, or null for those of this checkout
    */
   static Path guestImage(Path packages, Console console) throws CommandFailure {
     Optional<String> obstacle = GuestImage.whyNot();
@@ -224,7 +228,7 @@ final class LabCommand extends LabFaultCommands {
             : packages);
   }
 
-  /** The script that started this program: hosts start the service with it. */
+  /** Returns the launcher script of this program, which the hosts use to start the service. */
   static String launcher() throws CommandFailure {
     return Optional.ofNullable(System.getenv("RULEMAKER_LAUNCHER"))
         .orElseThrow(
@@ -234,9 +238,9 @@ final class LabCommand extends LabFaultCommands {
   }
 
   /**
-   * Refuses if this machine allows no lab.
+   * Fails if this machine does not meet the requirements for a lab.
    *
-   * @param peer whether the distribution's Corosync and Pacemaker are needed, too
+   * @param peer whether the distribution's Corosync and Pacemaker are also required
    */
   static void demand(boolean peer) throws CommandFailure {
     Optional<String> obstacle =

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The cluster that a new lab shows: a web page at a virtual address, with fencing. */
+/** The demo cluster of a new lab: a web page at a virtual IP address, with fencing. */
 record LabDemo(Consumer<String> say) {
   private static final int ADDRESS_NUMBER = 100;
   private static final Path AGENTS = Path.of("/usr/lib/ocf/resource.d/heartbeat");

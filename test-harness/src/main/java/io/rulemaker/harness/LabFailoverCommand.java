@@ -39,7 +39,7 @@ final class LabFailoverCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..*",
       paramLabel = "SETUP",
-      description = "Test only these set-ups: ${COMPLETION-CANDIDATES}.")
+      description = "Test only these setups: ${COMPLETION-CANDIDATES}.")
   private List<Setup> setups = List.of(Setup.values());
 
   @Option(
@@ -72,7 +72,8 @@ final class LabFailoverCommand implements Callable<Integer> {
   @Option(
       names = "--evidence",
       paramLabel = "DIR",
-      description = "Keep the logs of a failed set-up here (default: ${DEFAULT-VALUE}).")
+      description =
+          "Directory in which to keep the logs of a failed setup (default: ${DEFAULT-VALUE}).")
   private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
   LabFailoverCommand(Console console) {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** Commands that cause and end faults of a lab's hosts. */
+/** Commands that inject and clear faults on the hosts of a lab. */
 abstract class LabFaultCommands {
   final Console console;
 
@@ -21,7 +21,7 @@ abstract class LabFaultCommands {
       paramLabel = "NAME",
       defaultValue = LabPlan.DEFAULT_NAME,
       scope = ScopeType.INHERIT,
-      description = "Which lab, if there are several (default: ${DEFAULT-VALUE}).")
+      description = "Name of the lab (default: ${DEFAULT-VALUE}).")
   String labName;
 
   LabFaultCommands(Console console) {
@@ -30,25 +30,28 @@ abstract class LabFaultCommands {
 
   @Command(
       name = "power-off",
-      description = "Ends all processes of a host at once; its link is down.")
-  public void powerOff(@Parameters(paramLabel = "HOST", description = "The host.") String host)
+      description = "Power off a host: kill all its processes and take its link down.")
+  public void powerOff(
+      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
       throws CommandFailure {
     open(host).powerOff(host);
   }
 
-  @Command(name = "power-on", description = "Boots a host, with the disk that it had.")
-  public void powerOn(@Parameters(paramLabel = "HOST", description = "The host.") String host)
+  @Command(name = "power-on", description = "Boot a host from its existing disk.")
+  public void powerOn(
+      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
       throws CommandFailure {
     open(host).powerOn(host);
   }
 
-  @Command(name = "unplug", description = "Pulls the network cables of a host, or one of them.")
+  @Command(name = "unplug", description = "Disconnect all network links of a host, or one of them.")
   public void unplug(
-      @Parameters(paramLabel = "HOST", description = "The host.") String host,
+      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host,
       @Option(
               names = "--link",
               paramLabel = "NUMBER",
-              description = "Only this one, from 0, in a lab with several networks.")
+              description =
+                  "Disconnect only this link, numbered from 0, in a lab with several networks.")
           Integer link)
       throws CommandFailure {
     Lab lab = open(host);
@@ -62,14 +65,19 @@ abstract class LabFaultCommands {
   @Command(
       name = "cut",
       description = {
-        "Loses what a host and another one send to each other. The client still reaches both.",
-        "With several others, the host is cut from all of them; with none, from all hosts."
+        "Drop all traffic between a host and other hosts. The client can still reach"
+            + " all of them.",
+        "If no other hosts are given, the host is cut off from all hosts."
       })
   public void cut(
-      @Parameters(index = "0", paramLabel = "HOST", description = "The host.") String host,
-      @Parameters(index = "1..*", arity = "0..*", paramLabel = "OTHER", description = "Others.")
+      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(
+              index = "1..*",
+              arity = "0..*",
+              paramLabel = "OTHER",
+              description = "Hosts to cut it off from.")
           List<String> others,
-      @Option(names = "--one-way", description = "Only what the host sends is lost.")
+      @Option(names = "--one-way", description = "Drop only the traffic that the host sends.")
           boolean oneWay)
       throws CommandFailure {
     Lab lab = open(host);
@@ -89,9 +97,11 @@ abstract class LabFaultCommands {
         .toList();
   }
 
-  @Command(name = "slow", description = "Delays what a host sends, where the kernel can (netem).")
+  @Command(
+      name = "slow",
+      description = "Delay a host's outgoing traffic (requires netem in the kernel).")
   public void slow(
-      @Parameters(index = "0", paramLabel = "HOST", description = "The host.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
       @Parameters(index = "1", paramLabel = "MS", description = "Delay in ms.") int delay)
       throws CommandFailure {
     open(host).network().slowDown(host, delay);
@@ -99,25 +109,28 @@ abstract class LabFaultCommands {
 
   @Command(
       name = "heal",
-      description = "Repairs everything that was cut, unplugged or slowed down.")
+      description = "Restore all links that were cut, unplugged or slowed down.")
   public void heal() throws CommandFailure {
     open().network().heal();
   }
 
   @Command(
       name = "kill",
-      description = "Kills the cluster service of a host (signal 9); what it started goes on.")
-  public void kill(@Parameters(paramLabel = "HOST", description = "The host.") String host)
+      description = "Kill a host's cluster service (signal 9); its resources keep running.")
+  public void kill(@Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
       throws CommandFailure {
     open(host).faults().killService(host);
   }
 
   @Command(
       name = "service",
-      description = "Starts or stops the cluster service of a host in order.")
+      description = "Start or gracefully stop the cluster service of a host.")
   public void service(
-      @Parameters(index = "0", paramLabel = "HOST", description = "The host.") String host,
-      @Parameters(index = "1", paramLabel = "start|stop", description = "What to do.")
+      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(
+              index = "1",
+              paramLabel = "start|stop",
+              description = "Whether to start or stop the service.")
           String action)
       throws CommandFailure {
     if (!action.matches("start|stop")) {
@@ -126,12 +139,11 @@ abstract class LabFaultCommands {
     open(host).run(host, "lab-service", action);
   }
 
-  @Command(
-      name = "freeze",
-      description = "Stops all processes of a host in their tracks (SIGSTOP).")
+  @Command(name = "freeze", description = "Suspend all processes of a host (SIGSTOP).")
   public void freeze(
-      @Parameters(paramLabel = "HOST", description = "The host.") String host,
-      @Option(names = "--service", description = "Only the cluster service.") boolean service)
+      @Parameters(paramLabel = "HOST", description = "Name of the host.") String host,
+      @Option(names = "--service", description = "Suspend only the cluster service.")
+          boolean service)
       throws CommandFailure {
     Lab lab = open(host);
     if (service) {
@@ -141,16 +153,19 @@ abstract class LabFaultCommands {
     }
   }
 
-  @Command(name = "thaw", description = "Lets everything on a frozen host go on.")
-  public void thaw(@Parameters(paramLabel = "HOST", description = "The host.") String host)
+  @Command(name = "thaw", description = "Resume all processes of a frozen host.")
+  public void thaw(@Parameters(paramLabel = "HOST", description = "Name of the host.") String host)
       throws CommandFailure {
     open(host).faults().thaw(host);
   }
 
-  @Command(name = "disk", description = "Fills the disk of a host, or gives the room back.")
+  @Command(name = "disk", description = "Fill the disk of a host, or free the space again.")
   public void disk(
-      @Parameters(index = "0", paramLabel = "HOST", description = "The host.") String host,
-      @Parameters(index = "1", paramLabel = "fill|empty", description = "What to do.")
+      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
+      @Parameters(
+              index = "1",
+              paramLabel = "fill|empty",
+              description = "Whether to fill the disk or free the space.")
           String action)
       throws CommandFailure {
     if (!action.matches("fill|empty")) {
@@ -167,22 +182,25 @@ abstract class LabFaultCommands {
   @Command(
       name = "agent",
       description = {
-        "Makes an action of a resource agent on a host fail, hang, or work again, e.g.:",
+        "Make an agent action on a host fail, hang, or work again, for example:",
         "  rulemaker lab agent node1 ocf:heartbeat:apache stop fail"
       })
   public void agent(
-      @Parameters(index = "0", paramLabel = "HOST", description = "The host.") String host,
+      @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
       @Parameters(
               index = "1",
               paramLabel = "AGENT",
-              description = "ocf:PROVIDER:TYPE, lsb:TYPE, or fence_lab.")
+              description = "Agent to affect: ocf:PROVIDER:TYPE, lsb:TYPE, or fence_lab.")
           String agent,
-      @Parameters(index = "2", paramLabel = "ACTION", description = "Such as start, stop, off.")
+      @Parameters(
+              index = "2",
+              paramLabel = "ACTION",
+              description = "Agent action, such as start, stop or off.")
           String action,
       @Parameters(
               index = "3",
               paramLabel = "fail|hang|RC|ok",
-              description = "What happens; RC is an exit code.")
+              description = "Behavior of the action; RC is an exit code to return.")
           String how)
       throws CommandFailure {
     Lab lab = open(host);
@@ -198,7 +216,7 @@ abstract class LabFaultCommands {
     return Lab.open(labName);
   }
 
-  /** Opens the lab named in the options, and checks that it has a host. */
+  /** Opens the lab named in the options and checks that it contains the given host. */
   final Lab open(String host) throws LabException {
     Lab lab = open();
     lab.plan().host(host);

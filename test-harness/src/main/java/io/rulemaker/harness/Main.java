@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The program with the commands for tests and measurements. In a checkout the launcher starts it
- * for these commands, and to list all; an installed program does not have them.
+ * The entry point that adds the test and benchmark commands. In a checkout, the launcher uses it to
+ * run these commands and to list all commands. An installed program does not include them.
  */
 public final class Main {
   private static final Map<String, Class<?>> COMMANDS =

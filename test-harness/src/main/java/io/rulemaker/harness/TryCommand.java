@@ -27,13 +27,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
-/** Tests the scheduler and whole clusters with random input from seeds. */
+/** Tests the scheduler and whole clusters with seeded random input. */
 @Command(
     name = "try",
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Tries the scheduler and whole clusters on what seeds make up (for developers).")
+    description = "Run randomized scheduler and cluster tests (for developers).")
 final class TryCommand {
   private static final long NOW = 1_700_000_000L;
   private static final long REST_MS = 10_000;
@@ -47,8 +47,8 @@ final class TryCommand {
   @Command(
       name = "peer",
       description = {
-        "Decides random clusters by us and by crm_simulate; writes each unexplained difference,"
-            + " minimised, into a folder."
+        "Compare decisions on random clusters with those of crm_simulate. Each"
+            + " unexplained difference is minimized and written to a directory."
       },
       exitCodeList = {
         "0:no unexplained difference",
@@ -58,17 +58,23 @@ final class TryCommand {
         "105:crm_simulate is not installed"
       })
   int peer(
-      @Option(names = "--first", defaultValue = "1", description = "First seed.") long first,
-      @Option(names = "--count", defaultValue = "100", description = "Number of seeds.") long count,
-      @Option(names = "--out", required = true, description = "The folder.") Path folder,
+      @Option(names = "--first", defaultValue = "1", description = "First random seed.") long first,
+      @Option(names = "--count", defaultValue = "100", description = "Number of seeds to run.")
+          long count,
+      @Option(
+              names = "--out",
+              required = true,
+              description = "Directory to which differences are written.")
+          Path folder,
       @Option(
               names = "--no-minimize",
-              description = "Show differences without looking for a smaller cluster.")
+              description = "Report differences without minimizing the cluster.")
           boolean whole,
       @Option(
               names = "--changed",
               paramLabel = "NUMBER",
-              description = "Compare so many randomly changed clusters of each file instead.")
+              description =
+                  "Compare this many random mutations of each file instead of the file itself.")
           Integer changed,
       @Parameters(
               arity = "0..*",
@@ -101,7 +107,9 @@ final class TryCommand {
 
   @Command(
       name = "damage",
-      description = "Decides damaged clusters: each must be refused in one line or decided.",
+      description =
+          "Fuzz the scheduler with corrupted CIBs. Each must either be rejected with a"
+              + " one-line error or produce a decision.",
       exitCodeList = {
         "0:all refused or decided in time",
         "1:some crashed or took too long",
@@ -109,15 +117,18 @@ final class TryCommand {
         "74:a file cannot be written"
       })
   int damage(
-      @Option(names = "--first", defaultValue = "1", description = "First seed.") long first,
-      @Option(names = "--count", defaultValue = "1000", description = "Number of seeds.")
+      @Option(names = "--first", defaultValue = "1", description = "First random seed.") long first,
+      @Option(names = "--count", defaultValue = "1000", description = "Number of seeds to run.")
           long count,
-      @Option(names = "--out", required = true, description = "Where crashing inputs are kept.")
+      @Option(
+              names = "--out",
+              required = true,
+              description = "Directory in which to save inputs that cause a crash.")
           Path folder,
       @Parameters(
               arity = "0..*",
               paramLabel = "FILE",
-              description = "Recorded clusters to damage besides random ones.")
+              description = "Recorded clusters to corrupt in addition to random ones.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
     FuzzRun run = new FuzzRun(folder, console.out(), files == null ? List.of() : files);
@@ -136,24 +147,29 @@ final class TryCommand {
   @Command(
       name = "faults",
       description = {
-        "Lets whole clusters live through random faults, on virtual networks, disks and clocks,"
-            + " with checkers at every step. The same seed is the same life."
+        "Simulate whole clusters under random faults. Networks, disks and clocks are"
+            + " virtual, and invariants are checked at every step. The same seed reproduces"
+            + " the same run."
       },
       exitCodeList = {
         "0:all seeds are clean",
         "1:what must never happen did, or a cluster did not settle"
       })
   int faults(
-      @Option(names = "--seed", defaultValue = "1", description = "First seed.") long seed,
-      @Option(names = "--count", defaultValue = "1", description = "Number of seeds.") long count,
-      @Option(names = "--trace", description = "Tell all that happens.") boolean trace,
-      @Option(names = "--all", description = "Tell of clean seeds, too.") boolean all,
-      @Option(names = "--witness", description = "Only clusters of two members and a witness.")
+      @Option(names = "--seed", defaultValue = "1", description = "First random seed.") long seed,
+      @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
+          long count,
+      @Option(names = "--trace", description = "Print a trace of all events.") boolean trace,
+      @Option(names = "--all", description = "Also report seeds that pass.") boolean all,
+      @Option(
+              names = "--witness",
+              description = "Simulate only clusters of two members and a witness.")
           boolean witness,
       @Option(
               names = "--liveness",
               description =
-                  "Keep a quorum healthy, make all other faults permanent, and require service within a bound.")
+                  "Keep a quorum healthy, make all other faults permanent, and require service to"
+                      + " recover within a time limit.")
           boolean liveness)
       throws CommandFailure {
     if (liveness && witness) {
@@ -171,29 +187,32 @@ final class TryCommand {
   @Command(
       name = "inputs",
       description = {
-        "Sends whole clusters odd commands, messages, configurations, attributes and agents'"
-            + " answers. None may end a service, stop the cluster or divide it."
+        "Fuzz whole clusters with unusual input. Sends commands, messages,"
+            + " configurations, attributes and agent results; none may crash a service, stop"
+            + " the cluster or partition it."
       },
       exitCodeList = {"0:all seeds are clean", "1:a service failed, or a cluster did not settle"})
   int inputs(
-      @Option(names = "--seed", defaultValue = "1", description = "First seed.") long seed,
-      @Option(names = "--count", defaultValue = "1", description = "Number of seeds.") long count,
+      @Option(names = "--seed", defaultValue = "1", description = "First random seed.") long seed,
+      @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
+          long count,
       @Option(
               names = "--length",
               defaultValue = "200",
-              description = "Inputs for each cluster (default: 200).")
+              description = "Number of inputs per cluster (default: 200).")
           int length,
-      @Option(names = "--trace", description = "Tell all that happens.") boolean trace,
-      @Option(names = "--all", description = "Tell of clean seeds, too.") boolean all) {
+      @Option(names = "--trace", description = "Print a trace of all events.") boolean trace,
+      @Option(names = "--all", description = "Also report seeds that pass.") boolean all) {
     return live(seed, count, trace, all, (number, lines) -> InputTrial.run(number, length, lines));
   }
 
   @Command(
       name = "orders",
       description = {
-        "Lets clusters of two and three members live through one fault: a loss of power, a cut, a"
-            + " restart. Each life is repeated for every order of messages in which up to --late of"
-            + " them arrive late, with the checkers of 'try faults'."
+        "Explore message orderings in clusters of two and three members. Each run"
+            + " injects one fault (a power failure, a cut link or a restart) and is repeated"
+            + " for every ordering in which up to --late messages arrive late, with the"
+            + " invariant checks of 'try faults'."
       },
       exitCodeList = {
         "0:all orders are clean",
@@ -204,12 +223,12 @@ final class TryCommand {
               names = "--members",
               split = ",",
               defaultValue = "2,3",
-              description = "Sizes of clusters (default: 2,3).")
+              description = "Cluster sizes to test (default: 2,3).")
           List<Integer> sizes,
       @Option(
               names = "--late",
               defaultValue = "1",
-              description = "How many messages are late at most (default: 1).")
+              description = "Maximum number of late messages (default: 1).")
           int late) {
     long failed = 0;
     for (int size : sizes) {
@@ -232,7 +251,7 @@ final class TryCommand {
     return failed == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
   }
 
-  /** Runs a seed; takes a consumer of trace lines, or null. */
+  /** Runs the simulation for one seed. The trace consumer may be null. */
   private interface Life {
     Verdict run(long seed, Consumer<String> trace);
   }
@@ -264,8 +283,8 @@ final class TryCommand {
   @Command(
       name = "executors",
       description = {
-        "Attaches executors without a vote to one leader, on real clocks, lets many of them vanish"
-            + " at once, and tells times, CPU and memory."
+        "Benchmark one leader with many non-voting executors. Runs in real time, makes"
+            + " many executors fail at once, and reports timings, CPU and memory usage."
       },
       exitCodeList = {
         "0:each phase came to its end",
@@ -273,28 +292,35 @@ final class TryCommand {
         "69:no broker can be started"
       })
   int executors(
-      @Option(names = "--count", defaultValue = "300", description = "How many (default: 300).")
+      @Option(
+              names = "--count",
+              defaultValue = "300",
+              description = "Number of executors (default: 300).")
           int count,
-      @Option(names = "--lost", defaultValue = "100", description = "How many vanish.") int lost,
+      @Option(
+              names = "--lost",
+              defaultValue = "100",
+              description = "Number of executors that fail.")
+          int lost,
       @Option(
               names = "--places",
               defaultValue = "3",
               description = {
-                "On how many executors each resource may run, and is looked for; 0 for all, so"
-                    + " that all is probed everywhere (default: 3)."
+                "Number of executors on which each resource may run and is probed; 0 means all,"
+                    + " so that every resource is probed everywhere (default: 3)."
               })
           int places,
       @Option(
               names = "--limit",
               defaultValue = "180",
               paramLabel = "SECONDS",
-              description = "How long each phase may take (default: 180).")
+              description = "Timeout for each phase, in seconds (default: 180).")
           int limitSeconds,
       @Option(
               names = "--kafka",
               description =
-                  "Attach all to a real Kafka broker, executors in two further processes, of which"
-                      + " the one with those that vanish is killed.")
+                  "Connect all nodes through a real Kafka broker. The executors run in two"
+                      + " additional processes, and the one that hosts the failing executors is killed.")
           boolean kafka)
       throws InterruptedException, CommandFailure {
     ExecutorBench.Size size = new ExecutorBench.Size(count, lost, places);

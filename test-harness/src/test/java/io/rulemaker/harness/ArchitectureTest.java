@@ -34,28 +34,32 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Keeps the drawing in ARCHITECTURE.md true.
+ * Verifies that the code matches the diagram in ARCHITECTURE.md.
  *
- * <p>The rules are ordinary tests: Surefire ignores the failures of ArchUnit's own test engine.
+ * <p>The rules are written as ordinary tests because Surefire ignores failures from ArchUnit's own
+ * test engine.
  */
 class ArchitectureTest {
 
-  /** Thousands of small classes that Drools generates from the DRL files. */
+  /** The location of the thousands of small classes that Drools generates from the DRL files. */
   private static final String GENERATED_FROM_RULES = "/io/rulemaker/policies/";
 
-  /** The modules in the order of the drawing; each has its classes in one package of this name. */
+  /**
+   * The modules in the order of the diagram. Each module's classes are under a package of the same
+   * name.
+   */
   private static final List<String> MODULES =
       List.of("rules", "engine", "transport", "agents", "fencing", "scenarios", "cli", "harness");
 
-  /** The classes that may write files themselves. */
+  /** The classes that may write files directly. */
   private static final Set<String> DIRECT_WRITERS =
       Set.of(
-          // Durable writes. PolicyStore commits whole directories, in the innermost module.
+          // Durable writes. PolicyStore is in the innermost module and commits whole directories.
           "DurableFile",
           "ArchiveWriter",
           "OutputFile",
           "PolicyStore",
-          // Devices, pipes, and files in /run, which a reboot must remove.
+          // Devices, pipes, and files in /run that must not survive a reboot.
           "AgentTools",
           "Console",
           "SbdGuard",
@@ -88,7 +92,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void theClassesOfAllModulesAreLookedAt() {
+  void importsClassesOfAllModules() {
     for (String module : MODULES) {
       assertTrue(
           product.stream().anyMatch(c -> c.getPackageName().startsWith("io.rulemaker." + module)),
@@ -123,13 +127,15 @@ class ArchitectureTest {
   }
 
   @Test
-  void packagesDependOneWay() {
+  void packagesAreFreeOfCycles() {
     slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(product);
   }
 
-  /** Each part of a leader knows only those that were made before it, and never the whole. */
+  /**
+   * Each leader component depends only on those created before it, never on the leader as a whole.
+   */
   @Test
-  void partsOfLeaderDependOneWay() {
+  void leaderComponentsAreFreeOfCycles() {
     SliceAssignment classes =
         new SliceAssignment() {
           @Override
@@ -148,7 +154,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void whatWasObservedIsNotChangedByPlans() {
+  void onlyConfigAndStatusPackagesModifyObservations() {
     noClasses()
         .that()
         .resideOutsideOfPackages("io.rulemaker.engine.config..", "io.rulemaker.engine.status..")
@@ -159,7 +165,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void placementIsFinishedBeforeActionsArePlanned() {
+  void laterPhasesDoNotModifyPlacement() {
     noClasses()
         .that()
         .resideOutsideOfPackages(
@@ -178,7 +184,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void whatWasPlannedIsOnlyRead() {
+  void reportingPackagesDoNotModifyModel() {
     noClasses()
         .that()
         .resideInAnyPackage(
@@ -193,7 +199,7 @@ class ArchitectureTest {
         .check(product);
   }
 
-  /** Calls of methods without result, which are there to change something. */
+  /** Matches calls to void methods, which are assumed to be mutators. */
   private static DescribedPredicate<JavaMethodCall> changes(DescribedPredicate<JavaClass> whose) {
     return DescribedPredicate.describe(
         "change " + whose.getDescription(),
@@ -230,7 +236,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void rulesKnowNoXmlBusOrProcesses() {
+  void rulesDoNotDependOnXmlMessagingOrProcesses() {
     noClasses()
         .that()
         .resideInAPackage("io.rulemaker.rules..")
@@ -242,7 +248,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void theEngineKnowsNoBusOrProcesses() {
+  void engineDoesNotDependOnMessagingOrProcesses() {
     noClasses()
         .that()
         .resideInAPackage("io.rulemaker.engine..")
@@ -255,7 +261,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void timeChanceAndThreadsComeThroughPorts() {
+  void engineAndRulesDoNotUseClocksRandomnessOrThreads() {
     noClasses()
         .that()
         .resideInAnyPackage("io.rulemaker.engine..", "io.rulemaker.rules..")

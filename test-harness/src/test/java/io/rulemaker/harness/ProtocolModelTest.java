@@ -23,14 +23,14 @@ class ProtocolModelTest {
 
   @ParameterizedTest
   @MethodSource("quickChecks")
-  void quickCheckHasTheExpectedResult(String name) throws IOException {
+  void quickCheckProducesExpectedResult(String name) throws IOException {
     verify(name);
   }
 
   @Tag("long")
   @ParameterizedTest
   @MethodSource("otherChecks")
-  void checkHasTheExpectedResult(String name) throws IOException {
+  void longCheckProducesExpectedResult(String name) throws IOException {
     verify(name);
   }
 

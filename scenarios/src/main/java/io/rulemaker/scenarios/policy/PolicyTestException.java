@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.policy;
 
-/** A file of policy tests that cannot be used; the message is one line for the user. */
+/** Thrown when a policy test file is invalid. The message is a single line for the user. */
 public final class PolicyTestException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -44,15 +44,15 @@ public final class PolicyTestFile {
   }
 
   /**
-   * The outcome of one case.
+   * The outcome of one test case.
    *
-   * @param name the case
+   * @param name the case name
    * @param failures the unmet expectations, one line each; empty if the case passed
-   * @param concluding the rules that concluded something
+   * @param concluding the rules that drew at least one conclusion
    */
   public record Outcome(String name, List<String> failures, Set<Derivation> concluding) {}
 
-  /** Reads a file; the message of the exception is one line for the user. */
+  /** Reads a test file. On failure, the exception message is a single line for the user. */
   public static PolicyTestFile read(Path file) throws PolicyTestException {
     try {
       JsonNode cases = YAML.readTree(file.toFile());
@@ -70,7 +70,7 @@ public final class PolicyTestFile {
     }
   }
 
-  /** Runs all cases with the operator's policies of a set. */
+  /** Runs all cases against the user policies of a policy set. */
   public List<Outcome> run(PolicySet policies) throws PolicyTestException {
     List<Outcome> outcomes = new ArrayList<>();
     for (JsonNode one : cases) {
@@ -111,7 +111,9 @@ public final class PolicyTestFile {
     return new Outcome(name, failures, conclusions.rules());
   }
 
-  /** Returns the conclusions of the operator's rules, and of phases that they change. */
+  /**
+   * Returns the conclusions of the user rules and of the phases whose built-in rules they override.
+   */
   private static Conclusions conclusions(PolicySet policies, List<Object> facts) {
     Conclusions conclusions = policies.deriveUser(facts);
     for (Phase phase : Phase.values()) {

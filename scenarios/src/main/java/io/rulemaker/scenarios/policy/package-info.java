@@ -1,2 +1,2 @@
-/** Tests of operators' policies, written in YAML beside them. */
+/** Runs tests of user policies, which are written in YAML next to the policies. */
 package io.rulemaker.scenarios.policy;

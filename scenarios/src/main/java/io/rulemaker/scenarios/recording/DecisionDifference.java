@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The difference of two decisions for the same situation.
+ * The difference between a recorded decision and a new decision for the same input.
  *
- * @param onlyThen lines of the transition summary that only the recorded one has; actions if the
- *     summaries are the same
- * @param onlyNow the same for the new decision
- * @param onlyInDetail whether only parameters or the order differ
+ * @param onlyThen the transition summary lines found only in the recorded decision, or its extra
+ *     actions if the summaries are equal
+ * @param onlyNow the lines or actions found only in the new decision
+ * @param onlyInDetail whether the decisions differ only in parameters or ordering
  */
 public record DecisionDifference(
     List<String> onlyThen, List<String> onlyNow, boolean onlyInDetail) {
@@ -42,14 +42,14 @@ public record DecisionDifference(
     return actions.none() ? new DecisionDifference(List.of(), List.of(), true) : actions;
   }
 
-  /** Compares the lines of two transition summaries, whose order does not matter. */
+  /** Compares the lines of two transition summaries, ignoring their order. */
   public static DecisionDifference of(List<String> then, List<String> now) {
     return new DecisionDifference(without(then, now), without(now, then), false);
   }
 
   private static List<String> without(List<String> some, List<String> others) {
     List<String> rest = new ArrayList<>(some);
-    others.forEach(rest::remove); // removes one for one: a line may occur twice
+    others.forEach(rest::remove); // removes one occurrence each, because a line may occur twice
     return rest.stream().map(String::strip).toList();
   }
 

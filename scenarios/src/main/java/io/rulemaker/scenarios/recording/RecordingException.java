@@ -1,6 +1,9 @@
 package io.rulemaker.scenarios.recording;
 
-/** A recording that cannot be read. The message is one line for the user, with file and line. */
+/**
+ * Thrown when a recording cannot be read. The message is a single line for the user, with file and
+ * line number.
+ */
 public final class RecordingException extends Exception {
   private static final long serialVersionUID = 1L;
 

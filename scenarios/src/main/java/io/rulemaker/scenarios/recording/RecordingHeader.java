@@ -6,14 +6,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
  * The first line of a recording.
  *
  * @param format always {@link #FORMAT}
- * @param schema the version of the format: a reader refuses newer ones than its own
- * @param cluster the name of the cluster; empty if it has none
- * @param begun the time at which it begins, as ISO 8601
- * @param by the program that wrote it
+ * @param schema the format version; a reader rejects versions newer than its own
+ * @param cluster the cluster name; empty if it has none
+ * @param begun the start time of the recording, in ISO 8601 format
+ * @param by the program that wrote the recording
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record RecordingHeader(String format, int schema, String cluster, String begun, String by) {
-  /** Identifies recordings among other files. */
+  /** The marker that identifies a file as a recording. */
   public static final String FORMAT = "rulemaker-recording";
 
   /** The version that is written, and the highest that can be read. */

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads a recording, plain or compressed with gzip, line by line. An incomplete last line is
- * skipped with a notice: the recorder was killed, or is still running.
+ * Reads a plain or gzip-compressed recording line by line. An incomplete last line, left by a
+ * recorder that was killed or is still running, is skipped with a notice.
  */
 public final class RecordingReader implements AutoCloseable {
   private static final int GZIP_MAGIC = 0x1f8b;
@@ -36,10 +36,10 @@ public final class RecordingReader implements AutoCloseable {
   private boolean over;
 
   /**
-   * Opens a file.
+   * Opens a recording.
    *
-   * @param notices takes notices that are no errors, one line each
-   * @throws RecordingException if it is no recording that this version can read
+   * @param notices receives non-fatal notices, one line each
+   * @throws RecordingException if the file is not a recording that this version can read
    */
   public RecordingReader(Path file, Consumer<String> notices) throws RecordingException {
     this.file = file;
@@ -60,7 +60,7 @@ public final class RecordingReader implements AutoCloseable {
       String start = new String(in.readNBytes(HEADER_LIMIT_BYTES), StandardCharsets.UTF_8);
       return start.lines().findFirst().orElse("").contains(RecordingHeader.FORMAT);
     } catch (IOException e) {
-      return false; // the next reader reports why it cannot be read
+      return false; // the error is reported when the file is actually read
     }
   }
 
@@ -107,9 +107,9 @@ public final class RecordingReader implements AutoCloseable {
   }
 
   /**
-   * Returns the next line; null at the end.
+   * Returns the next entry, or null at the end of the recording.
    *
-   * @throws RecordingException if the file is damaged there
+   * @throws RecordingException if the entry is corrupt
    */
   public Recording next() throws RecordingException {
     byte[] line;
@@ -131,12 +131,12 @@ public final class RecordingReader implements AutoCloseable {
     return place() + ": this line ";
   }
 
-  /** Returns file and line of what was read last. */
+  /** Returns the file name and number of the line read last. */
   String place() {
     return file + ":" + lines;
   }
 
-  /** Returns a complete line without its end; null if there is none. */
+  /** Returns the next complete line without its terminator, or null if there is none. */
   private byte[] nextLine() throws RecordingException {
     if (over) {
       return null;

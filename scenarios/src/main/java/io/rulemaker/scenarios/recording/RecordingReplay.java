@@ -14,9 +14,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Repeats the decisions of a recording. Each one is made in the recorded situation: after it the
- * replay continues with the recorded decision, not the new one. So each difference shows where it
- * arises and does not affect later decisions.
+ * Recomputes the decisions of a recording. Each is computed from the recorded state, and the replay
+ * then continues with the recorded decision rather than the new one. A difference is therefore
+ * reported where it arises and does not affect later decisions.
  */
 public final class RecordingReplay {
   private final Scheduler scheduler;
@@ -32,32 +32,35 @@ public final class RecordingReplay {
 
   /** Receives the progress of a replay. */
   public interface Listener {
-    /** The steps of a leader begin. */
+    /** Called at the start of a segment, which contains the steps of one leader. */
     void segment(SegmentBegun beginning);
 
     /**
-     * A decision was made again.
+     * Called after a decision has been recomputed.
      *
-     * @param atMs time of the recorded decision, ms since 1970
+     * @param atMs the time of the recorded decision, in ms since 1970
      */
     void decided(long atMs, Recording.Decided then, DecisionDifference difference);
 
-    /** The rest of the segment cannot be compared: the new decisions come at other times. */
+    /**
+     * Called when the rest of the segment cannot be compared, because the replay makes decisions at
+     * different points.
+     */
     void lost(long atMs, String why);
   }
 
   /** The result of a replay. */
   public record Result(int segments, int steps, int decisions, int differences) {
-    /** Returns whether all decisions were the same. */
+    /** Returns whether all recomputed decisions matched the recording. */
     public boolean same() {
       return differences == 0;
     }
   }
 
   /**
-   * Prepares a replay.
+   * Creates a replay.
    *
-   * @param policies the policies for the new decisions
+   * @param policies the policies used to recompute the decisions
    */
   public RecordingReplay(PolicySet policies, Listener listener) {
     this.scheduler = new Scheduler(policies);
@@ -65,9 +68,9 @@ public final class RecordingReplay {
   }
 
   /**
-   * Repeats all decisions.
+   * Recomputes all decisions.
    *
-   * @throws RecordingException if the recording is damaged
+   * @throws RecordingException if the recording is corrupt
    */
   public Result run(RecordingReader reader) throws RecordingException {
     Recording next;
@@ -97,7 +100,8 @@ public final class RecordingReplay {
       long seconds = Math.floorDiv(atMs, 1000L);
       before = scheduler.schedule(new ClusterSnapshot(beginning.cib().copy(), seconds));
     }
-    // The recorded policies judged which events need a decision; only the decisions are made anew.
+    // The policies at recording time determined which events trigger a decision; only the decisions
+    // are recomputed.
     controller = Controller.resume(this::decide, PolicySet.builtIn(), beginning, before);
   }
 
@@ -124,7 +128,7 @@ public final class RecordingReplay {
     listener.lost(atMs, why);
   }
 
-  /** Ends a step that cannot be compared. */
+  /** Aborts a step that makes a decision that is not in the recording. */
   private static final class UnforeseenDecision extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes a recording: lines of JSON, compressed with gzip if the name ends in {@code .gz}. Only its
- * owner may read the file, because it contains the parameters of resources, passwords among them.
+ * Writes a recording as JSON lines, gzip-compressed if the file name ends in {@code .gz}. The file
+ * is readable only by its owner, because it contains resource parameters, including passwords.
  * Thread-safe.
  */
 public final class RecordingWriter implements AutoCloseable {
@@ -33,9 +33,9 @@ public final class RecordingWriter implements AutoCloseable {
   }
 
   /**
-   * Creates a file.
+   * Creates a recording file and writes its header.
    *
-   * @throws IOException if it exists already, or cannot be written
+   * @throws IOException if the file already exists or cannot be written
    */
   public static RecordingWriter create(Path file, RecordingHeader header) throws IOException {
     FileChannel channel =
@@ -44,7 +44,7 @@ public final class RecordingWriter implements AutoCloseable {
             Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
             PrivateFiles.FILE);
     OutputStream plain = Channels.newOutputStream(channel);
-    // Each flush reaches the file, so that a killed recorder leaves what it has written.
+    // Use sync flush, so that data already written survives if the recorder is killed.
     RecordingWriter writer =
         new RecordingWriter(
             file.toString().endsWith(".gz")
@@ -55,10 +55,10 @@ public final class RecordingWriter implements AutoCloseable {
     return writer;
   }
 
-  /** Writes lines from a leader; they are in the file when this returns. */
+  /** Writes entries received from a leader and flushes them to the file. */
   public synchronized void write(String leader, List<Recording> lines) throws IOException {
     if (closed || lines.isEmpty()) {
-      return; // closed by the operator while an answer was under way
+      return; // closed by the operator while a response was in flight
     }
     for (Recording each : lines) {
       line(wire.write(new Envelope(leader, ++number, each)));

@@ -1,4 +1,5 @@
 /**
- * Recordings of running clusters: files of events and decisions, and a replay that decides again.
+ * Recordings of running clusters: files of events and decisions, and a replay that recomputes the
+ * decisions.
  */
 package io.rulemaker.scenarios.recording;

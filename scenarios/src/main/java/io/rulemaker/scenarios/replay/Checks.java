@@ -29,12 +29,12 @@ import java.util.function.Function;
 record Checks(
     ActualState world, View view, Element cib, StepLog log, Set<String> fenced, boolean quorate) {
   /**
-   * The outcome of one expectation.
+   * The outcome of checking one expectation.
    *
-   * @param line its line in the scenario
-   * @param expected in words
-   * @param actual in words
-   * @param met whether it was met
+   * @param line the expectation's line in the scenario
+   * @param expected a description of the expected state
+   * @param actual a description of the actual state
+   * @param met whether the expectation was met
    */
   public record Outcome(int line, String expected, String actual, boolean met) {}
 
@@ -150,7 +150,7 @@ record Checks(
     return together == null ? Set.of() : together;
   }
 
-  /** Describes the places of the parts, if they are not all on the same nodes. */
+  /** Lists the locations of a resource's primitives if they are not all on the same nodes. */
   private String parts(String resource, Function<String, Set<String>> where, Set<String> together) {
     List<String> apart = new ArrayList<>();
     for (String primitive : primitives(resource)) {

@@ -3,14 +3,14 @@ package io.rulemaker.scenarios.replay;
 import io.rulemaker.scenarios.virtual.ActualState;
 
 /**
- * An action that ran, successfully or not.
+ * A completed action, whether it succeeded or failed.
  *
- * @param task such as {@code start}, {@code probe} or {@code fence}
- * @param resource its resource; empty for fencings
- * @param node its node, or the target of a fencing
- * @param intervalMs of a recurring operation, in ms; 0 for others
- * @param ok whether the result is the one that the cluster wanted
- * @param result in words
+ * @param task the action type, such as {@code start}, {@code probe} or {@code fence}
+ * @param resource the resource; empty for a fencing operation
+ * @param node the node on which it ran, or the fencing target
+ * @param intervalMs the interval of a recurring operation, in ms; otherwise 0
+ * @param ok whether the result is the one that the cluster expected
+ * @param result a description of the result
  */
 public record DoneAction(
     String task, String resource, String node, long intervalMs, boolean ok, String result) {
@@ -23,15 +23,15 @@ public record DoneAction(
     };
   }
 
-  /** Returns the action in the form of patterns in scenarios: {@code start web on s1}. */
+  /** Returns the action in the pattern syntax of scenarios: {@code start web on s1}. */
   @Override
   public String toString() {
     return resource.isEmpty() ? task + " " + node : task + " " + resource + " on " + node;
   }
 
   /**
-   * Returns whether a pattern matches: {@code TASK RESOURCE [on NODE]} or {@code fence NODE}, with
-   * {@code *} for anything.
+   * Returns whether the action matches a pattern: {@code TASK RESOURCE [on NODE]} or {@code fence
+   * NODE}, with {@code *} as a wildcard.
    */
   boolean matches(String pattern) {
     String[] words = pattern.trim().split("\\s+");

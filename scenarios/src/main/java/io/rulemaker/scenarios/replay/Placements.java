@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Lists where resources really run, and where the cluster believes otherwise. */
+/** Lists where resources are actually running and notes where the cluster status disagrees. */
 record Placements(Element cib, ActualState world, View view) {
-  /** Returns all top-level resources, or their parts if those are on different nodes. */
+  /**
+   * Returns the location of each top-level resource, or of its primitives if their locations
+   * differ.
+   */
   List<ResourceLocation> all() {
     List<ResourceLocation> placements = new ArrayList<>();
     for (Map.Entry<String, List<String>> entry : View.resources(cib).entrySet()) {

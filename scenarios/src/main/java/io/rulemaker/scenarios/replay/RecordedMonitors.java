@@ -15,7 +15,10 @@ import java.util.Map;
 final class RecordedMonitors {
   private RecordedMonitors() {}
 
-  /** Returns the orders for the recurring operations of a node, for services that run there. */
+  /**
+   * Returns the actions that restart a node's recorded recurring operations, for the services
+   * running there.
+   */
   static List<PerformOperation> of(Element cib, String node, ActualState world) {
     List<PerformOperation> orders = new ArrayList<>();
     for (Element state : cib.childOrNew("status").children("node_state")) {
@@ -60,7 +63,7 @@ final class RecordedMonitors {
     try {
       return text == null ? 0 : Long.parseLong(text.trim());
     } catch (NumberFormatException e) {
-      return 0; // an unreadable entry does not recur
+      return 0; // treat an unparsable entry as non-recurring
     }
   }
 }

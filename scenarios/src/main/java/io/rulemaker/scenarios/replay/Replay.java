@@ -44,7 +44,7 @@ import java.util.TreeSet;
  * devices, disks, network and time are simulated.
  */
 public final class Replay implements Watcher {
-  /** The time at which a replay begins unless the cluster has a recorded one: 2026-01-01. */
+  /** The start time of a replay if the CIB has no recorded execution date: 2026-01-01. */
   private static final long START_MS = 1_767_225_600_000L;
 
   private final Scenario scenario;
@@ -126,7 +126,10 @@ public final class Replay implements Watcher {
     }
   }
 
-  /** Reports lost members by the first view that lacks them; a member cut off is not lost yet. */
+  /**
+   * Reports a lost member on the first view that omits it. A member that is isolated but still up
+   * is not reported.
+   */
   private void viewed(String node, List<String> members) {
     List<String> lost =
         inTouch.stream()
@@ -160,7 +163,10 @@ public final class Replay implements Watcher {
     }
   }
 
-  /** Adds the name of the deciding node, because several nodes decide in a divided cluster. */
+  /**
+   * Adds the name of the deciding node, because several nodes make decisions in a partitioned
+   * cluster.
+   */
   private static Effect.Decided signed(Effect.Decided decided, SimulatedService by) {
     List<String> causes = new ArrayList<>(decided.causes());
     causes.add(by.node() + " decides");
@@ -339,7 +345,7 @@ public final class Replay implements Watcher {
                 : ClusterReader.parse(text, scenario.clusterName(), Status.NONE));
   }
 
-  /** Returns a document that a step names or contains. */
+  /** Loads a configuration that a step gives inline or by file name. */
   private Element document(String name) throws ScenarioException {
     if (ScenarioReader.isDocument(name)) {
       return upgraded(
@@ -349,7 +355,7 @@ public final class Replay implements Watcher {
     return upgraded(path.toString(), () -> ClusterReader.read(path, Status.NONE));
   }
 
-  /** Reads a document. */
+  /** Supplies a parsed CIB. */
   @FunctionalInterface
   private interface Source {
     Element read() throws CibException;

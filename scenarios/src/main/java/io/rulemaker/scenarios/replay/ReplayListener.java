@@ -8,47 +8,50 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Receives the progress of a replay. Times are ms since its start. */
+/** Receives the progress of a replay. Times are in ms since the start of the replay. */
 public interface ReplayListener {
 
-  /** A scenario begins. */
+  /** Called when a scenario begins. */
   default void begins(Scenario scenario) {}
 
   /**
-   * A step begins.
+   * Called when a step begins.
    *
-   * @param number from 1; 0 for the start of the cluster
-   * @param title the actions, as text
+   * @param number the 1-based step number; 0 for the cluster start
+   * @param title the step's title, possibly empty
    */
   default void step(long timeMs, int number, String title) {}
 
-  /** Something happened to the cluster. */
+  /** Called when an event is applied to the cluster. */
   default void happened(long timeMs, String what) {}
 
-  /** The controller received or sent a message. */
+  /** Called when the controller receives or sends a message. */
   default void heard(long timeMs, Message message) {}
 
-  /** The cluster continues from its recorded state: the nodes of each service. */
+  /**
+   * Called when the cluster resumes from a recorded state, with the nodes on which each service
+   * runs.
+   */
   default void resumes(Map<String, Set<String>> places) {}
 
-  /** The cluster decided. */
+  /** Called when the cluster has made a decision. */
   default void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {}
 
-  /** An action ended. */
+  /** Called when an action has completed. */
   default void acted(long timeMs, DoneAction action) {}
 
-  /** A transition ended. */
+  /** Called when a transition has ended. */
   default void ended(long timeMs, Effect.TransitionEnded ending) {}
 
-  /** A notice for the operator. */
+  /** Called with a notice for the operator. */
   default void note(long timeMs, String text) {}
 
-  /** The cluster came to rest; resources really run at these places. */
+  /** Called when the cluster has converged, with the actual locations of resources. */
   default void rests(long timeMs, List<ResourceLocation> placements) {}
 
-  /** An expectation was checked. */
+  /** Called when an expectation has been checked. */
   default void checked(int line, String expected, String actual, boolean met) {}
 
-  /** The scenario is over. */
+  /** Called when the scenario has finished. */
   default void over(ReplayResult result) {}
 }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Writes a replay as lines for operators while it runs: events, decisions with reasons, actions,
- * the places of resources, and the results of expectations.
+ * Prints the progress of a replay for operators: events, decisions with their reasons, actions,
+ * resource locations, and the results of expectations.
  */
 public final class ReplayPrinter implements ReplayListener {
   private static final int WIDTH = 14;
@@ -22,7 +22,7 @@ public final class ReplayPrinter implements ReplayListener {
   private final Map<String, String> shown = new HashMap<>();
   private int decisions;
 
-  /** Writes to a consumer of lines. */
+  /** Creates a printer that writes to the given line consumer. */
   public ReplayPrinter(Consumer<String> lines) {
     this.lines = lines;
   }
@@ -124,7 +124,9 @@ public final class ReplayPrinter implements ReplayListener {
     verdict(result).forEach(lines);
   }
 
-  /** Returns the result of a scenario, and each failure with the line of its expectation. */
+  /**
+   * Formats the result of a scenario, followed by each failure with the line of its expectation.
+   */
   public static List<String> verdict(ReplayResult result) {
     List<String> lines = new ArrayList<>();
     lines.add(

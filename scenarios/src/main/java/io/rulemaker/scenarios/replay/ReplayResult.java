@@ -5,14 +5,14 @@ import java.util.List;
 /**
  * The result of a replay.
  *
- * @param file of the scenario
- * @param title of the scenario
- * @param the number of steps
- * @param the number of decisions
- * @param the number of actions, without monitors
- * @param the number of checked expectations
- * @param failures unmet expectations, and violations of what must always hold
- * @param virtualMs the virtual time that passed, in ms
+ * @param file the scenario's path
+ * @param title the scenario's title
+ * @param steps the number of steps
+ * @param decisions the number of decisions
+ * @param actions the number of actions, excluding monitors
+ * @param checks the number of expectations checked
+ * @param failures unmet expectations and invariant violations
+ * @param virtualMs the elapsed virtual time, in ms
  */
 public record ReplayResult(
     String file,
@@ -27,10 +27,10 @@ public record ReplayResult(
   /**
    * An unmet expectation.
    *
-   * @param line in the scenario's file
-   * @param step its number
-   * @param expected in words
-   * @param actual in words
+   * @param line the line in the scenario file
+   * @param step the step number
+   * @param expected a description of the expected state
+   * @param actual a description of the actual state
    */
   public record Failure(int line, int step, String expected, String actual) {}
 

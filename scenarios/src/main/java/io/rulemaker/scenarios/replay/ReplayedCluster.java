@@ -32,22 +32,25 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The cluster of a replay: a {@link VirtualCluster} without random events. It takes the actions of
- * the steps, and runs until it is at rest.
+ * The cluster of a replay: a {@link VirtualCluster} without random events. Applies the actions of
+ * each step and runs until it converges.
  */
 final class ReplayedCluster {
-  /** A cluster that decides so often without coming to rest never will. */
+  /** The number of decisions after which the cluster is assumed never to converge. */
   private static final int MAX_DECISIONS = 200;
 
   private static final long MAX_SETTLE_MS = 4 * 3_600_000L;
 
-  /** Time between two checks whether the cluster is at rest, in ms. */
+  /** The interval between convergence checks, in ms. */
   private static final long LOOK_MS = 20;
 
-  /** How long the cluster has to be at rest, in ms: longer than any message is under way. */
+  /**
+   * How long the cluster must stay idle to count as converged, in ms. Longer than any message is in
+   * flight.
+   */
   private static final long REST_MS = 100;
 
-  /** How long a client waits for the answer to a command, in ms. */
+  /** The client timeout for a command, in ms. */
   private static final long PATIENCE_MS = 60_000;
 
   private final VirtualCluster cluster;
@@ -58,7 +61,7 @@ final class ReplayedCluster {
   private MemberDocument backup;
   private int decisions;
 
-  /** The cluster does not come to rest. The message is one line for the operator. */
+  /** Thrown when the cluster does not converge. The message is a single line for the operator. */
   static final class UnsettledException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -68,10 +71,10 @@ final class ReplayedCluster {
   }
 
   /**
-   * Prepares a cluster in which no node is up yet.
+   * Creates a cluster in which no node is up yet.
    *
-   * @param cib upgraded to the newest schema
-   * @param notes takes notices for the operator, one line each
+   * @param cib the initial CIB, already upgraded to the newest schema
+   * @param notes receives notices for the operator, one line each
    */
   ReplayedCluster(
       Element cib,
@@ -83,7 +86,7 @@ final class ReplayedCluster {
     this.notes = notes;
     Element configured = cib.copy();
     configured.children("status").forEach(Element::detach);
-    // Adds what a running cluster has, or the cluster would decide twice at its start.
+    // Add the entries that a running cluster maintains, to avoid a second decision at startup.
     Housekeeping.complete(
         configured.childOrNew("configuration"), quorum.members(), false, VirtualCluster.NAME);
     this.initial = configured;
@@ -111,7 +114,7 @@ final class ReplayedCluster {
     return decision;
   }
 
-  /** Returns the reasons of a decision, and notes new problems with the policies. */
+  /** Returns the reasons for a decision and reports any new policy problems. */
   List<ExplainedEffect> reasonsOf(Decision decision) {
     decisions++;
     decision.cluster().problems.stream()
@@ -121,8 +124,8 @@ final class ReplayedCluster {
   }
 
   /**
-   * Returns the state as the leader knows it; null if no member leads. In a divided cluster the
-   * quorate leader counts, then the one with most members.
+   * Returns the leader's state, or null if there is no leader. In a partitioned cluster, prefers a
+   * quorate leader, then the one with the most members.
    */
   Reply.State state() {
     return cluster.machines().stream()
@@ -136,7 +139,7 @@ final class ReplayedCluster {
         .orElse(null);
   }
 
-  /** Returns the leader's CIB; without a leader, the one on the disks. */
+  /** Returns the leader's CIB or, if there is no leader, a persisted one. */
   Element cib() {
     Reply.State state = state();
     if (state != null) {
@@ -150,7 +153,7 @@ final class ReplayedCluster {
         .orElse(initial);
   }
 
-  /** Copies the document of a machine, as {@code cluster backup} does. */
+  /** Copies a machine's persisted CIB, as {@code cluster backup} does. */
   void backUp(SimulatedMachine machine) {
     backup = machine.disk().durable();
   }
@@ -165,14 +168,14 @@ final class ReplayedCluster {
     return state != null && state.quorate();
   }
 
-  /** Returns the nodes whose service runs. */
+  /** Returns the nodes whose cluster service is running. */
   Set<String> up() {
     Set<String> names = new TreeSet<>();
     cluster.all().stream().filter(SimulatedMachine::serves).forEach(m -> names.add(m.name()));
     return names;
   }
 
-  /** Returns all nodes except some. */
+  /** Returns all nodes except the given ones. */
   List<String> allBut(List<String> some) {
     return cluster.all().stream()
         .map(SimulatedMachine::name)
@@ -180,7 +183,7 @@ final class ReplayedCluster {
         .toList();
   }
 
-  /** Boots nodes, all at the same time, and connects them to the network. */
+  /** Boots nodes simultaneously and connects them to the network. */
   void join(List<String> nodes) {
     for (String node : nodes) {
       cluster.network().heal(node);
@@ -195,14 +198,14 @@ final class ReplayedCluster {
     }
   }
 
-  /** Stops the resources of a node, lets it leave, and switches it off. */
+  /** Shuts down a node gracefully, stopping its resources first, and powers it off. */
   void leave(String node) {
     SimulatedMachine machine = cluster.machine(node);
     machine.service().ask(new Command.Happen(new Event.ShutdownRequested(node)), reply -> {});
     settle();
     long endMs = cluster.time().nowMs() + PATIENCE_MS;
     while (machine.serves() && cluster.next(endMs)) {
-      // it says farewell
+      // run until the service has left the cluster
     }
     machine.powerOff("it is shut down");
     settle();
@@ -213,7 +216,7 @@ final class ReplayedCluster {
     ask(new Command.Happen(event));
   }
 
-  /** Sends a command to the leader, as soon as there is one, and waits for the answer. */
+  /** Waits for a leader, sends it a command, and waits for the reply. */
   void ask(Command command) {
     long endMs = cluster.time().nowMs() + PATIENCE_MS;
     Reply.State state = state();
@@ -227,20 +230,20 @@ final class ReplayedCluster {
     ask(cluster.machine(state.node()), command);
   }
 
-  /** Sends a command to a member, and waits for the answer. */
+  /** Sends a command to a member and waits for the reply. */
   void ask(SimulatedMachine member, Command command) {
     Reply[] answer = new Reply[1];
     long endMs = cluster.time().nowMs() + PATIENCE_MS;
     member.service().ask(command, reply -> answer[0] = reply);
     while (answer[0] == null && cluster.next(endMs)) {
-      // it is on its way to the disks
+      // run until the command has been persisted and answered
     }
     if (answer[0] instanceof Reply.Refused refused) {
       notes.accept(refused.text());
     }
   }
 
-  /** Runs until no action is under way and no decision is due. */
+  /** Runs until no action is in progress and no decision is pending. */
   void settle() {
     int before = decisions;
     long endMs = cluster.time().nowMs() + MAX_SETTLE_MS;
@@ -263,7 +266,7 @@ final class ReplayedCluster {
     }
     for (SimulatedMachine machine : cluster.all()) {
       if (machine.isBusy()) {
-        return false; // perhaps for a lost leader: its successor gets the result
+        return false; // the action may be for a failed leader; its successor receives the result
       }
       if (machine.votes() && machine.serves() && machine.service().responds()) {
         Reply.State state = machine.state();
@@ -280,13 +283,13 @@ final class ReplayedCluster {
     return !state.members().isEmpty() && state.voting().recovering().containsAll(state.members());
   }
 
-  /** Lets time pass, and then runs until the cluster is at rest. */
+  /** Advances time, then runs until the cluster has converged. */
   void pass(long ms) {
     run(ms);
     settle();
   }
 
-  /** Lets time pass, even if actions are still in progress afterwards. */
+  /** Advances time without waiting for actions in progress to complete. */
   void run(long ms) {
     run(ms, decisions, "while it should have waited");
   }

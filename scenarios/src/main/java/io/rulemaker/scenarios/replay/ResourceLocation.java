@@ -3,17 +3,18 @@ package io.rulemaker.scenarios.replay;
 import java.util.List;
 
 /**
- * Where a resource really runs.
+ * The nodes on which a resource is actually running.
  *
- * @param resource a top-level resource, or a part of one if its parts are on different nodes
- * @param nodes where it runs without being promoted
- * @param promoted where it is promoted
- * @param remark a wrong belief of the cluster, or that the resource is broken; empty if all is well
+ * @param resource a top-level resource, or one of its primitives if they are on different nodes
+ * @param nodes the nodes on which it runs without being promoted
+ * @param promoted the nodes on which it is promoted
+ * @param remark notes that the cluster status disagrees, or that the resource is blocked or
+ *     unmanaged; otherwise empty
  */
 public record ResourceLocation(
     String resource, List<String> nodes, List<String> promoted, String remark) {
 
-  /** Returns the places as text. */
+  /** Formats the location as one line. */
   public String text() {
     StringBuilder text = new StringBuilder(resource).append(": ");
     if (!promoted.isEmpty()) {

@@ -10,7 +10,7 @@ import io.rulemaker.engine.report.ExitText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The events of a step, as the bus carried them. */
+/** Collects the actions, reasons and decision causes of a step. */
 final class StepLog {
   private final List<DoneAction> actions = new ArrayList<>();
   private final List<ExplainedEffect> reasons = new ArrayList<>();
@@ -30,7 +30,7 @@ final class StepLog {
     return reasons;
   }
 
-  /** Returns the events that made decisions necessary. */
+  /** Returns the events that triggered decisions. */
   List<String> causes() {
     return causes;
   }
@@ -79,7 +79,7 @@ final class StepLog {
     return result.exitReason().isEmpty() ? text : text + " (" + result.exitReason() + ")";
   }
 
-  /** Adds the result of a fencing. */
+  /** Adds the result of a fencing operation. */
   DoneAction add(Event.FencingFinished event) {
     String task = event.request().action().equals("on") ? "unfence" : "fence";
     boolean ok = event.result().succeeded();

@@ -60,13 +60,16 @@ record StepRunner(
     Consumer<String> notes) {
   private static final long MARGIN_MS = 1_000;
 
-  /** Reads a document that a step names. */
+  /** Loads a configuration that a step references. */
   @FunctionalInterface
   interface DocumentReader {
     Element read(String name) throws ScenarioException;
   }
 
-  /** An action that is impossible in this cluster. The message says why, without file and line. */
+  /**
+   * Thrown when an action cannot be applied to this cluster. The message gives the reason, without
+   * file and line.
+   */
   static final class SenselessStepException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -75,7 +78,7 @@ record StepRunner(
     }
   }
 
-  /** Applies an action, and returns how long the cluster may take to notice it, in ms. */
+  /** Applies an action and returns how long the cluster may take to detect it, in ms. */
   long run(StepAction action) throws SenselessStepException, ScenarioException {
     try {
       if (action instanceof BreakService a) {
@@ -100,7 +103,7 @@ record StepRunner(
     }
   }
 
-  /** Applies an action on backups and disks; returns whether it was one. */
+  /** Applies a backup, disk replacement or recovery action. Returns false for any other action. */
   private boolean recovery(StepAction action) throws SenselessStepException {
     if (action instanceof Backup a) {
       cluster.backUp(up(List.of(a.node()), "backed up").get(0));
@@ -152,7 +155,7 @@ record StepRunner(
     return false;
   }
 
-  /** Applies an action on hosts or on the network; returns whether it was one. */
+  /** Applies a host or network action. Returns false for any other action. */
   private boolean machine(StepAction action) throws SenselessStepException {
     if (action instanceof LoseNodes a) {
       for (SimulatedMachine machine : up(a.nodes(), "lost power")) {
@@ -220,7 +223,7 @@ record StepRunner(
     return 0;
   }
 
-  /** Returns the nodes as text, if they belong to this cluster. */
+  /** Checks that the nodes belong to this cluster and joins their names with commas. */
   private String named(List<String> nodes) throws SenselessStepException {
     List<String> all = cluster.allBut(List.of());
     for (String node : nodes) {
@@ -231,7 +234,7 @@ record StepRunner(
     return String.join(", ", nodes);
   }
 
-  /** Returns the machines of nodes on which an action takes place. */
+  /** Checks that the nodes are up, reports the event, and returns their machines. */
   private List<SimulatedMachine> up(List<String> nodes, String what) throws SenselessStepException {
     for (String node : nodes) {
       requireUp(node);
@@ -315,7 +318,7 @@ record StepRunner(
     requireConfigured(action.resource());
     int times = action.times();
     if (times < 0 && action.task().equals("monitor")) {
-      times = 1; // or the operation would fail again and again until the replay ends
+      times = 1; // otherwise the monitor would keep failing until the replay ends
     }
     happened.accept(
         action.task()
@@ -372,7 +375,7 @@ record StepRunner(
     change(edit, describe(edit, action));
   }
 
-  /** Makes the change of the configuration for an action, and describes it. */
+  /** Applies an action to the configuration edit and returns a description of the change. */
   private String describe(ConfigurationEdit edit, StepAction action)
       throws EditException, SenselessStepException {
     if (action instanceof SetNodeAttribute a) {
@@ -415,7 +418,10 @@ record StepRunner(
     throw new IllegalArgumentException("no code for action " + action);
   }
 
-  /** A lifetime starts at the date of the node on which the operator works. */
+  /**
+   * Returns the target of a ban. Its lifetime is measured from the wall clock of the leader, where
+   * the command is issued.
+   */
   private MoveTarget banTarget(Ban ban) {
     if (ban.lifetimeMs() == 0) {
       return MoveTarget.on(ban.node());

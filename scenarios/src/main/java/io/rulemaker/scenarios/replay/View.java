@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The cluster's own view, read from the status of its CIB, and its configuration. */
+/** The cluster's own view of its state, read from the status and configuration in its CIB. */
 final class View {
   private final Element cib;
   private final Cluster cluster;
@@ -41,7 +41,10 @@ final class View {
     return resources;
   }
 
-  /** Returns the primitives of a resource at any level; the resource itself if it is unknown. */
+  /**
+   * Returns the primitives of a resource at any nesting level, or the given id itself if the
+   * resource is unknown.
+   */
   static List<String> primitives(Element cib, String resource) {
     List<String> found = new ArrayList<>();
     cib.childOrNew("configuration")
@@ -75,12 +78,14 @@ final class View {
     return ids;
   }
 
-  /** Returns the nodes of each service, as the cluster believes. */
+  /** Returns the nodes on which each service runs according to the cluster status. */
   Map<String, Set<String>> services() {
     return Services.of(cluster);
   }
 
-  /** Returns where the cluster believes a primitive, or its instances, to run. */
+  /**
+   * Returns the nodes on which a primitive or its instances run according to the cluster status.
+   */
   Set<String> nodesOf(String primitive) {
     Set<String> nodes = new TreeSet<>();
     for (Primitive instance : instances(primitive)) {
@@ -121,7 +126,7 @@ final class View {
     return instances;
   }
 
-  /** Returns the state of a node as a word; null if there is no such node. */
+  /** Returns the name of a node's state, or null if there is no such node. */
   String nodeState(String name) {
     Node node = cluster.nodes.named(name);
     if (node == null) {
@@ -142,7 +147,9 @@ final class View {
     return node.standby() || node.standbyOnFail() ? "standby" : "online";
   }
 
-  /** Returns the failures of all operations of a resource on a node: a number or INFINITY. */
+  /**
+   * Returns a resource's fail count on a node, summed over all operations: a number or INFINITY.
+   */
   String failCount(String resource, String nodeName) {
     int sum = 0;
     for (Element state : cib.childOrNew("status").children("node_state")) {
@@ -159,7 +166,7 @@ final class View {
     return Score.text(sum);
   }
 
-  /** Returns the names of the nodes that the cluster counts as members. */
+  /** Returns the names of the online cluster members. */
   List<String> onlineNodes() {
     List<String> names = new ArrayList<>();
     for (Node node : cluster.nodes) {
@@ -170,7 +177,7 @@ final class View {
     return names;
   }
 
-  /** Makes a world correspond to the cluster's view. */
+  /** Initializes the simulated actual state from the cluster status. */
   void transferTo(ActualState world) {
     for (Resource top : cluster.resources) {
       for (Primitive instance : top.primitives()) {

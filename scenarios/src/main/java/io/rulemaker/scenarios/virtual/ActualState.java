@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The real state of the services, whatever the cluster believes: where they run, what is broken,
- * and which invariants were broken.
+ * The actual state of the simulated services, independent of the cluster status: where they run,
+ * which faults are injected, and which invariants have been violated.
  */
 public final class ActualState {
   /** The state of a service on a node. */
@@ -28,7 +28,7 @@ public final class ActualState {
       return brokenWith == 0;
     }
 
-    /** Returns the exit code of its monitor. */
+    /** Returns the exit code of a monitor operation on the service. */
     public int monitor() {
       return !healthy() ? brokenWith : promoted ? ExitCode.PROMOTED : ExitCode.OK;
     }
@@ -40,14 +40,17 @@ public final class ActualState {
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
-  /** Returns whether a name stands for the resource of an instance: {@code db} for {@code db:0}. */
+  /**
+   * Returns whether an instance id belongs to the named resource, as {@code db:0} belongs to {@code
+   * db}.
+   */
   public static boolean sameResource(String name, String instance) {
     return instance.equals(name)
         || (instance.startsWith(name + ":")
             && instance.substring(name.length() + 1).matches("\\d+"));
   }
 
-  /** Applies an operation that succeeds, and returns the result of the agent. */
+  /** Applies an operation with no injected fault and returns the agent's result. */
   public OperationResult perform(OperationRequest request) {
     Service now = service(request.node(), request.resource());
     if (now != null && !isMeant(request)) {
@@ -75,15 +78,18 @@ public final class ActualState {
   }
 
   /**
-   * Returns whether an agent finds the service: not if another agent or other parameters started
-   * it.
+   * Returns whether a request addresses the running service, that is, uses the agent and parameters
+   * that started it.
    */
   private boolean isMeant(OperationRequest request) {
     OperationRequest begun = starts.get(key(request.node(), request.resource()));
     return begun == null || request.task().startsWith("reload") || begun.isFor(request);
   }
 
-  /** Returns the result of an agent that does not find its service: a stop seems to succeed. */
+  /**
+   * Returns the exit code of an agent that does not find the running service. A stop appears to
+   * succeed.
+   */
   private int missed(OperationRequest request) {
     switch (request.type()) {
       case START, STOP, MIGRATE_FROM -> {
@@ -101,7 +107,7 @@ public final class ActualState {
     }
   }
 
-  /** Returns the fault of an agent that is called now; null if there is none. */
+  /** Consumes a matching injected fault and returns its result, or null if there is none. */
   public OperationResult fault(OperationRequest request) {
     if (request.recurring()) {
       monitorsMs
@@ -125,8 +131,8 @@ public final class ActualState {
   }
 
   /**
-   * Starts a service. A singleton that already runs elsewhere is a violation, but not a fence
-   * device: it is needed to fence the node on which it ran (F-18).
+   * Starts a service. Records a violation if a non-clone resource is already running elsewhere.
+   * Fence devices are exempt, because they are needed to fence the node on which they ran (F-18).
    */
   private void start(OperationRequest request) {
     boolean device = request.agent().standard().equals("stonith");
@@ -149,7 +155,7 @@ public final class ActualState {
     place(request.node(), request.resource(), service);
   }
 
-  /** Makes a service run on a node. */
+  /** Marks a service as running on a node. */
   public void place(String node, String resource, Service service) {
     services.computeIfAbsent(node, n -> new TreeMap<>()).put(resource, service);
   }
@@ -171,11 +177,11 @@ public final class ActualState {
   }
 
   /**
-   * Breaks a service, and returns the nodes where it was broken.
+   * Breaks a service and returns the affected nodes.
    *
-   * @param node null for each node where it runs
-   * @param exitCode the result of its monitor from now on; {@link ExitCode#NOT_RUNNING} if it is
-   *     dead
+   * @param node the node, or null for every node on which it runs
+   * @param exitCode the result that its monitor returns from now on; {@link ExitCode#NOT_RUNNING}
+   *     if it has crashed
    */
   public Set<String> breakDown(String resource, String node, int exitCode) {
     Set<String> broken = new TreeSet<>();
@@ -198,7 +204,7 @@ public final class ActualState {
     return service.brokenWith() == ExitCode.NOT_RUNNING;
   }
 
-  /** Returns the longest interval in which a monitor checks a service, in ms; 0 if none does. */
+  /** Returns the longest monitor interval of a service, in ms, or 0 if it is not monitored. */
   public long monitoredEveryMs(String resource, String node) {
     long longest = 0;
     for (Map.Entry<String, Set<Long>> entry : monitorsMs.entrySet()) {
@@ -216,14 +222,14 @@ public final class ActualState {
     return node + "\n" + resource;
   }
 
-  /** Ends all services on a node that lost power. */
+  /** Terminates all services on a node that lost power. */
   public void powerOff(String node) {
     services.remove(node);
     starts.keySet().removeIf(key -> key.startsWith(node + "\n"));
     monitorsMs.keySet().removeIf(key -> key.startsWith(node + "\n"));
   }
 
-  /** Adds a fault of an agent. */
+  /** Injects an agent fault. */
   public void arm(AgentFault fault) {
     faults.add(0, fault);
   }
@@ -231,8 +237,8 @@ public final class ActualState {
   /**
    * Repairs services and agents.
    *
-   * @param resource null for all
-   * @param node null for all
+   * @param resource the resource, or null for all resources
+   * @param node the node, or null for all nodes
    */
   public void repair(String resource, String node) {
     faults.removeIf(
@@ -251,12 +257,12 @@ public final class ActualState {
         });
   }
 
-  /** Returns where a resource really runs, healthy or not. */
+  /** Returns the nodes on which a resource is actually running, healthy or not. */
   public Set<String> nodesOf(String resource) {
     return nodes(resource, service -> true);
   }
 
-  /** Returns where a resource is really promoted. */
+  /** Returns the nodes on which a resource is actually promoted. */
   public Set<String> promotedNodesOf(String resource) {
     return nodes(resource, Service::promoted);
   }
@@ -279,14 +285,14 @@ public final class ActualState {
     return services.getOrDefault(node, Map.of()).keySet();
   }
 
-  /** Returns the violations since the last call. */
+  /** Returns and clears the invariant violations recorded since the last call. */
   public List<String> takeViolations() {
     List<String> taken = List.copyOf(violations);
     violations.clear();
     return taken;
   }
 
-  /** Adds a violation. */
+  /** Records an invariant violation. */
   public void violated(String what) {
     violations.add(what);
   }

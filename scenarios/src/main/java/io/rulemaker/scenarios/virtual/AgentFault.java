@@ -3,15 +3,16 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.engine.port.OperationRequest;
 
 /**
- * A fault of an agent.
+ * A fault injected into a resource agent.
  *
- * @param resource its resource; instances of a clone share the name
- * @param node null for all nodes
- * @param task the operation; {@code monitor} means recurring monitors, {@code probe} the others
- * @param exitCode the exit code of the agent
- * @param hangs whether the agent never ends
- * @param reason its exit reason; may be empty
- * @param times how often it occurs; negative for always
+ * @param resource the affected resource; instances of a clone share its name
+ * @param node the affected node, or null for all nodes
+ * @param task the operation; {@code monitor} means recurring monitors, {@code probe} non-recurring
+ *     ones
+ * @param exitCode the agent's exit code
+ * @param hangs whether the agent hangs
+ * @param reason the exit reason; may be empty
+ * @param times the number of occurrences; negative for unlimited
  */
 public record AgentFault(
     String resource,
@@ -32,7 +33,7 @@ public record AgentFault(
     return request.probes() ? "probe" : request.task();
   }
 
-  /** Returns this fault with one occurrence less. */
+  /** Returns a copy with one fewer remaining occurrence. */
   AgentFault once() {
     return new AgentFault(resource, node, task, exitCode, hangs, reason, times - 1);
   }

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads facts from a configuration for the simulation. */
+/** Helper methods that query a CIB for the simulation. */
 public final class Configurations {
-  /** Prefix of the unknown option that each simulated change adds, to recognise it later. */
+  /**
+   * The prefix of the dummy cluster option that each simulated change adds so that it can be
+   * identified later.
+   */
   public static final String MARKER = "change-";
 
   private Configurations() {}
@@ -27,7 +30,7 @@ public final class Configurations {
     return NameValueBlocks.get(options, "cluster_property_set", name);
   }
 
-  /** Returns the simulated changes that a configuration contains. */
+  /** Returns the markers of the simulated changes that a configuration contains. */
   public static Set<String> markers(Element cib) {
     Element options = cib.childOrNew("configuration").childOrNew("crm_config");
     Set<String> markers =
@@ -36,19 +39,22 @@ public final class Configurations {
     return markers;
   }
 
-  /** Returns whether a node is configured, as executors are after they joined once. */
+  /** Returns whether a node is in the configuration. Executors are added when they first join. */
   public static boolean hasNode(Element cib, String name) {
     return cib.childOrNew("configuration").childOrNew("nodes").children("node").stream()
         .anyMatch(node -> name.equals(node.get("uname")));
   }
 
-  /** Returns whether a primitive is the connection to an executor, and no service. */
+  /** Returns whether a primitive is the connection to an executor rather than a service. */
   public static boolean isConnection(Element primitive) {
     return ConnectionAgent.isFor(
         new AgentId(primitive.get("class"), primitive.get("provider"), primitive.get("type")));
   }
 
-  /** Returns the top-level resources that can be moved: no fence devices, no clones. */
+  /**
+   * Returns the top-level resources that can be moved: primitives and groups, excluding fence
+   * devices.
+   */
   public static List<String> movable(Element cib) {
     List<String> ids = new ArrayList<>();
     for (Element top : cib.childOrNew("configuration").childOrNew("resources").children()) {
@@ -75,7 +81,7 @@ public final class Configurations {
     return ids;
   }
 
-  /** Returns the state of the nodes as text in a fixed order. */
+  /** Returns the node states in a canonical text form. */
   public static String status(Element cib) {
     Element status = cib.child("status");
     List<String> lines = new ArrayList<>();
@@ -101,7 +107,7 @@ public final class Configurations {
     return path.toString();
   }
 
-  /** Returns the configuration section of a document as text. */
+  /** Returns the configuration section of a CIB as text. */
   public static String text(Element cib) {
     Element configuration = cib.child("configuration");
     return configuration == null ? "" : CibWriter.write(configuration);

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The operator's policies in a simulated cluster, and the results of decisions with them. Decisions
- * with the built-in policies may fail for a while, too.
+ * Simulates the user policies of a cluster and the outcome of decisions made with them. Decisions
+ * with the built-in policies can also be made to fail temporarily.
  */
 public final class OperatorPolicies {
   private static final int KEPT = 10;
@@ -22,30 +22,30 @@ public final class OperatorPolicies {
   private final Set<String> unable = new HashSet<>();
   private Fate builtIn = Fate.DECIDES;
 
-  /** Decides which decisions fail at random; null if none does. */
+  /** The random source that selects failing decisions, or null if none fail at random. */
   private RandomChoices badLuck;
 
   private int spoiledPercent;
   private int spoiled;
 
-  /** The result of a decision. */
+  /** The outcome of a decision. */
   public enum Fate {
-    /** The decision is made. */
+    /** The decision succeeds. */
     DECIDES,
     /** A rule fails, or exceeds its limits. */
     FAILS,
-    /** The decision does not end in time. */
+    /** The decision times out. */
     HANGS,
-    /** The service dies of the decision. */
+    /** The decision crashes the service. */
     KILLS
   }
 
-  /** Installs new policies on all machines, which keep the earlier ones. */
+  /** Installs a new policy set on all machines. Earlier sets are retained. */
   public void install(Fate fate) {
     install(fate + "-" + sets.size(), fate);
   }
 
-  /** Installs policies with a name; if that name exists, only the fate changes. */
+  /** Installs a named policy set. If the name already exists, only its outcome changes. */
   public void install(String name, Fate fate) {
     fates.put(name, fate);
     if (!sets.contains(name)) {
@@ -53,22 +53,24 @@ public final class OperatorPolicies {
     }
   }
 
-  /** Makes a machine unable to use any policies, for this reason; null makes it able again. */
+  /**
+   * Makes all policies unusable on a machine for the given reason. Null makes them usable again.
+   */
   public void unusableOn(String node, String why) {
     problems.put(node, why);
   }
 
-  /** Returns why a machine cannot use any policies; null if it can. */
+  /** Returns the reason why policies are unusable on a machine, or null if they are usable. */
   String problemOn(String node) {
     return problems.get(node);
   }
 
-  /** Gives a machine an older program, which cannot say whether it can use policies. */
+  /** Makes a machine behave like an older version that does not respond to policy checks. */
   public void olderOn(String node) {
     unable.add(node);
   }
 
-  /** Returns whether a machine can say whether it can use policies. */
+  /** Returns whether a machine responds to policy checks. */
   boolean areCheckedOn(String node) {
     return !unable.contains(node);
   }
@@ -80,7 +82,7 @@ public final class OperatorPolicies {
     add(name);
   }
 
-  /** Removes all policies of the operator. */
+  /** Removes all user policies. */
   public void remove() {
     add("");
   }
@@ -92,28 +94,28 @@ public final class OperatorPolicies {
     }
   }
 
-  /** Sets the result of decisions with the built-in policies alone. */
+  /** Sets the outcome of decisions that use only the built-in policies. */
   public void builtIn(Fate fate) {
     builtIn = fate;
   }
 
   /**
-   * Makes some decisions fail, whatever leads and whatever the policies are.
+   * Makes decisions fail at random, regardless of the leader and the policies.
    *
-   * @param percent how many of them
+   * @param percent the percentage of decisions that fail
    */
   public void spoil(int percent, RandomChoices luck) {
     spoiledPercent = percent;
     badLuck = luck;
   }
 
-  /** Lets decisions with the built-in policies succeed again. */
+  /** Makes decisions with the built-in policies succeed again and stops random failures. */
   public void recover() {
     builtIn = Fate.DECIDES;
     badLuck = null;
   }
 
-  /** Returns how many decisions failed at random. */
+  /** Returns the number of decisions that failed at random. */
   public int spoiled() {
     return spoiled;
   }
@@ -129,9 +131,9 @@ public final class OperatorPolicies {
   }
 
   /**
-   * Returns the result of the next decision.
+   * Returns the outcome of the next decision.
    *
-   * @param set the set of policies; null for the built-in ones alone
+   * @param set the policy set, or null for only the built-in policies
    */
   public Fate next(String set) {
     Fate fate = fates.getOrDefault(set, builtIn);

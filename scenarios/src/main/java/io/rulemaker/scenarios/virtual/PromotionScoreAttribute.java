@@ -10,7 +10,7 @@ public interface PromotionScoreAttribute {
   /** Sets a score; null removes it. */
   void set(String node, String attribute, String score);
 
-  /** Sets the score that the agent sets after an operation. */
+  /** Updates the score as the agent would after an operation. */
   default void after(OperationRequest request, int exitCode) {
     if (!request.meta().containsKey("promoted_max")) {
       return;
@@ -24,12 +24,12 @@ public interface PromotionScoreAttribute {
     }
   }
 
-  /** Handles a probe that finds an instance which the cluster did not know: its score was lost. */
+  /** Restores the lost score of an instance that a probe finds running. */
   private void found(String node, String attribute, int exitCode) {
     switch (exitCode) {
       case ExitCode.OK -> set(node, attribute, "5");
       case ExitCode.PROMOTED -> set(node, attribute, "10");
-      default -> {} // nothing that could be promoted
+      default -> {} // no instance to promote
     }
   }
 
@@ -38,7 +38,7 @@ public interface PromotionScoreAttribute {
       case START, DEMOTE -> set(request.node(), attribute, "5");
       case PROMOTE -> set(request.node(), attribute, "10");
       case STOP -> set(request.node(), attribute, null);
-      default -> {} // only changes of the role change the score
+      default -> {} // only role changes affect the score
     }
   }
 }

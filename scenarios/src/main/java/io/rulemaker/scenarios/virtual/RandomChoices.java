@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Answers the open questions of a simulation: whether an event happens, and how long it takes. The
- * same seed gives the same answers on every machine. {@link None} always gives the same answer.
+ * The source of all random choices in a simulation: whether an event happens and how long it takes.
+ * The same seed gives the same choices on every machine. {@link None} makes fixed choices.
  */
 public class RandomChoices {
   private final SplittableRandom random;
@@ -19,27 +19,30 @@ public class RandomChoices {
     this.random = random;
   }
 
-  /** Returns a source of its own for a part, so that it does not change the others' numbers. */
+  /**
+   * Returns an independent random source, so that one component does not affect the sequence of
+   * another.
+   */
   public RandomChoices split() {
     return new RandomChoices(random.split());
   }
 
-  /** Returns true in that many of 100 cases. */
+  /** Returns true with the given probability in percent. */
   public boolean percent(int of100) {
     return random.nextInt(100) < of100;
   }
 
-  /** Returns true in that many of 1000 cases. */
+  /** Returns true with the given probability per thousand. */
   public boolean permille(int of1000) {
     return random.nextInt(1000) < of1000;
   }
 
-  /** Returns a number of a range, both ends included. */
+  /** Returns a random number in an inclusive range. */
   public int between(int low, int high) {
     return random.nextInt(low, high + 1);
   }
 
-  /** Returns a number of a range, both ends included; small ones are the most frequent. */
+  /** Returns a random number in an inclusive range, biased toward small values. */
   public long mostlyShort(long low, long high) {
     double share = random.nextDouble();
     return low + Math.round((high - low) * share * share * share);
@@ -50,7 +53,7 @@ public class RandomChoices {
     return random.nextDouble();
   }
 
-  /** Returns an element of a list. */
+  /** Returns a random element of a list. */
   public <T> T pick(List<T> list) {
     return list.get(random.nextInt(list.size()));
   }
@@ -65,17 +68,24 @@ public class RandomChoices {
     return mostlyShort(300, 4_000);
   }
 
-  /** Returns after which time a member notices that the process of another one ended, in ms. */
+  /**
+   * Returns the time that a member takes to detect that another member's process has exited, in ms.
+   */
   public long goneMs() {
     return between(20, 400);
   }
 
-  /** Returns after which time a machine is up again after a reset, in ms; negative for never. */
+  /**
+   * Returns the time that a machine takes to boot after a reset, in ms; negative if it stays off.
+   */
   public long rebootMs() {
     return between(2_000, 12_000);
   }
 
-  /** Returns after how many ms a member with this failure timeout notices another's silence. */
+  /**
+   * Returns the time that a member with this failure timeout takes to detect an unresponsive peer,
+   * in ms.
+   */
   public long lossMs(long timeoutMs) {
     return timeoutMs * between(40, 95) / 100;
   }
@@ -86,8 +96,8 @@ public class RandomChoices {
   }
 
   /**
-   * Always gives the likelier answer and the lowest number, and fixed times for operations and
-   * losses.
+   * A non-random source that always picks the likelier outcome and the lowest number, and uses
+   * fixed durations for operations and failure detection.
    */
   public static class None extends RandomChoices {
     private final Timing timing;

@@ -10,9 +10,9 @@ import io.rulemaker.engine.value.Task;
 import java.util.function.Consumer;
 
 /**
- * The agents of one machine, which take time, fail and hang. A resource counts as active from the
- * call of its start until the end of its stop: the strictest view, so that a member that relies on
- * less is caught.
+ * Simulates the resource agents of one machine, including their latency, failures and hangs. A
+ * resource counts as active from the beginning of its start to the end of its stop. This is the
+ * strictest interpretation, so it exposes members that assume a shorter window.
  */
 public final class SimulatedAgents implements Executor {
   private final ActualState world;
@@ -24,16 +24,16 @@ public final class SimulatedAgents implements Executor {
   private final String machine;
   private int underWay;
 
-  /** How often agents fail or hang at present, in 1000 calls. */
+  /** The current rates of agent failures and hangs, per 1000 calls. */
   public static final class Trouble {
     public int failures;
     public int hangs;
   }
 
   /**
-   * Makes the agents of a machine.
+   * Creates the agents of a machine.
    *
-   * @param power timers that run as long as the machine has power
+   * @param power a timer whose tasks run only while the machine has power
    */
   SimulatedAgents(
       String machine,
@@ -64,7 +64,7 @@ public final class SimulatedAgents implements Executor {
     try {
       watcher.called(machine, request);
     } catch (Violation violation) {
-      // The executor would turn it into a failed operation.
+      // Rethrow asynchronously; the executor would otherwise report it as a failed operation.
       power.after(
           0,
           () -> {
@@ -73,7 +73,7 @@ public final class SimulatedAgents implements Executor {
     }
     boolean hangs = chance.permille(trouble.hangs);
     boolean fails = !hangs && chance.permille(trouble.failures);
-    // even a failed operation may have had its effect
+    // even a failed operation may have taken effect
     boolean works = !hangs && !fails || chance.percent(50);
     boolean first = entersState(request) || looks(request) && chance.percent(50);
     OperationResult fault = works ? world.fault(request) : null;
@@ -98,7 +98,7 @@ public final class SimulatedAgents implements Executor {
         });
   }
 
-  /** Returns whether an operation is under way that does not recur. */
+  /** Returns whether a non-recurring operation is in progress. */
   boolean isBusy() {
     return underWay > 0;
   }

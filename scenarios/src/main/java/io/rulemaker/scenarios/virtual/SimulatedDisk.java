@@ -43,7 +43,7 @@ public final class SimulatedDisk {
     replace(document);
   }
 
-  /** Returns the document that was written last, for checkers; null if there is none. */
+  /** Returns the last document written, for use by checkers, or null if there is none. */
   public MemberDocument durable() {
     return durable;
   }
@@ -85,7 +85,7 @@ public final class SimulatedDisk {
     this.full = full;
   }
 
-  /** Makes each write take longer, by a time in ms. */
+  /** Adds latency to each write, in ms. */
   public void slowBy(long ms) {
     this.slowByMs = ms;
   }
@@ -115,7 +115,7 @@ public final class SimulatedDisk {
         chance.mostlyShort(1, 30) + slowByMs,
         () -> {
           if (pending.peek() != write) {
-            return; // the writer crashed meanwhile
+            return; // the writer has crashed in the meantime
           }
           pending.poll();
           busy = false;
@@ -124,7 +124,7 @@ public final class SimulatedDisk {
         });
   }
 
-  /** Returns null on success, otherwise the error. */
+  /** Writes a document. Returns null on success, otherwise the error. */
   private String write(MemberDocument document) {
     try {
       store.store(document);

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The fence agent processes of a simulated cluster, and the power switch behind them. Every agent
- * is installed and can switch every machine. Selecting devices, delays, retries and timeouts are
- * left to the production fencer.
+ * Simulates the fence agent processes of a cluster and the power switch that they control. Every
+ * agent is installed and can switch every machine. Device selection, delays, retries and timeouts
+ * are handled by the production fencer.
  */
 public final class SimulatedFenceDevices {
   private static final String METADATA =
@@ -45,9 +45,10 @@ public final class SimulatedFenceDevices {
   }
 
   /**
-   * Returns the agents as one service process runs them.
+   * Returns the agent host for one service process.
    *
-   * @param process runs a callback in that process: late if it is paused, never if it has exited
+   * @param process runs a callback in that process: delayed if the process is paused, never if it
+   *     has exited
    */
   AgentHost seenFrom(Consumer<Runnable> process) {
     return new AgentHost() {
@@ -83,7 +84,7 @@ public final class SimulatedFenceDevices {
     return input;
   }
 
-  /** Translates a call of the program {@code stonith} of cluster-glue. */
+  /** Translates a command line of cluster-glue's {@code stonith} program into agent input. */
   private static Map<String, String> pluginInput(List<String> command) {
     int operation = command.indexOf("-T");
     String last = command.get(command.size() - 1);
@@ -92,7 +93,10 @@ public final class SimulatedFenceDevices {
         : Map.of("action", command.get(operation + 1).replace("reset", "reboot"), "nodename", last);
   }
 
-  /** Like the real agents for SCSI reservations, these unfence only the node that runs them. */
+  /**
+   * Returns the agent's metadata. Like the real SCSI reservation agents, fence_scsi and fence_mpath
+   * unfence only the node that runs them.
+   */
   private static String metadata(ProcessSpec spec) {
     return spec.command().get(0).matches(".*/fence_(scsi|mpath)")
         ? METADATA.replace("name=\"on\"", "name=\"on\" on_target=\"1\" automatic=\"1\"")
@@ -103,7 +107,10 @@ public final class SimulatedFenceDevices {
     return cluster.all().stream().map(SimulatedMachine::name).collect(Collectors.joining("\n"));
   }
 
-  /** A request that has reached the switch takes effect even if the agent is killed meanwhile. */
+  /**
+   * Switches the power of a machine. A request that has reached the switch takes effect even if the
+   * agent is killed in the meantime.
+   */
   private void switchPower(
       String action, String target, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
     long switchMs = chance.fencingMs() + slowByMs;
@@ -142,7 +149,7 @@ public final class SimulatedFenceDevices {
     return new ProcessOutcome(Ending.EXITED, exitCode, output, "", 0);
   }
 
-  /** Delays switching, by a time in ms. */
+  /** Delays power switching by the given time in ms. */
   public void slowBy(long ms) {
     slowByMs = ms;
   }
@@ -166,7 +173,7 @@ public final class SimulatedFenceDevices {
     }
   }
 
-  /** Returns the nodes that a device switched off since the last call. */
+  /** Returns and clears the nodes that have been fenced since the last call. */
   public Set<String> takeFenced() {
     Set<String> taken = Set.copyOf(fenced);
     fenced.clear();

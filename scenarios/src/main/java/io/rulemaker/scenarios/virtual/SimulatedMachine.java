@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A machine with power, a disk and agents, on which the service may run. */
+/**
+ * A simulated machine with a power supply, a disk and resource agents, on which the cluster service
+ * can run.
+ */
 public final class SimulatedMachine {
   /** Ten times the rate at which NTP may slew a clock. */
   private static final int MAX_DRIFT_PPM = 5_000;
@@ -43,7 +46,7 @@ public final class SimulatedMachine {
   private final boolean votes;
   private long wallOffsetMs;
 
-  /** The members according to this machine's own file. */
+  /** The member list in this machine's node file. */
   private QuorumCounter.Settings quorum;
 
   private final Map<String, OperationRequest> started = new TreeMap<>();
@@ -56,13 +59,13 @@ public final class SimulatedMachine {
   private boolean broken;
   private long ownTimeoutMs = FailureTimeout.DEFAULT.ms();
 
-  /** Makes a machine whose service is a member, with a document on its disk. */
+  /** Creates a member machine with the given CIB on its disk. */
   public SimulatedMachine(
       VirtualCluster cluster, String name, MemberDocument document, RandomChoices chance) {
     this(cluster, name, cluster.quorum(), document, chance);
   }
 
-  /** Makes a machine whose service is a member, with members from its own file. */
+  /** Creates a member machine with its own member list in its node file. */
   SimulatedMachine(
       VirtualCluster cluster,
       String name,
@@ -90,7 +93,7 @@ public final class SimulatedMachine {
     this.driftPpm = clockErrorMs == 0 ? 0 : chance.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
   }
 
-  /** Makes a machine whose service is an executor. */
+  /** Creates an executor machine. */
   public static SimulatedMachine executor(
       VirtualCluster cluster, String name, RandomChoices chance) {
     MemberDocument empty = new MemberDocument(0, 0, new Element("cib"));
@@ -110,7 +113,7 @@ public final class SimulatedMachine {
     return name;
   }
 
-  /** Writes the members to this machine's own file, as the node service does. */
+  /** Updates the member list in this machine's node file, as the node service does. */
   void know(Members members) {
     Map<String, Integer> votes = new TreeMap<>();
     members.names().forEach(one -> votes.put(one, quorum.votes().getOrDefault(one, 1)));
@@ -138,7 +141,9 @@ public final class SimulatedMachine {
     return chance;
   }
 
-  /** Sets {@code loss-detection} in this machine's own file, in ms, for the next start. */
+  /**
+   * Sets {@code loss-detection} in this machine's node file, in ms. Takes effect at the next start.
+   */
   public void setOwnFailureTimeout(long ms) {
     ownTimeoutMs = ms;
   }
@@ -155,7 +160,7 @@ public final class SimulatedMachine {
     return agents;
   }
 
-  /** Returns the store of started resources, which is in memory and lost with the power. */
+  /** Returns the store of started resources, which is held in memory and lost on power-off. */
   public StartedStore started() {
     return new StartedStore() {
       @Override
@@ -175,14 +180,14 @@ public final class SimulatedMachine {
     };
   }
 
-  /** Returns the state as the member of this machine knows it. */
+  /** Returns the cluster state as seen by this machine's member. */
   public Reply.State state() {
     Reply[] state = new Reply[1];
     service.ask(new Command.Query(), reply -> state[0] = reply);
     return (Reply.State) state[0];
   }
 
-  /** Returns whether an agent runs an operation that does not recur. */
+  /** Returns whether an agent is running a non-recurring operation. */
   public boolean isBusy() {
     return on && agents.isBusy();
   }
@@ -205,7 +210,7 @@ public final class SimulatedMachine {
     return service != null && service.alive();
   }
 
-  /** Sets the wall clock forward, or back if the time is negative. */
+  /** Steps the wall clock forward, or back if the offset is negative. */
   public void stepClock(long byMs) {
     wallOffsetMs += byMs;
     if (serves()) {
@@ -213,7 +218,7 @@ public final class SimulatedMachine {
     }
   }
 
-  /** Returns the date on this machine, in ms since 1970. */
+  /** Returns this machine's wall-clock time, in ms since 1970. */
   public long wallMs() {
     return nowMs() + wallOffsetMs;
   }
@@ -225,7 +230,7 @@ public final class SimulatedMachine {
         + cluster.trace().sinceStartMs() * driftPpm / 1_000_000;
   }
 
-  /** Returns timers that run as long as the power is on. */
+  /** Returns a timer whose tasks run only while the machine stays powered on. */
   public TaskTimer power() {
     int boot = boots;
     return (delayMs, task) ->
@@ -242,7 +247,10 @@ public final class SimulatedMachine {
                 });
   }
 
-  /** Converts a delay by this machine's clock to true time, so that no timer fires early. */
+  /**
+   * Converts a delay on this machine's clock to true time, rounding up so that no timer fires
+   * early.
+   */
   private long trueMs(long delayMs) {
     return driftPpm == 0 || delayMs == 0
         ? delayMs
@@ -250,9 +258,9 @@ public final class SimulatedMachine {
   }
 
   /**
-   * Freezes processes, or resumes them.
+   * Freezes or resumes processes.
    *
-   * @param host whether all processes are affected, or the service only
+   * @param host true to affect all processes, false for only the cluster service
    */
   public void freeze(boolean stopped, boolean host) {
     frozen = stopped && host;
@@ -274,7 +282,7 @@ public final class SimulatedMachine {
     broken = now;
   }
 
-  /** Switches the power on; no process runs yet. */
+  /** Powers on the machine without starting any process. */
   public void powerOn() {
     if (on || broken) {
       return;
@@ -297,7 +305,7 @@ public final class SimulatedMachine {
             });
   }
 
-  /** Switches the power off, which ends everything that runs here. */
+  /** Powers off the machine, terminating everything that runs on it. */
   public void powerOff(String why) {
     if (!on) {
       return;
@@ -317,9 +325,9 @@ public final class SimulatedMachine {
   }
 
   /**
-   * Continues from the recorded state of a cluster.
+   * Resumes from the recorded state of a cluster.
    *
-   * @param cib the recorded CIB with its status
+   * @param cib the recorded CIB, including its status
    * @param monitors the recurring operations of this machine
    */
   public void resume(Element cib, List<Effect.PerformOperation> monitors) {
@@ -328,7 +336,7 @@ public final class SimulatedMachine {
     service.repeat(monitors);
   }
 
-  /** Starts the service if the machine is on and the service does not run. */
+  /** Starts the service if the machine is on and the service is not already running. */
   public void start() {
     start(
         settings ->
@@ -358,7 +366,7 @@ public final class SimulatedMachine {
     }
   }
 
-  /** Kills the service; its resources go on. */
+  /** Kills the service. Its resources keep running. */
   public void kill() {
     if (serves()) {
       cluster.trace().tell(name, () -> "the service is killed");
@@ -366,7 +374,7 @@ public final class SimulatedMachine {
     }
   }
 
-  /** Handles the end of a service that ended by itself. */
+  /** Handles a service that exited on its own. */
   public void left(MemberOutput.Leave leave) {
     cluster
         .trace()

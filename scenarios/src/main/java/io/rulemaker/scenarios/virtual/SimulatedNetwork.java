@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The network between the services. It guarantees what {@link io.rulemaker.engine.port.ClusterLink}
- * does and no more: the order of each sender's messages, but neither delivery nor a common view.
- * Each end notices by itself, and late, that another one joined or is gone.
+ * The simulated network between the services. It provides only the guarantees of {@link
+ * io.rulemaker.engine.port.ClusterLink}: each sender's messages stay in order, but neither delivery
+ * nor a common view is guaranteed. Each endpoint detects joins and failures independently and with
+ * a delay.
  */
 public final class SimulatedNetwork {
   /** The number of recent messages that are kept for tests. */
@@ -34,7 +35,7 @@ public final class SimulatedNetwork {
   private final Map<String, Long> slowByMs = new HashMap<>();
   private final Set<String> unaware = new HashSet<>();
 
-  /** The isolated machines; one appears several times if its faults overlap. */
+  /** The isolated machines. A machine appears several times if its faults overlap. */
   private final List<String> isolated = new ArrayList<>();
 
   private Set<String> cutOff = Set.of();
@@ -46,29 +47,32 @@ public final class SimulatedNetwork {
   private long slowestMs = 3;
   private long numbers;
 
-  /** One direction between two machines. */
+  /** A directed link between two machines. */
   private record Line(String from, String to) {}
 
-  /** One direction between two ends, which are compared by identity. */
+  /** A directed link between two endpoints, which are compared by identity. */
   private record Way(End from, End to) {}
 
-  /** A service, as the network sees it. */
+  /** The network's interface to a service. */
   public interface Receiver {
     void viewed(ClusterView view);
 
     void received(String sender, Message message);
 
-    /** The brokers rejected a message of this leader, because another member took the lead. */
+    /**
+     * Called when the brokers reject a message of this leader because another member has become
+     * leader.
+     */
     default void outranked() {}
 
-    /** Returns whether the service answers: a paused process does not. */
+    /** Returns whether the service is responsive. A paused process is not. */
     boolean responds();
 
-    /** Returns how long this service lets another one be silent, in ms. */
+    /** Returns this service's failure timeout, in ms. */
     long failureTimeoutMs();
   }
 
-  /** The connection of one service, from its joining to its end. */
+  /** The network endpoint of one service, from the time it joins until it exits. */
   public final class End {
     private final String machine;
     private final Receiver receiver;
@@ -86,7 +90,7 @@ public final class SimulatedNetwork {
       this.receiver = receiver;
     }
 
-    /** Returns the names of all members in touch, in order of seniority. */
+    /** Returns the names of all connected members, oldest first. */
     List<String> members() {
       return sees.stream()
           .sorted(Comparator.comparingLong(e -> e.born))
@@ -95,7 +99,7 @@ public final class SimulatedNetwork {
           .toList();
     }
 
-    /** Sends to one member of the view; the message is dropped if that one is not in touch. */
+    /** Sends a message to one member. The message is dropped if that member is not in the view. */
     void send(String to, Message message) {
       End target = null;
       for (End end : sees) {
@@ -109,8 +113,8 @@ public final class SimulatedNetwork {
     }
 
     /**
-     * Reports whether this service leads. With brokers, a new leader takes the transactional id,
-     * and its predecessor learns that when it next uses it.
+     * Sets whether this service is the leader. With brokers, a new leader takes over the
+     * transactional id, and its predecessor finds out the next time it uses the id.
      */
     void lead(boolean now) {
       boolean connected = brokers && !isolated.contains(machine);
@@ -122,7 +126,10 @@ public final class SimulatedNetwork {
       leads = now && (connected || leads);
     }
 
-    /** Leaves the network: in order, which others notice at once, or because the process ended. */
+    /**
+     * Leaves the network, either gracefully, which the others detect almost immediately, or because
+     * the process died.
+     */
     void detach(boolean orderly) {
       attached = false;
       ends.remove(this);
@@ -132,13 +139,15 @@ public final class SimulatedNetwork {
       }
     }
 
-    /** Returns whether messages of the other end arrive here. */
+    /** Returns whether messages from the other endpoint reach this one. */
     private boolean hears(End other) {
       return other == this
           || (other.attached && other.receiver.responds() && !isCut(other.machine, machine));
     }
 
-    /** Lets this end notice a change of another one after a delay. */
+    /**
+     * Schedules this endpoint to detect a change in another endpoint's reachability after a delay.
+     */
     private void notice(End other, long delayMs) {
       boolean heard = hears(other);
       if (unaware.contains(machine)
@@ -157,12 +166,15 @@ public final class SimulatedNetwork {
           });
     }
 
-    /** Returns whether this end cannot read the presence of others from the brokers. */
+    /**
+     * Returns whether this endpoint is disconnected from the brokers and so cannot track the
+     * presence of others.
+     */
     private boolean isWithoutBrokers() {
       return brokers && (lostBrokers || isolated.contains(machine));
     }
 
-    /** Replaces the whole view if the connection to the brokers was lost or has returned. */
+    /** Rebuilds the view if the connection to the brokers has been lost or restored. */
     private void checkBrokers() {
       boolean lost = isolated.contains(machine);
       if (attached && sees.contains(this) && lost != lostBrokers) {
@@ -179,7 +191,7 @@ public final class SimulatedNetwork {
 
     private void apply(End other, boolean heard) {
       if (heard) {
-        // A new instance of a service replaces the former one in one view.
+        // A new incarnation of a service replaces the previous one within a single view.
         sees.removeIf(e -> e != this && e.machine.equals(other.machine) && e.born < other.born);
         sees.add(other);
       } else {
@@ -191,7 +203,7 @@ public final class SimulatedNetwork {
       viewSoon();
     }
 
-    /** Reports the changes of a short time as one view. */
+    /** Schedules a view update, coalescing changes that occur close together. */
     private void viewSoon() {
       if (!viewDue) {
         viewDue = true;
@@ -214,7 +226,7 @@ public final class SimulatedNetwork {
     this.trace = trace;
   }
 
-  /** Adds a service, which soon gets its first view. */
+  /** Attaches a service, which receives its first view after a short delay. */
   public End attach(String machine, Receiver receiver) {
     End end = new End(machine, receiver);
     ends.add(end);
@@ -233,7 +245,7 @@ public final class SimulatedNetwork {
     return end;
   }
 
-  /** Sets the longest time that a message takes, in ms. */
+  /** Sets the maximum message latency, in ms. */
   public void slowestMs(long ms) {
     slowestMs = ms;
   }
@@ -243,12 +255,15 @@ public final class SimulatedNetwork {
     return 2 * slowestMs;
   }
 
-  /** Sets whether a service receives from others before they are in its view; true by default. */
+  /**
+   * Sets whether a service receives messages from senders that are not yet in its view. The default
+   * is true.
+   */
   public void hearsStrangers(boolean hears) {
     hearsStrangers = hears;
   }
 
-  /** Sets how many of 1000 messages are lost although both ends are in touch. */
+  /** Sets how many of 1000 messages are lost even though both endpoints are connected. */
   public void loses(int permille) {
     losesPermille = permille;
   }
@@ -259,8 +274,9 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * Routes all messages through Kafka brokers. Machines then have no direct links that could fail;
-   * an isolated one knows that it has lost the brokers, and its messages are delayed, not dropped.
+   * Routes all messages through Kafka brokers. Machines then have no direct links that could fail.
+   * An isolated machine detects that it has lost the brokers, and its messages are delayed, not
+   * dropped.
    */
   public void useBrokers() {
     brokers = true;
@@ -311,7 +327,7 @@ public final class SimulatedNetwork {
     return one.equals(other) || !(isCut(one, other) || isCut(other, one));
   }
 
-  /** Returns whether any direction is cut. */
+  /** Returns whether any link is cut or any machine is isolated. */
   public boolean isCut() {
     return !cut.isEmpty() || !cutOff.isEmpty() || !isolated.isEmpty();
   }
@@ -324,18 +340,18 @@ public final class SimulatedNetwork {
         || isolated.contains(to);
   }
 
-  /** Returns whether all views are complete. */
+  /** Returns whether every endpoint has joined and no view change is pending. */
   public boolean isSettled() {
     return ends.stream()
         .allMatch(end -> end.sees.contains(end) && end.expected.isEmpty() && !end.viewDue);
   }
 
-  /** Delays the messages from and to a machine, by a time in ms. */
+  /** Adds latency, in ms, to messages from and to a machine. */
   public void slow(String machine, long byMs) {
     slowByMs.put(machine, byMs);
   }
 
-  /** Stops or resumes the updates of a machine's view. */
+  /** Suspends or resumes updates of a machine's view. */
   public void unaware(String machine, boolean isUnaware) {
     if (isUnaware) {
       unaware.add(machine);
@@ -345,8 +361,8 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * Cuts some machines off from the brokers that carry all messages. Each of them knows that at
-   * once, and the others keep their connection.
+   * Disconnects the given machines from the message brokers. They detect this immediately; all
+   * other machines are connected.
    */
   public void cutOff(Set<String> machines) {
     cutOff = Set.copyOf(machines);
@@ -358,7 +374,7 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** Connects a machine with all others again, without delay. */
+  /** Restores all cut links of a machine and removes its added latency. */
   public void heal(String machine) {
     slowByMs.remove(machine);
     for (Line line : List.copyOf(cut)) {
@@ -368,7 +384,7 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** Connects all machines again. */
+  /** Restores all cut links and ends all isolations. */
   public void heal() {
     List.copyOf(isolated).forEach(this::reconnect);
     List<Line> healed = List.copyOf(cut);
@@ -377,7 +393,7 @@ public final class SimulatedNetwork {
     lookAround();
   }
 
-  /** Restores one direction. */
+  /** Restores the link from one machine to another. */
   public void heal(String from, String to) {
     Line line = new Line(from, to);
     if (cut.remove(line)) {
@@ -395,11 +411,11 @@ public final class SimulatedNetwork {
     ways.forEach(way -> held.remove(way).forEach(delivery -> travel(way, delivery)));
   }
 
-  /** Lets each service notice, after a while, which others it can hear. */
+  /** Schedules each service to detect, after a delay, which other services are reachable. */
   public void lookAround() {
     for (End end : ends) {
       if (!end.sees.contains(end)) {
-        continue; // not open yet
+        continue; // the endpoint has not joined yet
       }
       for (End other : union(end.sees, ends)) {
         boolean known = end.sees.contains(other);
@@ -419,12 +435,15 @@ public final class SimulatedNetwork {
     return all;
   }
 
-  /** Returns the newest kept message of a kind. */
+  /** Returns the most recent retained message of the given type. */
   public Optional<Message> lastOf(Class<? extends Message> kind) {
     return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
   }
 
-  /** Returns one of the kept messages: first a random kind, since some are much more frequent. */
+  /**
+   * Returns the most recent retained message of a random type. The type is chosen first because
+   * some types are far more frequent than others.
+   */
   public Optional<Message> someOf(RandomChoices luck) {
     List<Class<?>> kinds =
         new ArrayList<>(new LinkedHashSet<Class<?>>(sent.stream().map(Object::getClass).toList()));

@@ -40,17 +40,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One instance of the service on a machine: a member or an executor, with the executor of its
- * agents and all that carries out its outputs. It can be paused, and then continues with its
- * outdated knowledge.
+ * One incarnation of the cluster service on a machine: a member or an executor, together with the
+ * components that run its agents and carry out its outputs. It can be paused, and then resumes with
+ * stale state.
  */
 public final class SimulatedService implements SimulatedNetwork.Receiver {
-  /** The name of the controller in keys of operations that a recorded cluster repeated. */
+  /**
+   * The controller name in the transition keys of recurring operations resumed from a recorded
+   * cluster.
+   */
   public static final String RECORDED = "recorded";
 
   private static final long DECISION_TIMEOUT_MS = 10_000;
 
-  /** Time after which the service manager restarts the service when it ended, in ms. */
+  /** The delay after which the service manager restarts a service that has exited, in ms. */
   private static final long RESTART_MS = 1_000;
 
   private final SimulatedMachine machine;
@@ -108,7 +111,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     this.end = machine.cluster().network().attach(machine.name(), this);
   }
 
-  /** Starts to tend the machine's watchdog, which is armed with the first view. */
+  /** Starts feeding the machine's watchdog, which is armed when the first view arrives. */
   void startWatchdog() {
     feeder = machine.watchdog().newFeeder(executor::isIdle);
     soon(this::tickWatchdogRepeatedly);
@@ -127,7 +130,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  /** Repeats the recurring operations of a recorded cluster, whose results are known. */
+  /**
+   * Restarts the recurring operations of a recorded cluster, whose results are already in the
+   * status.
+   */
   void repeat(List<Effect.PerformOperation> monitors) {
     monitors.forEach(executor::perform);
   }
@@ -137,7 +143,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
         && report.result().exitCode() == report.key().targetRc();
   }
 
-  /** Probes what an earlier instance started on this machine. */
+  /** Probes the resources that a previous incarnation started on this machine. */
   public void lookForStarted() {
     executor.lookForStarted(instance);
   }
@@ -146,7 +152,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     take(new MemberInput.ClockStepped(offsetMs));
   }
 
-  /** Identifies this instance. */
+  /** Returns the id of this incarnation. */
   public String instance() {
     return instance;
   }
@@ -160,12 +166,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     return machine;
   }
 
-  /** Returns whether the member leads, or believes that it does. */
+  /** Returns whether the member considers itself the leader. */
   public boolean leads() {
     return member.leads();
   }
 
-  /** Returns whether a node is in the newest view. */
+  /** Returns whether a node is in the latest view. */
   public boolean sees(String node) {
     return seen.contains(node);
   }
@@ -214,7 +220,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     take(new MemberInput.Outranked("another member took the transactional id"));
   }
 
-  /** Passes the command of a client; the answer may never come. */
+  /** Submits a client command. A reply is not guaranteed. */
   public void ask(Command command, Consumer<Reply> whenAnswered) {
     long request = ++requests;
     clients.put(request, whenAnswered);
@@ -226,7 +232,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     take(new MemberInput.Happened(event));
   }
 
-  /** Pauses or resumes the process; inputs wait meanwhile. */
+  /** Pauses or resumes the process. Inputs are queued while it is paused. */
   public void pause(boolean stopped) {
     if (alive && paused != stopped) {
       tell(() -> stopped ? "is stopped (SIGSTOP)" : "goes on (SIGCONT)");
@@ -236,13 +242,13 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  /** Pauses or resumes the member alone; the network still answers for it. */
+  /** Pauses or resumes only the member; its network layer keeps responding. */
   public void stall(boolean stopped) {
     stalled = stopped;
     work();
   }
 
-  /** Kills the process; its resources go on. */
+  /** Kills the process. Its resources keep running. */
   public void kill() {
     end(false);
   }
@@ -263,7 +269,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     };
   }
 
-  /** Runs a task as soon as the process runs and is idle. */
+  /** Queues a task to run as soon as the process is unpaused and idle. */
   private void soon(Runnable task) {
     if (alive) {
       inbox.add(task);
@@ -271,7 +277,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  /** Passes an input to the member, in order. */
+  /** Queues an input for the member, preserving order. */
   public void take(MemberInput input) {
     soon(() -> step(input));
   }
@@ -301,14 +307,15 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     end.lead(member.supersedesOtherLeaders());
   }
 
-  /** Tells the member that the policies on this machine changed. */
+  /** Notifies the member that the policies on this machine have changed. */
   public void policiesLoaded() {
     OperatorPolicies policies = machine.cluster().operatorPolicies();
     take(new MemberInput.PoliciesLoaded(policies.sets(), 1, policies.problemOn(machine.name())));
   }
 
   /**
-   * Makes a decision as on a thread of its own: the member goes on, but must not change the input.
+   * Simulates computing a decision on a separate thread. The member keeps running but must not
+   * modify the input.
    */
   private void decide(MemberOutput.Decide wish) {
     switch (machine.cluster().operatorPolicies().next(wish.policies())) {
@@ -338,7 +345,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  /** Returns the decision; the operator's rules may fail with this input. */
+  /** Computes the decision, or returns a failure if the user rules fail on this input. */
   private MemberInput decided(MemberOutput.Decide wish) {
     PolicySet rules = machine.cluster().operatorPolicies().written(wish.policies());
     try {
@@ -390,7 +397,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       end.members().forEach(name -> end.send(name, cast.message()));
     } else if (output instanceof MemberOutput.AskWitness ask) {
       SimulatedWitness witness = machine.cluster().witness();
-      if (witness != null) { // otherwise no witness has that address
+      if (witness != null) { // without a witness, the request goes unanswered
         witness.ask(
             machine.name(),
             ask.question(),
@@ -505,7 +512,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
                 () ->
                     soon(
                         () -> {
-                          // The timer may have been cancelled or set anew meanwhile.
+                          // The timer may have been cancelled or rescheduled in the meantime.
                           if (timers.remove(wish.timer(), self[0])) {
                             step(new MemberInput.TimerFired(wish.timer()));
                           }

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The watchdog device of a machine, as a Linux driver behaves, and the state file in {@code /run}.
- * Like softdog in a virtual machine, it cannot reset a host while that is frozen.
+ * Simulates a machine's Linux watchdog device and the state file in {@code /run}. Like softdog in a
+ * virtual machine, it cannot reset a frozen host.
  */
 public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.Store {
   /** The {@code watchdog-timeout} of all simulated nodes, in ms. */
@@ -37,12 +37,12 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
     driver = requestedMs -> ms;
   }
 
-  /** Returns the timeout that the device has when the service has armed it, in ms. */
+  /** Returns the device's effective timeout once the service has armed it, in ms. */
   public long armedTimeoutMs() {
     return driver.applyAsLong(REQUESTED_MS);
   }
 
-  /** Creates the production logic for a new process of the service. */
+  /** Creates the production watchdog feeder for a new service process. */
   WatchdogFeeder newFeeder(BooleanSupplier idle) {
     VirtualCluster cluster = machine.cluster();
     return new WatchdogFeeder(

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A witness on a machine of its own. It may be down, restart with or without its disk, and be far
- * away, and messages from and to it may be lost.
+ * A simulated witness on its own machine. It can be down, restart with or without its disk, have
+ * high latency, and lose messages in either direction.
  */
 public final class SimulatedWitness {
   private final VirtualTime time;
@@ -23,7 +23,8 @@ public final class SimulatedWitness {
   private final Set<String> deaf = new HashSet<>();
 
   /**
-   * The last holder of the vote, by the witness's identity: a new identity gives no vote to others.
+   * The last holder of the vote, keyed by witness identity: a vote under a new identity does not
+   * replace one under an old identity.
    */
   private final Map<String, String> holders = new HashMap<>();
 
@@ -40,7 +41,7 @@ public final class SimulatedWitness {
     start();
   }
 
-  /** Passes the question of a member; the answer may never come. */
+  /** Delivers a member's vote request. A response is not guaranteed. */
   void ask(String node, AskVote question, Consumer<VoteAnswer> whenAnswered) {
     after(
         () -> {
@@ -68,7 +69,7 @@ public final class SimulatedWitness {
   }
 
   /**
-   * Returns whether a member has the vote of a witness, or had it last.
+   * Returns whether a member is the current or most recent holder of a witness's vote.
    *
    * @param voter the identity of the witness
    */
@@ -76,13 +77,13 @@ public final class SimulatedWitness {
     return node.equals(holders.get(voter));
   }
 
-  /** Ends the process. */
+  /** Terminates the witness process. */
   public void stop() {
     trace.tell("witness", () -> "is gone");
     witness = null;
   }
 
-  /** Starts the witness with the content of its disk, if it does not run. */
+  /** Starts the witness from its persisted state, unless it is already running. */
   public void start() {
     if (witness == null) {
       trace.tell("witness", () -> "starts with " + disk);
@@ -90,17 +91,20 @@ public final class SimulatedWitness {
     }
   }
 
-  /** Deletes its disk: from its next start on it has another identity. */
+  /** Erases the witness's disk, so that it has a new identity from its next start. */
   public void loseDisk() {
     disk = Ballot.blank("w" + ++memories);
   }
 
-  /** Sets the longest time that a question or an answer takes, in ms. */
+  /** Sets the maximum latency of a request or response, in ms. */
   public void slowestMs(long ms) {
     slowestMs = ms;
   }
 
-  /** Drops the questions of a member, or the answers to it. */
+  /**
+   * Drops a member's requests unless {@code hears} is set, and the responses to it unless {@code
+   * answers} is set.
+   */
   public void cut(String node, boolean hears, boolean answers) {
     if (!hears) {
       unheard.add(node);
@@ -110,7 +114,7 @@ public final class SimulatedWitness {
     }
   }
 
-  /** Connects a member with the witness again. */
+  /** Restores the connection between a member and the witness. */
   public void heal(String node) {
     unheard.remove(node);
     deaf.remove(node);

@@ -5,28 +5,28 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Writes the events of a simulation as lines, at no cost if there is no listener. */
+/** Logs the events of a simulation as lines. Nothing is formatted if there is no listener. */
 public final class Trace {
   private final Clock clock;
   private final long startMs;
   private final Consumer<String> lines;
 
-  /** Makes a trace; without a consumer of lines it is off. */
+  /** Creates a trace, which is disabled if {@code lines} is null. */
   public Trace(Clock clock, Consumer<String> lines) {
     this.clock = clock;
     this.startMs = clock.nowMs();
     this.lines = lines;
   }
 
-  /** Returns the time since the beginning, in ms. */
+  /** Returns the time since the start of the simulation, in ms. */
   public long sinceStartMs() {
     return clock.nowMs() - startMs;
   }
 
   /**
-   * Writes an event.
+   * Logs an event.
    *
-   * @param who the part of the cluster to which it happened
+   * @param who the component in which the event occurred
    */
   public void tell(String who, Supplier<String> what) {
     if (lines != null) {

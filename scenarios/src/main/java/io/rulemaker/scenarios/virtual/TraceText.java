@@ -8,7 +8,10 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes messages briefly for a trace: documents are named, not shown. */
+/**
+ * Formats messages compactly for a trace. XML documents are identified by name or version instead
+ * of being printed.
+ */
 public final class TraceText {
   private static final int LONGEST = 300;
 

@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-/** An invariant of the cluster was broken. */
+/** Thrown when a cluster invariant is violated. */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -21,13 +21,15 @@ import java.util.stream.Collectors;
 
 /** A cluster of simulated machines, with the network, clock and services that they share. */
 public final class VirtualCluster {
-  /** The name of all these clusters. */
+  /** The cluster name used by all simulated clusters. */
   public static final String NAME = "simulated";
 
-  /** Time without trouble after which a cluster counts as undivided, in ms. */
+  /** The fault-free time after which a cluster is considered unpartitioned, in ms. */
   private static final long CALM_MS = 20_000;
 
-  /** More steps than this at one moment mean an endless exchange. */
+  /**
+   * The number of steps at one instant beyond which the members are assumed to be in a livelock.
+   */
   private static final int MOST_STEPS_AT_ONCE = 5_000;
 
   private final PolicySet policies;
@@ -58,12 +60,12 @@ public final class VirtualCluster {
   private int stepsAtOnce;
 
   /**
-   * Makes the machines, which are off.
+   * Creates a cluster whose machines are powered off.
    *
-   * @param quorum the members, and how votes are counted
-   * @param the policies of all members
-   * @param cib the document on each disk
-   * @param lines takes the trace; null for none
+   * @param quorum the members and the quorum settings
+   * @param policies the policies of all members
+   * @param cib the initial CIB on each disk
+   * @param lines receives the trace, or null to disable it
    */
   public VirtualCluster(
       QuorumCounter.Settings quorum,
@@ -104,15 +106,18 @@ public final class VirtualCluster {
     return watcher;
   }
 
-  /** Sets what makes the decisions of members that start from now on; each gets its own. */
+  /**
+   * Sets the factory of deciders for members that start from now on. Each member gets its own
+   * decider.
+   */
   public void decideBy(Supplier<Controller.Decider> others) {
     deciders = others;
   }
 
   /**
-   * Adds executors, which are off.
+   * Adds executors, initially powered off.
    *
-   * @param patience how long they wait without a leader before they follow no-quorum-policy, in ms
+   * @param patience how long they wait without a leader before applying no-quorum-policy, in ms
    */
   public void addExecutors(List<String> names, long patience, RandomChoices luck) {
     patienceMs = patience;
@@ -122,8 +127,8 @@ public final class VirtualCluster {
   }
 
   /**
-   * Adds a machine that can become a member. It is off, its disk is empty, and its own file names
-   * the present members.
+   * Adds a machine that can become a member. It is powered off, its disk is empty, and its node
+   * file lists the current members.
    */
   public SimulatedMachine addMachine(String name) {
     Map<String, Integer> others = new TreeMap<>();
@@ -159,7 +164,7 @@ public final class VirtualCluster {
     executors.forEach(executor -> executor.reconfigureIfStranded(members));
   }
 
-  /** Returns the number of the next instance of the service on a machine. */
+  /** Returns the next incarnation number of the service on a machine. */
   int nextRun(String name) {
     return runs.merge(name, 1, Integer::sum);
   }
@@ -198,7 +203,7 @@ public final class VirtualCluster {
         .orElse(FailureTimeout.DEFAULT.ms());
   }
 
-  /** Resets a machine whose watchdog was not fed; it boots again. */
+  /** Resets and reboots a machine whose watchdog was not fed. */
   public void reset(SimulatedMachine machine) {
     machine.powerOff("its watchdog was not fed");
     reboot(machine);
@@ -212,12 +217,12 @@ public final class VirtualCluster {
     return quorum;
   }
 
-  /** Returns the witness of two members; null if there is none. */
+  /** Returns the witness of a two-node cluster, or null if there is none. */
   public SimulatedWitness witness() {
     return witness;
   }
 
-  /** Returns whether lost nodes are fenced. */
+  /** Returns whether fencing is enabled. */
   public boolean fences() {
     return fences;
   }
@@ -235,25 +240,27 @@ public final class VirtualCluster {
     return operatorPolicies;
   }
 
-  /** Installs other policies on all machines. */
+  /** Installs a new policy set on all machines and notifies them. */
   public void install(OperatorPolicies.Fate fate) {
     operatorPolicies.install(fate);
     tellOfPolicies();
   }
 
-  /** Tells all machines that their policies changed. */
+  /** Notifies all running members that their policies have changed. */
   public void tellOfPolicies() {
     machines.stream()
         .filter(SimulatedMachine::serves)
         .forEach(machine -> machine.service().policiesLoaded());
   }
 
-  /** Returns the time after which a fatal decision ends the service, in ms. */
+  /** Returns the time after which a fatal decision crashes the service, in ms. */
   public long fatalMs() {
     return chance.mostlyShort(200, 8_000);
   }
 
-  /** Returns a decider for one member, which remembers earlier decisions as its service does. */
+  /**
+   * Returns a new decider for one member. Like the real service, it keeps state between decisions.
+   */
   public Controller.Decider decider() {
     return deciders.get();
   }
@@ -280,7 +287,7 @@ public final class VirtualCluster {
     return patienceMs;
   }
 
-  /** Returns a machine that leads, as its own member knows; null if there is none. */
+  /** Returns a machine whose member considers itself the leader, or null if there is none. */
   public SimulatedMachine leader() {
     for (SimulatedMachine machine : machines) {
       if (machine.serves() && machine.service().leads()) {
@@ -337,9 +344,9 @@ public final class VirtualCluster {
   }
 
   /**
-   * Counts the steps of members.
+   * Counts a step of a member.
    *
-   * @throws Violation if members answer each other without end and without time passing
+   * @throws Violation if members exchange messages endlessly without time advancing
    */
   public void stepped() {
     stepsAtOnce = time.nowMs() == stepMs ? stepsAtOnce + 1 : 1;
@@ -349,7 +356,9 @@ public final class VirtualCluster {
     }
   }
 
-  /** Runs the next event if it is due by a time; then the watchers check the cluster. */
+  /**
+   * Runs the next event if it is due by the given time, then lets the watchers check the cluster.
+   */
   public boolean next(long untilMs) {
     boolean more = time.next(untilMs);
     if (network.isCut() || !allServe() || isTooSlow()) {
@@ -375,16 +384,16 @@ public final class VirtualCluster {
     return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
   }
 
-  /** Returns whether all members have been in touch for a while. */
+  /** Returns whether all nodes have been up and connected for at least {@code CALM_MS}. */
   public boolean undivided() {
     return time.nowMs() - dividedAtMs > CALM_MS;
   }
 
-  /** Lets time pass. */
+  /** Advances virtual time. */
   public void pass(long ms) {
     long untilMs = time.nowMs() + ms;
     while (next(untilMs)) {
-      // one thing after the other
+      // process events until the deadline
     }
   }
 }

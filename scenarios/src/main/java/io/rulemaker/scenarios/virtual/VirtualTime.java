@@ -4,18 +4,18 @@ import io.rulemaker.engine.port.Clock;
 import io.rulemaker.engine.port.TaskTimer;
 import java.util.PriorityQueue;
 
-/** A clock that moves only from one event to the next. */
+/** A discrete-event clock that jumps from one scheduled event to the next. */
 public final class VirtualTime implements Clock, TaskTimer {
   private final PriorityQueue<Due> due = new PriorityQueue<>();
   private long nowMs;
   private long counter;
 
-  /** Begins at a time, in ms since 1970. */
+  /** Creates a clock that starts at the given time, in ms since 1970. */
   public VirtualTime(long startMs) {
     this.nowMs = startMs;
   }
 
-  /** An event that is due at a time; of several the one added first comes first. */
+  /** A scheduled event. Events due at the same time run in the order in which they were added. */
   private static final class Due implements Comparable<Due> {
     final long atMs;
     final long number;
@@ -47,7 +47,10 @@ public final class VirtualTime implements Clock, TaskTimer {
     return () -> entry.cancelled = true;
   }
 
-  /** Runs the next event if it is due by a time; otherwise only moves the clock to that time. */
+  /**
+   * Runs the next event if it is due by the given time; otherwise advances the clock to that time
+   * and returns false.
+   */
   public boolean next(long untilMs) {
     while (!due.isEmpty() && due.peek().cancelled) {
       due.poll();

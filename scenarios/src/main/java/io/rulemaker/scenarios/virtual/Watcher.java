@@ -7,55 +7,58 @@ import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 
-/** Receives the events of a {@link VirtualCluster}; may end the simulation with an exception. */
+/**
+ * Receives the events of a {@link VirtualCluster}. An implementation may abort the simulation by
+ * throwing an exception.
+ */
 public interface Watcher {
 
-  /** A member takes an input. */
+  /** Called before a member processes an input. */
   default void stepped(String node, MemberInput input) {}
 
-  /** A member returned an output. */
+  /** Called for each output of a member. */
   default void wanted(String node, MemberOutput output) {}
 
-  /** A step of a member failed, which no simulation expects. */
+  /** Called when a step of a member fails. By default this is a violation. */
   default void failed(String node, MemberOutput.Failed failure) {
     throw new Violation(
         node + " failed during " + failure.during() + ": " + failure.cause(), failure.cause());
   }
 
-  /** A leader returned an effect for the log. */
+  /** Called when a leader emits an effect to be logged. */
   default void told(SimulatedService service, Effect effect) {}
 
-  /** A member sends a message, perhaps to its own executor or fencer. */
+  /** Called when a member sends a message, possibly to its own executor or fencer. */
   default void sent(SimulatedService service, Message message) {}
 
   /**
-   * An order for agents arrived at a node.
+   * Called when a resource action arrives at a node.
    *
-   * @param instance the present instance of an executor; null for a member
+   * @param instance the executor's current incarnation, or null for a member
    */
   default void ordered(String instance, Effect.PerformOperation order) {}
 
-  /** An order for the fencer of a member arrived. */
+  /** Called when a fencing request arrives at a member's fencer. */
   default void fencing(SimulatedService service, Effect.FenceNode order) {}
 
-  /** An agent is called. */
+  /** Called when an agent is invoked. */
   default void called(String node, OperationRequest request) {}
 
-  /** An agent ended. */
+  /** Called when an agent has finished. */
   default void ended(String node, OperationRequest request, OperationResult result) {}
 
-  /** A machine lost its power. */
+  /** Called when a machine has lost power. */
   default void poweredOff(String node) {}
 
-  /** A machine was removed from the members; another one may come with its name. */
+  /** Called when a machine has been removed from the members. Its name may later be reused. */
   default void retired(String node) {}
 
-  /** The cluster got the confirmation that a machine runs nothing. */
+  /** Called when the cluster receives confirmation that a machine is not running any resources. */
   default void fenced(String node) {}
 
-  /** A service ended by itself. */
+  /** Called when a service has exited on its own. */
   default void left(String node, MemberOutput.Leave leave) {}
 
-  /** An event was handled: checks the cluster. */
+  /** Called after each event to check the cluster's invariants. */
   default void check() {}
 }

@@ -1,5 +1,5 @@
 /**
- * A simulated cluster in one thread: a virtual clock, services, agents and fence devices that take
- * time. Replays and simulations share it.
+ * A single-threaded simulated cluster with a virtual clock, and services, agents and fence devices
+ * that consume virtual time. Used by both replays and simulations.
  */
 package io.rulemaker.scenarios.virtual;

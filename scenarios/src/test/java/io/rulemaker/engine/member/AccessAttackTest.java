@@ -16,8 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Attempts to bypass the access control lists by a user who may see all but a password, and write
- * one resource and the state of one node. None may change anything, or reveal what is hidden.
+ * Tests attempts to bypass the ACLs by a user who may read everything except a password, and write
+ * one resource and the state of one node. No attempt may change the configuration or reveal hidden
+ * data.
  */
 class AccessAttackTest {
   private static final String GRANT = "<acl_permission id='x' kind='write' xpath='/cib'/>";
@@ -131,7 +132,7 @@ class AccessAttackTest {
         "guesses the password",
         "makes the password visible by its name"
       })
-  void changesNothing(String name) {
+  void deniesAttackWithoutChangingConfiguration(String name) {
     String before = AccessTest.text(cluster);
     Element wanted = changed(attack(name));
     for (String asked : List.of("a", "b")) {
@@ -143,9 +144,11 @@ class AccessAttackTest {
     assertEquals(before, AccessTest.text(cluster));
   }
 
-  /** A node that does not exist is refused like one that the user may not write. */
+  /**
+   * A request for a nonexistent node is rejected like one for a node that the user may not write.
+   */
   @Test
-  void hisOwnNodeIsNoWayToOthers() {
+  void rejectsAttributeChangesOnOtherNodes() {
     for (String node : List.of("c", "B", "b ", "b']|//node_state[@uname='c", "nosuch")) {
       Reply reply =
           cluster

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Attempts to reach the whole configuration from the part that a user may write. Each user may do
- * something, and sees everything but a password.
+ * Tests attempts to escalate from write access to one part of the configuration to all of it. Each
+ * user has limited write access and can read everything except a password.
  */
 class AccessReachTest {
   private static final String LISTS =
@@ -61,7 +61,7 @@ class AccessReachTest {
     return Arguments.of(user, what, into, xml);
   }
 
-  /** The user, the attempt, and what it adds to which element. */
+  /** Returns the test cases: user, description, parent element, and the XML to add. */
   static Stream<Arguments> additions() {
     return Stream.of(
         way("owner", "a second permission with the id of the first", "see", GRANT.formatted("p1")),
@@ -147,7 +147,7 @@ class AccessReachTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("additions")
-  void addsNothingThatReachesFurther(String user, String what, String into, String xml) {
+  void rejectsAdditionsThatEscalatePrivileges(String user, String what, String into, String xml) {
     String before = AccessTest.text(cluster);
     for (boolean first : List.of(true, false)) {
       Reply reply = adds(user, into, first, xml);
@@ -157,9 +157,9 @@ class AccessReachTest {
     assertEquals(before, AccessTest.text(cluster));
   }
 
-  /** The answer must not reveal whether a hidden element exists. */
+  /** The response must not reveal whether a hidden element exists. */
   @Test
-  void whatIsHiddenAndWhatDoesNotExistAreAnsweredAlike() {
+  void respondsIdenticallyForHiddenAndMissingElements() {
     String reference = ATTRIBUTES.formatted("<nvpair id-ref='%s'/>");
     assertEquals(
         adds("host", "c", reference.formatted("secret")),
@@ -168,7 +168,7 @@ class AccessReachTest {
 
   @ParameterizedTest
   @MethodSource("switches")
-  void whoMayChangeOptionsDoesNotSwitchTheListsOff(String attribute, String value) {
+  void deniesDisablingAclsToUserWhoMayChangeOptions(String attribute, String value) {
     Element configuration = AccessTest.seen(cluster, "tuner").copy();
     find(configuration, "o2").set(attribute, value);
     assertEquals(Reply.Kind.DENIED, ((Reply.Refused) asks("tuner", configuration)).kind());
@@ -182,10 +182,12 @@ class AccessReachTest {
         Arguments.of("id-ref", "o1"));
   }
 
-  /** Attributes with the effect of commands that users with restrictions may not give. */
+  /**
+   * Covers node attributes that have the same effect as commands that restricted users may not run.
+   */
   @ParameterizedTest
   @MethodSource("commands")
-  void attributesAreNoCommands(Command command) {
+  void deniesAttributesThatActAsCommands(Command command) {
     Reply reply = cluster.machine("a").answer(AccessTest.by("host", command));
     assertEquals(Reply.Kind.DENIED, ((Reply.Refused) reply).kind());
   }
@@ -196,9 +198,11 @@ class AccessReachTest {
         .flatMap(change -> Stream.of(new Command.Happen(change), new Command.Dampen(change, 10)));
   }
 
-  /** Each user may do what the role is for; otherwise the refusals above would prove nothing. */
+  /**
+   * Each user can do what their role permits; otherwise the rejections above would prove nothing.
+   */
   @Test
-  void whatTheyAreThereForTheyMayDo() {
+  void allowsChangesThatRolePermits() {
     String option = "<nvpair id='%s' name='%s' value='1'/>";
     ScriptedCluster shared = cluster;
     cluster = AccessTest.cluster(LISTS);

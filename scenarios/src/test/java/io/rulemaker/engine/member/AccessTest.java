@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The leader checks access control lists in the step that carries out the command (L-37). */
+/** Tests that the leader checks ACLs in the same step that executes the command (L-37). */
 class AccessTest {
   private static final String LISTS =
       """
@@ -51,7 +51,7 @@ class AccessTest {
     return cluster(LISTS);
   }
 
-  /** Returns a cluster with a password in its configuration, and these lists in force. */
+  /** Returns a cluster with a password in its configuration and the given ACLs enabled. */
   static ScriptedCluster cluster(String lists) {
     String cib =
         ScriptedCluster.cib(true)
@@ -110,7 +110,7 @@ class AccessTest {
     return new Command.ChangeConfiguration(null, configuration, "a change", "the test");
   }
 
-  /** Every command, with the users who may give it. */
+  /** Returns the description of every command, followed by the users who may run it. */
   static Stream<String> commands() {
     return wishes(cluster(), "admin").keySet().stream();
   }
@@ -157,7 +157,7 @@ class AccessTest {
   }
 
   @Test
-  void everyKindOfCommandIsTried() {
+  void coversEveryCommandType() {
     Set<Class<?>> tried = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
     wishes(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
     tried.add(Command.AskedBy.class);
@@ -168,7 +168,7 @@ class AccessTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void eachMayDoWhatTheListsSay(String wish) {
+  void authorizesEachCommandAccordingToAcls(String wish) {
     List<String> allowed = new ArrayList<>();
     for (String user : USERS) {
       // the leader, and a follower that forwards the command
@@ -193,9 +193,9 @@ class AccessTest {
     assertEquals(expected, allowed);
   }
 
-  /** Another client changes the configuration between the check of the version and its use. */
+  /** Another client changes the configuration between the version check and the update. */
   @Test
-  void aGuessedVersionOpensNothing() {
+  void deniesUnauthorizedChangeWithGuessedVersion() {
     ScriptedCluster cluster = cluster();
     ScriptedCluster.Machine leader = cluster.machine("a");
     CibVersion now = CibVersion.of(leader.state().cib());
@@ -210,9 +210,9 @@ class AccessTest {
     assertFalse(ScriptedCluster.text(configuration(cluster)).contains("Evil"));
   }
 
-  /** The answer to a guess at a hidden value is the same, right or wrong. */
+  /** The response to a guess at a hidden value is the same whether the guess is right or wrong. */
   @Test
-  void aHiddenValueCannotBeGuessed() {
+  void doesNotRevealWhetherGuessOfHiddenValueIsCorrect() {
     ScriptedCluster cluster = cluster();
     List<Reply> answers = new ArrayList<>();
     for (String guess : List.of("sesame", "wrong")) {
@@ -224,7 +224,7 @@ class AccessTest {
   }
 
   @Test
-  void whatIsHiddenStaysAsItWas() {
+  void preservesHiddenElementsOnUpdate() {
     ScriptedCluster cluster = cluster();
     Element seen = changed(cluster, "db", "description", "new");
     seen.walk(

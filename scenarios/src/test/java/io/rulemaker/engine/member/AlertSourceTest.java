@@ -10,7 +10,7 @@ import io.rulemaker.engine.member.ScriptedCluster.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The events for alert agents, and the nodes that call them (L-36). */
+/** Tests which alert events are raised and which nodes call the alert agents (L-36). */
 class AlertSourceTest {
 
   private static List<String> told(Machine machine, Kind kind, String... variables) {
@@ -27,7 +27,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void theNodeThatRanAnOperationTellsOfIt() {
+  void raisesResourceAlertOnNodeThatRanOperation() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String host = cluster.placesOf("db").iterator().next();
     for (Machine machine : cluster.machines.values()) {
@@ -43,7 +43,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void everyNodeTellsOfTheLossOfANodeAndOfItsFencingOnce() {
+  void raisesNodeLossAndFencingAlertsOnceOnEveryNode() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     forget(cluster);
     cluster.machine("c").powerOff();
@@ -62,7 +62,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void aFencingThatFailsIsTold() {
+  void raisesAlertForFailedFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
     forget(cluster);
@@ -78,7 +78,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void aNewLeaderTellsNothingAnew() {
+  void doesNotRepeatAlertsAfterLeaderLoss() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.machine("a").answer(new Command.Happen(new Event.AttributeChanged("c", "k", "v")));
     cluster.machine("b").powerOff();
@@ -92,7 +92,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void everyNodeTellsOfAnAttributeThatChangedOrWasRemoved() {
+  void raisesAttributeAlertsOnEveryNodeForChangeAndRemoval() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     forget(cluster);
     Machine a = cluster.machine("a");
@@ -108,7 +108,7 @@ class AlertSourceTest {
   }
 
   @Test
-  void theLeaderTellsOfWhatExecutorsDo() {
+  void raisesAlertsForExecutorsOnLeader() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     String host = cluster.placesOf("db").iterator().next();
     String leader = cluster.machine("a").state().leader();

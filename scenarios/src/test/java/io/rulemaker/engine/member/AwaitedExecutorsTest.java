@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Executors that were up when the former leader was lost, and that the new leader does not see. */
+/**
+ * Tests how a new leader handles executors that were up when the previous leader failed but that it
+ * cannot reach.
+ */
 class AwaitedExecutorsTest {
   private static final String PLACES =
       """
@@ -19,7 +22,10 @@ class AwaitedExecutorsTest {
       <rsc_location id="l-y" rsc="y" score="200" node="HOST"/></constraints>
       """;
 
-  /** Members a, b and c, and executors x and y, which are connected to c; db runs on x. */
+  /**
+   * Returns a cluster with members a, b and c, and executors x and y connected to c. The resource
+   * db runs on x.
+   */
   private static ScriptedCluster cluster(boolean startupFencing) {
     return cluster(startupFencing, "c");
   }
@@ -54,7 +60,7 @@ class AwaitedExecutorsTest {
         .count();
   }
 
-  /** Makes b, which does not see some executors, replace leader a, which did. */
+  /** Fails over from leader a to b, after partitioning the given executors from b. */
   private static void failOver(ScriptedCluster cluster, String... unseen) {
     for (String executor : unseen) {
       cluster.part(List.of(executor), List.of("b"));
@@ -64,7 +70,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void whoShowsItselfSoonIsNotFencedAndGoesOn() {
+  void keepsExecutorRunningIfItReconnectsInTime() {
     for (String host : List.of("a", "c")) {
       ScriptedCluster cluster = cluster(true, host);
       failOver(cluster, "x", "y");
@@ -82,7 +88,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void whoDoesNotIsFencedBeforeItsResourcesStartElsewhere() {
+  void fencesUnreachableExecutorBeforeRecoveringItsResources() {
     for (boolean startupFencing : List.of(true, false)) {
       ScriptedCluster cluster = cluster(startupFencing);
       cluster.fencingWorks(false);
@@ -101,9 +107,9 @@ class AwaitedExecutorsTest {
     }
   }
 
-  /** The new leader may notice the loss of an executor later than that executor's leader did. */
+  /** The new leader may detect an executor's failure later than the previous leader did. */
   @Test
-  void whoWasInTouchAndGoesBeforeItAttendsIsFencedAtOnce() {
+  void fencesConnectedExecutorImmediatelyIfLostBeforeRegistering() {
     ScriptedCluster cluster = cluster(true);
     Machine x = cluster.machine("x");
     x.stall(true);
@@ -119,7 +125,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void nobodyWaitsForOneThatIsKnownToBeDown() {
+  void stopsWaitingForExecutorOnceItIsFenced() {
     ScriptedCluster cluster = cluster(true);
     failOver(cluster, "x");
     long endMs = cluster.nowMs() + ScriptedCluster.LEASE_MS;
@@ -130,9 +136,9 @@ class AwaitedExecutorsTest {
     assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
   }
 
-  /** Waiting for an executor delays no decision. */
+  /** Waiting for an executor does not delay decisions. */
   @Test
-  void aMemberThatIsLostMeanwhileIsFencedAtOnce() {
+  void fencesMemberLostWhileWaitingForExecutorImmediately() {
     ScriptedCluster cluster = cluster(true, "a");
     cluster.part(List.of("x"), List.of("a", "b", "c", "y"));
     restartAllMembers(cluster);
@@ -145,9 +151,9 @@ class AwaitedExecutorsTest {
     assertFalse(isFenced(cluster, "x"), cluster.fenced.toString());
   }
 
-  /** A lost member is fenced at once, whatever executors the leader waits for. */
+  /** A lost member is fenced immediately, even while the leader is waiting for executors. */
   @Test
-  void aLostMemberIsFencedMeanwhile() {
+  void fencesFormerLeaderWhileWaitingForExecutor() {
     ScriptedCluster cluster = cluster(true);
     failOver(cluster, "x");
     cluster.run(100);
@@ -162,9 +168,9 @@ class AwaitedExecutorsTest {
     }
   }
 
-  /** No member remembers the executor, but the documents on the disks name it. */
+  /** No member has the executor in memory, but the persisted CIBs list it. */
   @Test
-  void whoLivesOnUnseenWhileAllMembersStartAnewIsFencedBeforeItsResourcesStartElsewhere() {
+  void fencesIsolatedExecutorBeforeRecoveryAfterAllMembersRestart() {
     ScriptedCluster cluster = cluster(true);
     cluster.part(List.of("x"), List.of("a", "b", "c", "y"));
     cluster.fencingWorks(false);
@@ -182,7 +188,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void whoLivesOnWhileAllMembersStartAnewGoesOn() {
+  void keepsConnectedExecutorRunningAfterAllMembersRestart() {
     ScriptedCluster cluster = cluster(true);
     long starts = performed(cluster, "start", "db");
     restartAllMembers(cluster);
@@ -195,7 +201,7 @@ class AwaitedExecutorsTest {
   }
 
   @Test
-  void whoAsksToLeaveBeforeItWasLookedAtRunsNothingTwice() {
+  void avoidsMultipleActiveWhenExecutorLeavesBeforeBeingProbed() {
     ScriptedCluster cluster = cluster(true);
     Machine x = cluster.machine("x");
     restartAllMembers(cluster);
@@ -213,9 +219,9 @@ class AwaitedExecutorsTest {
     assertEquals(List.of(), cluster.fenced);
   }
 
-  /** After a power cut of all nodes, executors may need longer to start than members. */
+  /** After a power failure of all nodes, executors may take longer to start than members. */
   @Test
-  void whoStartsLaterThanAllMembersIsNotFenced() {
+  void doesNotFenceExecutorThatStartsLaterThanMembers() {
     ScriptedCluster cluster = cluster(true);
     cluster.machines.values().forEach(Machine::powerOff);
     cluster.run(1_000);

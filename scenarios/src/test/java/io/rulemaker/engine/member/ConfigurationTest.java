@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How the configuration is changed and stored (L-8 to L-11), and how nodes leave. */
+/** Tests configuration changes and their persistence (L-8 to L-11), and graceful node shutdown. */
 class ConfigurationTest {
 
   private static String version(Element cib) {
@@ -22,7 +22,7 @@ class ConfigurationTest {
     return version.adminEpoch() + "." + version.epoch();
   }
 
-  /** A change that adds a ticket constraint without effect, recognised by its id. */
+  /** Returns a change that adds a tag with the given id and has no other effect. */
   private static Command change(ScriptedCluster.Machine machine, String expected, String id) {
     Element configuration = machine.state().cib().child("configuration").copy();
     configuration
@@ -37,7 +37,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void aChangeIsAnsweredWhenAQuorumHasIt() {
+  void acknowledgesChangeOnceQuorumHasPersistedIt() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine asked = cluster.machine("b");
     String before = version(asked.state().cib());
@@ -59,7 +59,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void ofTwoChangesOfOneVersionOneIsAConflict() {
+  void rejectsOneOfTwoConcurrentChangesAsConflict() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine one = cluster.machine("b");
     ScriptedCluster.Machine other = cluster.machine("c");
@@ -76,7 +76,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void withoutQuorumNothingIsChanged() {
+  void rejectsChangeWithoutQuorum() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("b").kill();
     cluster.machine("c").kill();
@@ -88,7 +88,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void anAcknowledgedChangeOutlivesWhoMadeIt() {
+  void keepsAcknowledgedChangeAfterLeaderFails() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").powerOff();
     cluster.settle();
@@ -102,7 +102,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void everyLeaderKnowsWhichChangeWaitsToBeConfirmed() {
+  void keepsUnconfirmedChangeAcrossFailover() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     String before = version(leader.state().cib());
@@ -123,7 +123,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void aChangeThatOnlyAMinorityHasIsNeverTakenForAcknowledged() {
+  void neverAcknowledgesChangeStoredOnlyByMinority() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     cluster.part(List.of("a"), List.of("b", "c"));
@@ -141,7 +141,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void theNewestDocumentWinsWhoeverHasIt() {
+  void adoptsNewestCibFromAnyMemberAtStartup() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
     Element newer = TestDocuments.parse(ScriptedCluster.cib(false)).set("epoch", "9");
@@ -155,7 +155,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void aMemberThatReturnsWithANewerDocumentIsHeard() {
+  void adoptsNewerCibFromMemberThatJoinsLater() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
     Element newer = TestDocuments.parse(ScriptedCluster.cib(false)).set("admin_epoch", "1");
@@ -172,7 +172,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void aFullDiskOfOneDoesNotStopTheOthers() {
+  void commitsChangeDespiteFullDiskOnOneMember() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").diskWorks(false);
     ScriptedCluster.Machine asked = cluster.machine("c");
@@ -182,7 +182,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void membersThatStartWithNothingMakeAnEmptyConfiguration() {
+  void createsEmptyConfigurationWhenNoMemberHasOne() {
     ScriptedCluster cluster = ScriptedCluster.withoutConfiguration();
     cluster.startAll();
     cluster.settle();
@@ -193,7 +193,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void aFollowerLeavesWhenItsResourcesAreGone() {
+  void shutsDownFollowerGracefullyWithoutFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine leaver = cluster.machine("c");
     leaver.answer(new Command.Happen(new Event.ShutdownRequested("c")));
@@ -205,7 +205,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void theLeaderLeavesLastAndHandsOver() {
+  void stopsLeaderResourcesAndHandsOverOnShutdown() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     ScriptedCluster.Machine leader = cluster.machine("a");
     assertTrue(leader.running().contains("db") || leader.running().contains("power"));
@@ -220,7 +220,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void allLeaveOneAfterTheOther() {
+  void shutsDownAllMembersGracefully() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       machine.ask(new Command.Happen(new Event.ShutdownRequested(machine.name)));
@@ -231,7 +231,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void twoNodesThatCountAtTheSameTimeLoseNoCount() {
+  void appliesBothConcurrentAttributeIncrements() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     Event increment = new Event.AttributeChanged("b", "hits", "value++");
     cluster.machine("b").step(new MemberInput.Happened(increment));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Members on a bus with brokers, which refuse messages or are unreachable. */
+/** Tests members on a broker-based bus when the brokers reject messages or are unreachable. */
 class CutOffTest {
   private static final Event HAPPENED = new Event.AttributeChanged("a", "colour", "red");
 
@@ -29,7 +29,7 @@ class CutOffTest {
   }
 
   @Test
-  void withoutBrokersNobodyTakesOverWhatTheOtherOneRuns() {
+  void doesNotFailOverWhileBrokersAreUnreachable() {
     ScriptedCluster cluster = two("ignore");
     Set<String> places = cluster.placesOf("db");
     cluster.performed.clear();
@@ -54,11 +54,11 @@ class CutOffTest {
   }
 
   @Test
-  void aNodeThatIsCutOffFollowsNoQuorumPolicyAfterAWhileAlthoughItsVoteWereEnough() {
+  void appliesNoQuorumPolicyAfterDelayOnIsolatedTwoNodeMember() {
     ScriptedCluster cluster = two("stop");
     String place = cluster.placesOf("db").iterator().next();
     cluster.cutOff(true, "a", "b");
-    cluster.run(ScriptedCluster.LEASE_MS); // shorter than the documented time
+    cluster.run(ScriptedCluster.LEASE_MS); // shorter than the documented delay
     assertEquals(Set.of(place), cluster.placesOf("db"));
     cluster.until(() -> cluster.placesOf("db").isEmpty());
     assertFalse(cluster.machine(place).state().quorate());
@@ -68,7 +68,7 @@ class CutOffTest {
   }
 
   @Test
-  void aLeaderThatTheBusRefusesStepsDown() {
+  void stepsDownWhenBusRejectsLeader() {
     ScriptedCluster cluster = two("ignore");
     long epoch = cluster.machine("a").state().epoch();
     cluster.machine("a").step(new MemberInput.Outranked("the brokers refuse it"));
@@ -78,9 +78,12 @@ class CutOffTest {
     assertEquals(1, cluster.placesOf("db").size());
   }
 
-  /** Found with a real broker: the last member to return was fenced, though all were well. */
+  /**
+   * Regression test from a real broker: the last member to reconnect was fenced although all were
+   * healthy.
+   */
   @Test
-  void whoNoticesTheReturnOfTheBrokersLaterThanTheOthersIsWaitedForNotFenced() {
+  void doesNotFenceMemberThatReconnectsToBrokersLate() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.cutOff(true, "a", "b", "c");
     cluster.run(10 * ScriptedCluster.LEASE_MS);
@@ -94,9 +97,9 @@ class CutOffTest {
     assertEquals(3, cluster.machine("a").state().members().size(), cluster.describe());
   }
 
-  /** Meanwhile each member led alone, and counted the executors as lost. */
+  /** During the outage each member led its own partition and considered the executors lost. */
   @Test
-  void executorsAreConnectedToAgainAfterALongTimeWithoutBus() {
+  void reconnectsExecutorsAfterLongBusOutage() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
     cluster.addExecutor("x");
@@ -112,7 +115,9 @@ class CutOffTest {
     assertFalse(cib.contains("fail-count-x"), cib);
   }
 
-  /** Returns whether the last action of a member on the connection was its start. */
+  /**
+   * Returns whether the last recorded operation on the executor's connection is a successful start.
+   */
   private static boolean isConnected(ScriptedCluster cluster, String executor) {
     boolean[] connected = new boolean[1];
     cluster

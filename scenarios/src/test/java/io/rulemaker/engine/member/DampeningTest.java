@@ -9,7 +9,7 @@ import io.rulemaker.engine.control.Event.AttributeChanged;
 import io.rulemaker.engine.simulate.StatusDocument;
 import org.junit.jupiter.api.Test;
 
-/** Specification L-26. */
+/** Tests dampening of node attribute changes (specification L-26). */
 class DampeningTest {
   private static final long DELAY_MS = 5_000;
 
@@ -32,7 +32,7 @@ class DampeningTest {
   }
 
   @Test
-  void changesOnAllNodesTakeEffectTogether() {
+  void appliesChangesFromAllNodesTogether() {
     long first = ask("b", "b", "0");
     cluster.run(3_000);
     long second = ask("c", "c", "0");
@@ -47,7 +47,7 @@ class DampeningTest {
   }
 
   @Test
-  void aValueThatComesBackInTimeChangesNothing() {
+  void ignoresValueThatRevertsWithinDelay() {
     ask("b", "b", "1000");
     cluster.run(2 * DELAY_MS);
     String before = cluster.machine("a").state().cib().get("num_updates");
@@ -60,7 +60,7 @@ class DampeningTest {
   }
 
   @Test
-  void whoWaitsLearnsThatTheLeaderIsLost() {
+  void failsPendingRequestWhenLeaderIsLost() {
     long waiting = ask("b", "b", "0");
     cluster.run(1_000);
     cluster.machine("a").powerOff();

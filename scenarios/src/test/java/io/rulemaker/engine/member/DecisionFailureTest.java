@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A decision may fail, take too long, or kill the leader: the cluster goes on. */
+/**
+ * Tests that the cluster keeps working when a decision fails, takes too long, or crashes the
+ * leader.
+ */
 class DecisionFailureTest {
   private static final String WHY = "a rule failed";
 
@@ -33,7 +36,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void policiesThatFailAreSetAsideAndEarlierOnesDecideAtOnce() {
+  void quarantinesFailingPoliciesAndFallsBackImmediately() {
     ScriptedCluster cluster = three();
     cluster.install("good", Fate.DECIDES);
     cluster.settle();
@@ -50,7 +53,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void afterTheOperatorTookAllAwayNoneIsInForce() {
+  void usesNoUserPoliciesAfterOperatorRemovesAll() {
     ScriptedCluster cluster = three();
     cluster.install("good", Fate.DECIDES);
     cluster.settle();
@@ -62,7 +65,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void everyLaterLeaderHasThemSetAsideAfterAPowerCutToo() {
+  void keepsQuarantineAcrossFailoverAndPowerFailure() {
     ScriptedCluster cluster = three();
     cluster.install("bad", Fate.FAILS);
     cluster.settle();
@@ -80,7 +83,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void theyAreTriedAgainSomeDay() {
+  void retriesQuarantinedPoliciesAfterPause() {
     ScriptedCluster cluster = three();
     cluster.install("slow", Fate.FAILS);
     cluster.settle();
@@ -96,7 +99,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void theyAreTriedAgainWhenTheOperatorCleansUp() {
+  void retriesQuarantinedPoliciesAfterCleanup() {
     ScriptedCluster cluster = three();
     cluster.install("usable", Fate.FAILS);
     cluster.settle();
@@ -109,7 +112,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void aLeaderThatDoesNotSurviveADecisionIsTheOnlyOne() {
+  void quarantinesPoliciesThatCrashLeader() {
     ScriptedCluster cluster = three();
     cluster.virtual.decisionsTake(100);
     cluster.install("fatal", Fate.KILLS);
@@ -124,9 +127,11 @@ class DecisionFailureTest {
     assertTrue(known(cluster, "c").setAside("fatal").why().contains("lost"));
   }
 
-  /** Policies that worked so far may still meet a value with which they use up all memory. */
+  /**
+   * Policies that have worked so far may still encounter a value that makes them exhaust memory.
+   */
   @Test
-  void aLongDecisionIsAnnouncedEvenIfThePoliciesWereGood() {
+  void recordsLongDecisionAsTrialEvenWithKnownGoodPolicies() {
     ScriptedCluster cluster = three();
     cluster.install("good", Fate.DECIDES);
     cluster.settle();
@@ -138,7 +143,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void withoutAnyDecisionAllStaysAsItIsAndItIsTriedAgain() {
+  void keepsResourcesInPlaceAndRetriesWhenNoDecisionSucceeds() {
     ScriptedCluster cluster = three();
     Set<String> places = cluster.placesOf("db");
     cluster.virtual.operatorPolicies().builtIn(Fate.FAILS);
@@ -153,7 +158,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void whileADecisionLastsTheLeaderLeadsAndAnswers() {
+  void keepsLeadershipAndDefersStatusChangesDuringLongDecision() {
     ScriptedCluster cluster = three();
     long epoch = cluster.machine("b").state().epoch();
     cluster.virtual.decisionsTake(20 * ScriptedCluster.LEASE_MS);
@@ -172,7 +177,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void whoIsLostAndWhoJoinsMeanwhileCountsInTheNextDecision() {
+  void handlesNodeLossAndRejoinDuringLongDecision() {
     ScriptedCluster cluster = three();
     String place = cluster.placesOf("db").iterator().next();
     cluster.virtual.decisionsTake(5 * ScriptedCluster.LEASE_MS);
@@ -188,7 +193,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void aLeaderThatIsLostWhileItDecidesIsReplaced() {
+  void replacesLeaderThatFailsDuringDecision() {
     ScriptedCluster cluster = three();
     cluster.virtual.decisionsTake(5 * ScriptedCluster.LEASE_MS);
     happens(cluster, "a");

@@ -13,10 +13,12 @@ import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The input of each decision is stored, in a series by the result of the decision (L-12). */
+/**
+ * Tests that each decision's input is saved in a series chosen by the decision's outcome (L-12).
+ */
 class DecisionInputsTest {
 
-  /** Returns a cluster without fencing, at rest after a change of its configuration. */
+  /** Returns a cluster without fencing that has converged after the given option was set. */
   private static ScriptedCluster changed(String option, String value) {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine a = cluster.machine("a");
@@ -37,14 +39,14 @@ class DecisionInputsTest {
   }
 
   @Test
-  void anOrdinaryDecisionBelongsToTheSeriesOfInputs() {
+  void savesNormalDecisionInInputSeries() {
     ScriptedCluster cluster = changed("batch-limit", "5");
     assertEquals("pe-input", last(cluster).series());
     assertEquals(4000, last(cluster).limit());
   }
 
   @Test
-  void errorsInTheConfigurationHaveASeriesOfTheirOwnAndAreToldOnce() {
+  void savesConfigurationErrorsInErrorSeriesAndReportsThemOnce() {
     ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
     ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
@@ -60,7 +62,7 @@ class DecisionInputsTest {
   }
 
   @Test
-  void fencingIsAWarning() {
+  void savesFencingDecisionInWarningSeries() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.kept.clear();
     cluster.machine("c").kill();
@@ -70,15 +72,18 @@ class DecisionInputsTest {
   }
 
   @Test
-  void eachSeriesHasALimitOfItsOwn() {
+  void appliesSeparateLimitToEachSeries() {
     assertEquals(7, last(changed("pe-input-series-max", "7")).limit());
     assertEquals(4000, last(changed("pe-warn-series-max", "7")).limit());
     assertEquals(4000, last(changed("pe-input-series-max", "many")).limit());
   }
 
-  /** Otherwise the expiry of failures, or a rule with a date, would give another result later. */
+  /**
+   * Without the recorded time, failure expiry or a date-based rule would give a different result on
+   * replay.
+   */
   @Test
-  void whatIsDecidedFromItAgainIsTheSameAtAnyTime() {
+  void recordsExecutionDateForReproducibleReplay() {
     ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();

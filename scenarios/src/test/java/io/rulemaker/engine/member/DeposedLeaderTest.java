@@ -11,8 +11,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A leader is cut off from all members, does not notice it for up to a lease, and orders an
- * executor to start a resource, of which the next leader does not know.
+ * Tests a leader that is isolated from all members, does not notice for up to one lease, and tells
+ * an executor to start a resource without the next leader's knowledge.
  */
 class DeposedLeaderTest {
   private static final String PLACES =
@@ -42,7 +42,7 @@ class DeposedLeaderTest {
     assertEquals(Set.of("a"), cluster.placesOf("db"), cluster.describe());
   }
 
-  /** The old leader moves db from itself to x, and only x receives the order. */
+  /** Makes the old leader move db from itself to x, with only x receiving the action. */
   private void orderUnseen() {
     cluster.machine("a").blind(true);
     cluster.part(Set.of("a"), Set.of("b", "c"));
@@ -74,28 +74,28 @@ class DeposedLeaderTest {
   }
 
   @Test
-  void whatTheExecutorStillDoesForItIsFoundOut() {
+  void detectsStartStillRunningForDeposedLeader() {
     cluster.startMs = 3_000;
     orderUnseen();
     runsOnceUntilSettled();
   }
 
   @Test
-  void whatTheExecutorDidForItAndCouldNotReportIsHeardOfFirst() {
+  void detectsStartThatCouldNotBeReportedToDeposedLeader() {
     orderUnseen();
     cluster.cut("x", "a");
     runsOnceUntilSettled();
   }
 
   @Test
-  void whatTheExecutorDidForItAndReportedIsFoundOut() {
+  void detectsStartReportedOnlyToDeposedLeader() {
     orderUnseen();
     runsOnceUntilSettled();
   }
 
-  /** The executor is paused while the new leader begins. */
+  /** The executor is paused while the new leader takes over. */
   @Test
-  void nothingIsStartedBeforeTheExecutorObeysTheNewLeader() {
+  void startsNothingUntilExecutorFollowsNewLeader() {
     orderUnseen();
     x.pause(true);
     cluster.run(400);

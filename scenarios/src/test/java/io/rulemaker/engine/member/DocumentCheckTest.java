@@ -8,7 +8,7 @@ import io.rulemaker.engine.member.configuration.DocumentCheck;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The leader checks a document as it would use it, before it sends it to any disk. */
+/** Tests that the leader validates a CIB for use before any member persists it. */
 class DocumentCheckTest {
 
   private static Element cib() {
@@ -31,20 +31,20 @@ class DocumentCheckTest {
   }
 
   @Test
-  void whatALeaderCanUseIsTaken() {
+  void acceptsUsableCib() {
     assertEquals(Optional.empty(), DocumentCheck.problem(cib()));
     assertEquals(Optional.empty(), DocumentCheck.problem(withParameter("x".repeat(100_000), 1)));
   }
 
   @Test
-  void whatIsNoConfigurationIsRefused() {
+  void rejectsMissingConfigurationAndUnknownSchema() {
     isRefused("no configuration", new Element("cib"));
     isRefused("no configuration", new Element("x"));
     isRefused("Schema [pacemaker-9.9] is unknown", cib().set("validate-with", "pacemaker-9.9"));
   }
 
   @Test
-  void whatNoAgentCanBeGivenIsRefused() {
+  void rejectsParametersTooLargeForAgents() {
     isRefused("value of <nvpair> [p0] is longer than", withParameter("x".repeat(200_000), 1));
     isRefused("value of <nvpair> [p0] is longer than", withParameter("ä".repeat(70_000), 1));
     isRefused("resource [db] have more than", withParameter("x".repeat(100_000), 20));
@@ -57,16 +57,16 @@ class DocumentCheckTest {
     isRefused(why, cib);
   }
 
-  /** This leader and each later one would fail to make an order of it. */
+  /** This leader and every later one would fail to build an action from such a name. */
   @Test
-  void whatNoOrderCanNameIsRefused() {
+  void rejectsNamesThatCannotBeUsedInActions() {
     isRefused("id of a resource", "primitive", "id", " ");
     isRefused("longer than [500]", "primitive", "id", "x".repeat(1_020));
     isRefused("name of <op>", "op", "name", "moni\ntor");
   }
 
   @Test
-  void theLeaderRefusesItBeforeAnyDiskHasIt() {
+  void rejectsInvalidCibBeforePersistingIt() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine asked = cluster.machine("b");
     Element configuration = withParameter("x".repeat(200_000), 1).child("configuration").copy();

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every kind of message, from senders of every role, to nodes of every role. An executor's message
- * makes no node be fenced, leave or be elected, and no message makes a node fail.
+ * Sends every message type from senders of every role to nodes of every role. No message from an
+ * executor may cause a node to be fenced, leave or be elected, and no message may crash a node.
  */
 class EveryMessageTest {
 
@@ -43,14 +43,14 @@ class EveryMessageTest {
     assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
   }
 
-  /** Messages of an executor about a member, and of an unknown node. */
+  /** Covers messages about a member sent by an executor and by an unknown node. */
   @ParameterizedTest
   @MethodSource("kinds")
-  void whoHasNoVoteChangesNothing(Class<?> kind) {
+  void ignoresMessagesFromNonVoters(Class<?> kind) {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     long epoch = cluster.machine("b").state().epoch();
     if (kind
-        != MemberMessage.Forward.class) { // access control lists decide about commands of executors
+        != MemberMessage.Forward.class) { // commands from executors are authorized by ACLs instead
       send(cluster, "y", sample(kind, cluster, "c"));
     }
     send(cluster, "stranger", sample(kind, cluster, "c"));
@@ -61,10 +61,13 @@ class EveryMessageTest {
     settles(cluster);
   }
 
-  /** A member is trusted, and may make others leave; but no node fails, and the cluster goes on. */
+  /**
+   * Members are trusted and may make others leave, but no node may crash and the cluster must keep
+   * working.
+   */
   @ParameterizedTest
   @MethodSource("kinds")
-  void whatMembersSayIsDealtWithInEveryRole(Class<?> kind) {
+  void handlesMemberMessagesInEveryRole(Class<?> kind) {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (String sender : List.of("a", "b", "c")) {
       send(cluster, sender, sample(kind, cluster, "c"));
@@ -72,13 +75,13 @@ class EveryMessageTest {
     settles(cluster);
     Message message = sample(kind, cluster, "c");
     cluster.machine(cluster.machine("b").state().leader()).kill();
-    cluster.run(ScriptedCluster.LEASE_MS / 2); // no member leads yet
+    cluster.run(ScriptedCluster.LEASE_MS / 2); // no leader has been elected yet
     send(cluster, "c", message);
     settles(cluster);
   }
 
   @Test
-  void everyMessageStandsInTheDocumentOfTheProtocol() throws IOException {
+  void documentsEveryMessageInProtocolReference() throws IOException {
     String document = Files.readString(Path.of("../docs/design/protocol.md"));
     for (Class<?> type : MemberMessage.class.getPermittedSubclasses()) {
       if (type != MemberMessage.class) {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Executors, which are scheduled as remote nodes and obey the leader of a quorum (L-38). */
+/**
+ * Tests executors, which are scheduled as remote nodes and follow the leader of a quorate partition
+ * (L-38).
+ */
 class ExecutorNodeTest {
   private static final String ONLY_EXECUTORS =
       """
@@ -24,7 +27,10 @@ class ExecutorNodeTest {
       </constraints>
       """;
 
-  /** Returns members a, b and c, and executors x and y; db runs on an executor. */
+  /**
+   * Returns a cluster with members a, b and c, and executors x and y. The resource db runs on an
+   * executor.
+   */
   static ScriptedCluster cluster(boolean fencing) {
     String cib = ScriptedCluster.cib(fencing).replace("<constraints/>", ONLY_EXECUTORS);
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
@@ -37,9 +43,12 @@ class ExecutorNodeTest {
     return cluster;
   }
 
-  /** Found by {@code try inputs}; also happens if all members are replaced, but not executors. */
+  /**
+   * Regression test from {@code try inputs}. This also happens when all members are replaced but
+   * the executors are not.
+   */
   @Test
-  void anExecutorThatIsBoundByALaterEpochAttendsAgain() {
+  void registersExecutorThatHasHigherEpochThanLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine executor = host(cluster);
     MemberDocument kept = executor.disk();
@@ -60,7 +69,7 @@ class ExecutorNodeTest {
     return cluster.machine(executor.name.equals("x") ? "y" : "x");
   }
 
-  /** Returns the state from an executor, which has to ask the leader for it. */
+  /** Queries the cluster state through an executor, which forwards the request to the leader. */
   private static Reply.State state(Machine executor) {
     return (Reply.State) executor.answer(new Command.Query());
   }
@@ -74,7 +83,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void runsWhatIsDecidedAndHasNoVote() {
+  void runsResourcesButDoesNotVote() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     assertTrue(Set.of("x", "y").contains(host.name));
@@ -89,7 +98,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void aLostExecutorIsFencedBeforeItsResourcesStartElsewhere() {
+  void fencesLostExecutorBeforeRecoveringItsResources() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.fencingWorks(false);
@@ -104,7 +113,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void withoutFencingItsResourcesStartElsewhere() {
+  void recoversResourcesOfLostExecutorWhenFencingIsDisabled() {
     ScriptedCluster cluster = cluster(false);
     Machine host = host(cluster);
     host.powerOff();
@@ -120,7 +129,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void aNewLeaderRestartsNothing() {
+  void doesNotRestartResourcesAfterLeaderFailover() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     int started = performed(cluster, "start").size();
@@ -133,9 +142,12 @@ class ExecutorNodeTest {
     assertEquals(List.of(), performed(cluster, "stop"));
   }
 
-  /** Found by {@code try faults}: the stop was reported to the next leader, the start was not. */
+  /**
+   * Regression test from {@code try faults}: the stop was reported to the next leader, but the
+   * start was not.
+   */
   @Test
-  void whatStartsForAnEarlierLeaderIsNotStartedElsewhereToo() {
+  void doesNotDuplicateStartIssuedByPreviousLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.startMs = 10_000;
@@ -150,9 +162,12 @@ class ExecutorNodeTest {
     assertEquals(Set.of(host.name), cluster.placesOf("db"));
   }
 
-  /** Found by {@code try faults}: no probe covers a deleted resource, and it ran for ever. */
+  /**
+   * Regression test from {@code try faults}: deleted resources are not probed, so the resource ran
+   * indefinitely.
+   */
   @Test
-  void whatWasDeletedWhileAnExecutorWasAwayIsStoppedWhenItIsBack() {
+  void stopsResourceDeletedWhileExecutorWasDisconnected() {
     ScriptedCluster cluster = cluster(false);
     Machine host = host(cluster);
     cluster.part(List.of("a", "b", "c"), List.of(host.name));
@@ -171,7 +186,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void anExecutorThatIsStartedAnewIsProbed() {
+  void probesRestartedExecutor() {
     ScriptedCluster cluster = cluster(false);
     Machine host = host(cluster);
     cluster.performed.clear();
@@ -185,7 +200,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void withoutLeaderItKeepsWhatRunsAndFollowsThePolicyLater() {
+  void keepsResourcesWithoutLeaderThenAppliesNoQuorumPolicy() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.part(List.of("a", "b", "c"), List.of("x", "y"));
@@ -201,7 +216,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void leavesWhenItsResourcesAreGone() {
+  void shutsDownGracefullyAfterResourcesAreStopped() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     Reply reply = host.answer(new Command.Happen(new Event.ShutdownRequested(host.name)));
@@ -214,10 +229,10 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void leavesWithoutLeaderToo() {
+  void shutsDownGracefullyWithoutLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
-    host.kill(); // a probe finds what runs there
+    host.kill(); // after the restart, a probe finds the running resource
     host.start();
     cluster.settle();
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
@@ -232,9 +247,9 @@ class ExecutorNodeTest {
     assertTrue(host.left.startsWith("clean: no quorate leader is in touch"), host.left);
   }
 
-  /** Only the first of the resources that an earlier instance started was probed. */
+  /** Only the first of the resources started by the previous executor process has been probed. */
   @Test
-  void whoLeavesWithoutLeaderBeforeAllWasLookedForMayRunSomething() {
+  void reportsUncleanExitWithoutLeaderIfProbesAreIncomplete() {
     String web = "<primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>";
     ScriptedCluster cluster =
         new ScriptedCluster(
@@ -249,7 +264,7 @@ class ExecutorNodeTest {
     cluster.settle();
     cluster.until(() -> x.running().contains("db"));
     x.kill();
-    cluster.virtual.world().place("x", "web", Service.RUNNING); // as if it had been started there
+    cluster.virtual.world().place("x", "web", Service.RUNNING); // simulate that it was started on x
     x.start();
     cluster.performed.clear();
     cluster.until(() -> performedOn(cluster, "x").size() == 1);
@@ -278,7 +293,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void stopsWhatRunsBeforeItLeavesWithoutLeader() {
+  void stopsResourcesBeforeLeavingWithoutLeader() {
     String cib = with("no-quorum-policy", "ignore");
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
     Machine x = cluster.addExecutor("x");
@@ -293,9 +308,12 @@ class ExecutorNodeTest {
     assertEquals(Set.of(), cluster.placesOf("db"));
   }
 
-  /** The executor may stop resources, as it must without quorum, but obeys no other order. */
+  /**
+   * The executor may stop resources, as required without quorum, but executes no other action from
+   * that leader.
+   */
   @Test
-  void aLeaderOfAMinorityIsNotObeyedAnyMore() {
+  void stopsFollowingLeaderOfMinorityPartition() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.part(List.of("a"), List.of("b", "c"));
@@ -316,7 +334,7 @@ class ExecutorNodeTest {
   }
 
   @Test
-  void executorsAreOnTheRollUntilTheyLeaveOrAreFenced() {
+  void listsExecutorsInNodesUpUntilTheyLeaveOrAreFenced() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     Machine other = other(cluster, host);
@@ -331,13 +349,13 @@ class ExecutorNodeTest {
   }
 
   /**
-   * Within seconds an executor returns while b is cut off, and gets a resource; the leader and the
-   * other member that knew of it are killed and restart; the executor is unreachable. Of the
-   * members that decide then only b remembers anything, but not the executor: only the document
-   * names it.
+   * Within seconds, an executor rejoins and starts a resource while b is isolated, the two members
+   * that know about it (including the leader) are killed and restart, and the executor becomes
+   * unreachable. Only b still has in-memory state, which does not include the executor, so the
+   * persisted CIB is the only record of it.
    */
   @Test
-  void anExecutorThatOnlyTheDocumentRemembersIsFencedBeforeItsResourcesStartElsewhere() {
+  void fencesExecutorKnownOnlyFromCibBeforeRecoveringItsResources() {
     String cib =
         ScriptedCluster.cib(true)
             .replace(
@@ -361,7 +379,7 @@ class ExecutorNodeTest {
     x.start();
     cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::looksForXOnB));
     cluster.run(15);
-    List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b")); // before any member noticed
+    List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b")); // before any member has noticed
     cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
     assertEquals("a b c x y", cluster.machine("c").disk().cib().get("nodes-up"));

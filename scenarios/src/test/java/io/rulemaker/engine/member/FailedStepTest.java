@@ -7,12 +7,17 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.port.ClusterView;
 import org.junit.jupiter.api.Test;
 
-/** An error within a member leads to an answer and a line in the log; the member goes on. */
+/**
+ * Tests that an internal error in a member produces an error response and a log entry, and that the
+ * member keeps running.
+ */
 class FailedStepTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
   private final ScriptedCluster.Machine leader = cluster.machine("a");
 
-  /** Nested too deeply to be copied; the parser of messages would refuse it. */
+  /**
+   * Returns a command that is nested too deeply to be copied. The message parser would reject it.
+   */
   private static Command breaksWhoeverCopiesIt() {
     Element tags = new Element("tags");
     for (int i = 0; i < 200_000; i++) {
@@ -48,17 +53,17 @@ class FailedStepTest {
   }
 
   @Test
-  void aCommandThatBreaksTheLeaderIsAnswered() {
+  void respondsWithErrorWhenCommandFailsOnLeader() {
     isAnsweredWithTheNumberInTheLog(leader);
   }
 
   @Test
-  void aCommandOfAnotherMemberIsAnsweredThere() {
+  void respondsWithErrorWhenForwardedCommandFailsOnLeader() {
     isAnsweredWithTheNumberInTheLog(cluster.machine("c"));
   }
 
   @Test
-  void aFollowerGoesOnFollowing() {
+  void keepsFollowingLeaderAfterInternalError() {
     cluster.toleratesFailures = true;
     cluster.machine("b").step(new MemberInput.Viewed((ClusterView) null));
     assertEquals(1, cluster.failures.size());

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** All nodes use one failure timeout, and changing it online is safe. */
+/** Tests that all nodes use the same failure timeout and that changing it online is safe. */
 class FailureTimeoutTest {
-  /** Three members with watchdogs; a leads, and db runs on c. */
+  /** Three members with watchdogs; a is the leader, and db runs on c. */
   private final ScriptedCluster cluster = WatchdogClusters.three("c");
 
   @Test
-  void membersWithDifferentNodeFilesUseTheLeadersTimeout() {
+  void usesLeaderTimeoutWhenNodeFilesDiffer() {
     cluster.virtual.machine("a").setOwnFailureTimeout(5_000);
     start();
     cluster.run(60_000);
@@ -33,7 +33,7 @@ class FailureTimeoutTest {
   }
 
   @Test
-  void thePropertyOverridesTheNodeFileOnMembersAndExecutors() throws EditException {
+  void prefersClusterPropertyOverNodeFileOnMembersAndExecutors() throws EditException {
     cluster.virtual.machine("a").setOwnFailureTimeout(5_000);
     cluster.addExecutor("x");
     start();
@@ -45,7 +45,7 @@ class FailureTimeoutTest {
   }
 
   @Test
-  void aNodeThatMissedAReductionIsGivenTheOldTimeToFenceItself() throws EditException {
+  void waitsOldTimeoutForSelfFencingOfNodeThatMissedReduction() throws EditException {
     start();
     set("loss-detection", "10s");
     cluster.run(30_000);
@@ -65,7 +65,7 @@ class FailureTimeoutTest {
     "loss-detection, soon, invalid loss-detection [soon]",
     "no-quorum-policy, ignore, cannot be combined with watchdog fencing"
   })
-  void theLeaderRefusesAnUnsafeChange(String name, String value, String error) throws Exception {
+  void rejectsUnsafeChange(String name, String value, String error) throws Exception {
     start();
 
     Reply.Refused refusal = assertInstanceOf(Reply.Refused.class, set(name, value));
@@ -75,7 +75,7 @@ class FailureTimeoutTest {
   }
 
   @Test
-  void aMinorityThatIgnoresQuorumDoesNotRelyOnWatchdogs() {
+  void doesNotRelyOnWatchdogsInMinorityThatIgnoresQuorum() {
     ScriptedCluster old = WatchdogClusters.three("a", "no-quorum-policy=ignore");
     old.startAll();
     old.settle();

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Node b runs the database and is lost, and the fence device does not list it. */
+/**
+ * Tests correcting a fence device whose host list omits node b, after b has failed while running
+ * the database.
+ */
 class FenceDeviceRepairTest {
   private ScriptedCluster cluster;
   private ScriptedCluster.Machine a;
@@ -59,7 +62,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void theCorrectedDeviceFencesThePeerAndIsThenCommitted() {
+  void fencesPeerWithCorrectedDeviceThenCommitsChange() {
     loseB("a", "b");
     assertInstanceOf(Reply.Done.class, answerWithinTwoSeconds(change(a, "a typo", "a b")));
     cluster.until(() -> cluster.placesOf("db").equals(Set.of("a")));
@@ -69,7 +72,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void withThreeMembersTheCorrectionIsCommittedFirst() {
+  void commitsCorrectionBeforeFencingWithThreeMembers() {
     loseB("a", "b", "c");
     assertInstanceOf(Reply.Done.class, answerWithinTwoSeconds(change(a, "a typo", "a b")));
     cluster.run(2_000);
@@ -77,7 +80,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void aCorrectionThatDoesNotWorkIsRejectedAndNeverStored() {
+  void rejectsIneffectiveCorrectionWithoutPersistingIt() {
     loseB("a", "b");
     Reply reply = answerWithinTwoSeconds(change(a, "a typo", "a wrong"));
     assertTrue(
@@ -89,7 +92,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void anyOtherChangeIsRejectedAtOnceAndFencesNothing() {
+  void rejectsUnrelatedChangeImmediatelyWithoutFencing() {
     loseB("a", "b");
     int attempts = cluster.fenced.size();
     Reply reply = answerWithinTwoSeconds(change(a, "interval=\"10s\"", "interval=\"11s\""));
@@ -100,7 +103,7 @@ class FenceDeviceRepairTest {
   }
 
   @Test
-  void correctionsOnBothSidesOfAPartitionAreNotBothAcknowledged() {
+  void acknowledgesCorrectionOnOnlyOneSideOfPartition() {
     start("typo", "a", "b");
     ScriptedCluster.Machine b = cluster.machine("b");
     cluster.part(List.of("a"), List.of("b"));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** An operator fences an executor that is in touch. */
+/** Tests fencing of a connected executor at an operator's request. */
 class FencedExecutorTest {
   private static ScriptedCluster cluster;
   private static Machine host;
@@ -34,9 +34,9 @@ class FencedExecutorTest {
     assertEquals(Set.of(other.name), cluster.placesOf("db"), cluster.describe());
   }
 
-  /** The confirmation comes before any member noticed the loss of the executor. */
+  /** The fencing confirmation arrives before any member detects the loss of the executor. */
   @Test
-  void itsFencingIsConfirmedBeforeItsLossIsNoticed() {
+  void fencesOnceWhenConfirmationPrecedesLossDetection() {
     begin();
     assertInstanceOf(
         Reply.Done.class, cluster.machine("b").answer(new Command.FenceNow(host.name, "off")));
@@ -44,9 +44,9 @@ class FencedExecutorTest {
     assertEquals(List.of("off " + host.name), fencings());
   }
 
-  /** The connection fails while the device is still at work. */
+  /** The connection fails while the fencing operation is still in progress. */
   @Test
-  void itsLossIsNoticedBeforeItsFencingIsConfirmed() {
+  void fencesOnceWhenLossDetectionPrecedesConfirmation() {
     begin();
     cluster.virtual.fencer().confirmAfter(500);
     assertInstanceOf(
@@ -55,9 +55,9 @@ class FencedExecutorTest {
     assertEquals(List.of("off " + host.name), fencings());
   }
 
-  /** An operator confirms that an executor is off which the devices do not reach. */
+  /** An operator confirms that an executor is down before the fence device does. */
   @Test
-  void onTheOperatorsWordItIsDownOnceItIsOutOfTouch() {
+  void acceptsManualConfirmationOnlyOnceExecutorIsDisconnected() {
     begin();
     Command word = new Command.ConfirmDown(host.name);
     Reply.Refused refused =
@@ -74,9 +74,9 @@ class FencedExecutorTest {
     assertEquals(List.of("reboot " + host.name), fencings(), "that is what the word replaced");
   }
 
-  /** The fencing of one instance proves nothing about the next one. */
+  /** Fencing one incarnation of an executor proves nothing about the next one. */
   @Test
-  void whoIsBackAndLostIsFencedAnew() {
+  void fencesExecutorAgainAfterItRejoinsAndFails() {
     begin();
     cluster.machine("b").answer(new Command.FenceNow(host.name, "off"));
     runsElsewhere();
@@ -95,7 +95,8 @@ class FencedExecutorTest {
   }
 
   /**
-   * The fenced executor is back before members noticed its loss, or the device reported success.
+   * Reboots the executor so that it is back before members detect its loss or the device reports
+   * success.
    */
   private static long rebootUnnoticed() {
     begin();
@@ -115,7 +116,7 @@ class FencedExecutorTest {
   }
 
   @Test
-  void whoCameUpSinceIsNotTakenForFenced() {
+  void doesNotTreatRestartedExecutorAsFenced() {
     long request = rebootUnnoticed();
     cluster.until(() -> cluster.machine("b").reply(request) != null);
     cluster.settle();
@@ -131,11 +132,11 @@ class FencedExecutorTest {
   }
 
   /**
-   * The cluster had the executor fenced, and waits for the confirmation. That is about the first
-   * instance and proves nothing about the second; nor must the cluster wait for another one.
+   * The cluster has requested fencing of the executor and awaits confirmation. That confirmation
+   * covers only the first incarnation, so the second must be fenced separately and without delay.
    */
   @Test
-  void whoCameUpSinceTheClusterHadItFencedAndIsLostIsFencedAnewAtOnce() {
+  void fencesRestartedExecutorAgainWhileFirstFencingIsPending() {
     begin();
     cluster.virtual.fencer().confirmAfter(5_000);
     host.kill();

@@ -24,7 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A faulty member neither harms the healthy members nor keeps them from providing service. */
+/**
+ * Tests that a faulty member neither harms the healthy members nor prevents them from providing
+ * service.
+ */
 class HealthyQuorumTest {
   private static final String DEVICE = "primitive power stonith:fence_lab\n";
   private static final String WATCHDOGS = "property stonith-watchdog-timeout=10s\n";
@@ -34,7 +37,7 @@ class HealthyQuorumTest {
   private boolean brokers;
 
   @Test
-  void leaderWhoseLinkFailsDoesNotFenceTheFirstFollowerItLoses() throws Exception {
+  void doesNotFenceFirstLostFollowerWhenLeaderLinkFails() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     assertEquals("n1", cluster.leader().name());
     cut("n1", "n2");
@@ -47,7 +50,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void followerThatNoticesTheLeadersFailureLateIsNotFenced() throws Exception {
+  void doesNotFenceFollowerThatDetectsLeaderFailureLate() throws Exception {
     start(5, DEVICE + DB_ON_N2);
     cluster.network().unaware("n2", true); // its lease expires before its view changes
     List.of("n2", "n3", "n4").forEach(follower -> cut("n1", follower));
@@ -59,7 +62,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void leaderThatReceivesNothingDoesNotStopTheResourcesOfItsLastFollower() throws Exception {
+  void keepsLastFollowersResourcesWhenLeaderStopsReceiving() throws Exception {
     start(5, DEVICE + DB_ON_N2);
     List.of("n3", "n4", "n5").forEach(follower -> cluster.network().cut(follower, "n1"));
     cluster.pass(300);
@@ -72,7 +75,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void crashLoopDoesNotVoidEveryWatchdogWait() throws Exception {
+  void completesWatchdogWaitDespiteCrashLoopOfAnotherNode() throws Exception {
     start(5, WATCHDOGS + DB_ON_N2);
     SimulatedMachine crashing = cluster.machine("n5");
     cluster.machine("n2").powerOff("power loss");
@@ -88,10 +91,10 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void notificationsDoNotWaitForANodeThatWasLostMeanwhile() throws Exception {
+  void doesNotBlockNotificationsOnNodeLostDuringTransition() throws Exception {
     start(5, DEVICE + DB_ON_N2 + "primitive app Dummy\nclone apps app meta notify=true\n");
     cluster.machine("n5").powerOff("power loss");
-    cluster.pass(2_000); // n5 is being fenced; the notifications of its stop follow
+    cluster.pass(2_000); // n5 is being fenced; its stop notifications follow
     cluster.machine("n2").powerOff("power loss");
     cluster.pass(20_000);
 

@@ -10,12 +10,12 @@ import io.rulemaker.engine.port.Message;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** No message can use up the range of epochs. */
+/** Tests that no message can exhaust the range of epochs. */
 class ImplausibleEpochTest {
   private static final long HUGE = (1L << 50) - 100;
 
   @Test
-  void noKindOfMessageFromAnySenderRaisesTheEpoch() {
+  void ignoresImplausibleEpochInAnyMessageFromAnySender() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     SampleMessages samples = new SampleMessages("c", HUGE, cluster.machine("a").state().cib());
     for (Class<?> kind : MemberMessage.class.getPermittedSubclasses()) {
@@ -33,7 +33,7 @@ class ImplausibleEpochTest {
   }
 
   @Test
-  void anExecutorCannotRaiseTheEpochStepByStep() {
+  void preventsExecutorFromRaisingEpochIncrementally() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (int bits = 30; bits < 50; bits++) {
       Message attend = new MemberMessage.Attend(1L << bits, "x#1", 0, 0, List.of());
@@ -46,7 +46,7 @@ class ImplausibleEpochTest {
   }
 
   @Test
-  void theWitnessDoesNotStoreAnImplausibleEpoch() {
+  void doesNotPersistImplausibleEpochOnWitness() {
     Witness witness = new Witness(Witness.Ballot.blank("w"), 0);
     DocumentOrder document = new DocumentOrder(0, HUGE, 1, 0);
     witness.answer(new AskVote("a", HUGE, 1_000, DocumentOrder.OLDEST, null, 0), 0, ballot -> {});

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * A delayed vote gives no lease: its sender may have voted for another leader since. Found by the
- * formal model, check {@code no-grant-age}.
+ * Tests that a delayed vote does not grant a lease, because its sender may since have voted for
+ * another leader. Found by the formal model, check {@code no-grant-age}.
  */
 class LateGrantTest implements Watcher {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
@@ -33,7 +33,7 @@ class LateGrantTest implements Watcher {
   }
 
   @Test
-  void aMinorityLeaderDoesNotActOnADelayedVote() {
+  void ignoresDelayedVoteOnMinorityLeader() {
     ScriptedCluster.Machine leader = cluster.machine("a");
     cluster.machine("c").powerOff();
     cluster.machine("b").powerOff();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Lost leaders and nodes, and partitions (L-3, L-5, L-6, L-18, L-33). */
+/** Tests leader failure, node failure and partitions (L-3, L-5, L-6, L-18, L-33). */
 class LeaderLossTest {
 
   private static List<String> performed(ScriptedCluster cluster) {
@@ -22,7 +22,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void aNewLeaderGoesOnWithoutProbingHealthyNodes() {
+  void takesOverWithoutReprobingHealthyNodes() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.placesOf("db").iterator().next();
     assertEquals("a", place);
@@ -42,11 +42,11 @@ class LeaderLossTest {
   }
 
   /**
-   * The member still follows the lost leader and so refuses a new one at first. The claimant must
-   * not lead without it, and stop resources for lack of quorum.
+   * The member still follows the failed leader, so it rejects the candidate at first. The candidate
+   * must not become leader without it and then stop resources for lack of quorum.
    */
   @Test
-  void aMemberThatSeesTheLossALittleLaterIsAskedAgain() {
+  void retriesVoteRequestToMemberThatDetectsFailureLate() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false, "b"), "a", "b", "c");
 
@@ -65,9 +65,9 @@ class LeaderLossTest {
     assertFalse(performed(cluster).contains("b db_stop_0"), performed(cluster).toString());
   }
 
-  /** No answer would ever come: the resource would seem to be stopping for ever. */
+  /** No result would ever arrive, so the resource would appear to be stopping indefinitely. */
   @Test
-  void anOrderThatNeverArrivedIsNotWaitedFor() {
+  void doesNotWaitForActionThatWasNeverDelivered() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
 
@@ -75,7 +75,7 @@ class LeaderLossTest {
     cluster.settle();
     assertEquals(Set.of("c"), cluster.placesOf("db"));
     cluster.performed.clear();
-    cluster.cut("a", "c"); // orders to c are lost, updates to b arrive
+    cluster.cut("a", "c"); // actions sent to c are lost, but updates reach b
     ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.Happen(attribute("c", "standby", "on")));
     cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
@@ -89,9 +89,12 @@ class LeaderLossTest {
     assertFalse(status(cluster.machine("b")).contains("op-status=\"-1\""));
   }
 
-  /** Found by {@code try faults}: nobody probes what is not configured, and it ran on for ever. */
+  /**
+   * Regression test from {@code try faults}: unconfigured resources are not probed, so the resource
+   * ran indefinitely.
+   */
   @Test
-  void whatWasDeletedIsStoppedThoughTheOrderForThatNeverArrived() {
+  void stopsDeletedResourceAlthoughStopActionWasLost() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
     cluster.startAll();
@@ -118,10 +121,10 @@ class LeaderLossTest {
   }
 
   @Test
-  void nothingStartsBeforeTheLostLeaderIsFenced() {
+  void startsNothingBeforeLostLeaderIsFenced() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     String place = cluster.placesOf("db").iterator().next();
-    cluster.machine(place).kill(); // its resources go on
+    cluster.machine(place).kill(); // its resources keep running
     cluster.run(70);
     assertEquals(Set.of(place), cluster.placesOf("db"));
     cluster.settle();
@@ -134,7 +137,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void aFencedNodeComesBackAndIsProbed() {
+  void probesFencedNodeWhenItRejoins() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.machine("c").powerOff();
     cluster.settle();
@@ -146,13 +149,13 @@ class LeaderLossTest {
   }
 
   @Test
-  void aResultForALostLeaderGoesToTheNewOne() {
+  void redirectsOperationResultToNewLeader() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false, "b"), "a", "b", "c");
     cluster.startAll();
     cluster.until(() -> cluster.performed.stream().anyMatch(LeaderLossTest::isStart));
     assertEquals("a", cluster.machine("b").state().leader());
-    cluster.machine("a").powerOff(); // the start on b is under way
+    cluster.machine("a").powerOff(); // the start on b is in progress
     cluster.settle();
     assertEquals(Set.of("b"), cluster.placesOf("db"));
     String status = ScriptedCluster.text(cluster.machine("c").state().cib().child("status"));
@@ -165,7 +168,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void theSmallerPartStopsAndTheLargerFencesAndGoesOn() {
+  void stopsResourcesInMinorityWhileMajorityFencesIt() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
     String place = cluster.placesOf("db").iterator().next();
@@ -189,7 +192,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void aPausedLeaderIsRefusedWhenItGoesOn() {
+  void rejectsActionsOfPausedLeaderAfterItResumes() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("a").pause(true);
     cluster.until(() -> "b".equals(cluster.machine("c").state().leader()));
@@ -208,7 +211,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void aLeaderThatIsNotHeardIsReplacedAlthoughItHears() {
+  void replacesLeaderThatCanReceiveButNotSend() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.cut("a", "b");
     cluster.cut("a", "c"); // a receives from b and c, but they do not receive from a
@@ -220,7 +223,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void oneOfTwoGoesOnOnceBothWereSeen() {
+  void keepsQuorumWithOneOfTwoNodesOnceBothWereSeen() {
     ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
     cluster.machine("a").start();
     cluster.run(60_000);
@@ -238,7 +241,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void whoJoinsLearnsThatAllWereSeen() {
+  void propagatesWaitForAllStateToJoiningMember() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, true, ScriptedCluster.cib(false), "a", "b", "c");
     cluster.startAll();
@@ -255,11 +258,11 @@ class LeaderLossTest {
   }
 
   @Test
-  void aServiceThatIsStartedAgainAtOnceGoesOnWithWhatRuns() {
+  void keepsResourcesRunningAcrossQuickServiceRestart() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.placesOf("db").iterator().next();
     cluster.performed.clear();
-    cluster.goneMs = 500; // longer than its absence
+    cluster.goneMs = 500; // longer than the downtime
     cluster.machine(place).kill();
     cluster.machine(place).start();
     cluster.settle();
@@ -268,7 +271,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void anotherNodeFencesAfterAFailure() {
+  void retriesFailedFencingFromAnotherNode() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
     cluster.machine("c").powerOff();
@@ -281,7 +284,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void anOperatorsWordIsAsGoodAsFencing() {
+  void acceptsManualConfirmationInPlaceOfFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
     String place = cluster.placesOf("db").iterator().next();
@@ -298,7 +301,7 @@ class LeaderLossTest {
   }
 
   @Test
-  void aNodeIsFencedBecauseAClientWantsIt() {
+  void fencesNodeOnClientRequest() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     Reply reply = cluster.machine("b").answer(new Command.FenceNow("c", "off"));
     assertTrue(reply instanceof Reply.Done, reply.toString());
@@ -309,11 +312,12 @@ class LeaderLossTest {
   }
 
   /**
-   * Found by {@code try faults} with slow decisions: the node began to lead before it had heard the
-   * others, and believed that it ran the resources of an earlier instance.
+   * Regression test from {@code try faults} with slow decisions: the node became leader before
+   * receiving messages from the others, and assumed that it was still running the resources of its
+   * previous incarnation.
    */
   @Test
-  void whoJoinsIsNotToldThatItRunsWhatItRanBefore() {
+  void doesNotSendStaleOwnHistoryToRejoiningNode() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.placesOf("db").iterator().next();
     String other = place.equals("b") ? "c" : "b";

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Members elect a leader that runs resources, and go on without it. */
+/** Tests that members elect a leader and start the configured resources. */
 class MemberTest {
   @Test
-  void threeMembersElectOneWhoRunsTheResources() {
+  void electsLeaderAndStartsResourcesWithThreeMembers() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     for (String name : cluster.machines.keySet()) {
       Reply.State state = cluster.machine(name).state();
@@ -26,7 +26,7 @@ class MemberTest {
   }
 
   @Test
-  void aMemberAloneLeadsItself() {
+  void startsResourcesInSingleMemberCluster() {
     ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();

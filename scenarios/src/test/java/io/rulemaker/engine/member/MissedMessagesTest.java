@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The bus does not guarantee delivery. */
+/** Tests recovery from lost messages, since the bus does not guarantee delivery. */
 class MissedMessagesTest {
   private static final String ONLY_ON_B =
       "<rsc_location id=\"l-c\" rsc=\"db\" score=\"-INFINITY\" node=\"c\"/>";
 
-  /** Found by {@code try faults}: the stop seemed to be under way for ever. */
+  /** Regression test from {@code try faults}: the stop appeared to be pending indefinitely. */
   @Test
-  void anOrderThatNeverArrivedIsNotAwaitedWhenItsNodeIsBack() {
+  void doesNotWaitForUndeliveredActionAfterNodeRejoins() {
     String onlyOnB =
         ScriptedCluster.cib(false, "b")
             .replace("score=\"100\" node=\"b\"", "score=\"-INFINITY\" node=\"a\"")
@@ -42,9 +42,12 @@ class MissedMessagesTest {
     assertFalse(known.contains("op-status=\"-1\""), known);
   }
 
-  /** Found by {@code lab bench safety}: no later update shows that the last one is missing. */
+  /**
+   * Regression test from {@code lab bench safety}: no later update reveals that the last one was
+   * missed.
+   */
   @Test
-  void whoMissedTheLastChangeOfTheStatusGetsItThoughNothingElseChanges() {
+  void resynchronizesFollowerThatMissedLastStatusUpdate() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     ScriptedCluster.Machine other = cluster.machine("c");
@@ -60,7 +63,10 @@ class MissedMessagesTest {
     assertTrue(knowsRack(other), cluster.describe());
   }
 
-  /** For a moment the follower believes that it was dropped, and ignores the leader's messages. */
+  /**
+   * Makes the follower briefly assume that it was dropped from the partition, so that it ignores
+   * the leader's messages.
+   */
   private static void drop(
       ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
     DocumentOrder order = DocumentOrder.of(leader.disk());
@@ -73,9 +79,9 @@ class MissedMessagesTest {
                 epoch, cluster.nowMs(), rest, true, true, order, 0, List.of(), 1_000, false)));
   }
 
-  /** The leader would otherwise wait for the answer until the operation's time-out. */
+  /** The leader would otherwise wait for the result until the operation times out. */
   @Test
-  void whoIsGivenAnOrderWhileItDoesNotFollowRefusesIt() {
+  void rejectsActionReceivedWhileNotFollowingLeader() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     ScriptedCluster.Machine other = cluster.machine("c");
@@ -88,9 +94,9 @@ class MissedMessagesTest {
     assertTrue(other.state().settled(), cluster.describe());
   }
 
-  /** A follower that has everything is sent nothing again. */
+  /** The status is not resent to a follower that is up to date. */
   @Test
-  void nobodyAsksForWhatItHas() {
+  void doesNotResendStatusToUpToDateFollowers() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.statuses.clear();
     cluster.run(10 * ScriptedCluster.LEASE_MS);

@@ -11,10 +11,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The nodes that may run resources are on the members' disks, not only in memory (L-5, L-6). */
+/**
+ * Tests that the set of nodes that may run resources is persisted by the members, not only held in
+ * memory (L-5, L-6).
+ */
 class NodeRegistryTest {
 
-  /** Returns a cluster of three with fencing, whose resource prefers the third. */
+  /** Returns a three-member cluster with fencing, whose resource prefers c. */
   private static ScriptedCluster three() {
     String cib = ScriptedCluster.cib(true, "c");
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
@@ -29,11 +32,12 @@ class NodeRegistryTest {
   }
 
   /**
-   * Three failures within seconds: c joins while b is cut off; a, which knows of c, is killed and
-   * restarts; and c is cut off. Neither a nor b remembers that c is up.
+   * Three failures occur within seconds: c joins while b is isolated; a, which knows about c, is
+   * powered off and restarts; and c is isolated. Neither a nor b has an in-memory record that c is
+   * up.
    */
   @Test
-  void whoJoinedUnseenByThoseWhoAreLeftIsFencedBeforeItsResourcesStartElsewhere() {
+  void fencesNodeThatSurvivorsNeverSawJoinBeforeRecovery() {
     ScriptedCluster cluster = three();
     ScriptedCluster.Machine c = cluster.machine("c");
     c.powerOff();
@@ -42,7 +46,7 @@ class NodeRegistryTest {
     assertEquals("a", cluster.machine("b").state().leader());
     cluster.fenced.clear();
     cluster.fencingWorks(false);
-    cluster.cut("a", "b"); // a notices it only after a lease
+    cluster.cut("a", "b"); // a detects this only after one lease period
     cluster.cut("c", "b");
     c.start();
     cluster.until(() -> cluster.placesOf("db").contains("c"));
@@ -66,7 +70,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void whoJoinsIsOrderedNothingBeforeAQuorumHasItsName() {
+  void sendsNoActionsToJoiningNodeUntilQuorumHasRegisteredIt() {
     ScriptedCluster cluster = three();
     cluster.machine("c").powerOff();
     cluster.settle();
@@ -88,7 +92,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void joinsAndLossesLeaveTheVersionThatClientsCountOnAlone() {
+  void keepsConfigurationVersionAcrossJoinsAndFailures() {
     ScriptedCluster cluster = three();
     Element before = cluster.machine("a").state().cib();
     cluster.machine("c").powerOff();
@@ -101,7 +105,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void aPowerCutOfAllLeadsToNoFencingOfThoseWhoComeBack() {
+  void doesNotFenceNodesThatReturnAfterFullPowerFailure() {
     ScriptedCluster cluster = three();
     cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
     cluster.run(1_000);
@@ -113,7 +117,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void whoDoesNotComeBackAfterAPowerCutIsFencedUnlessTheOperatorDoesNotWantThat() {
+  void fencesNodeMissingAfterPowerFailureOnlyWithStartupFencing() {
     for (boolean fence : List.of(true, false)) {
       ScriptedCluster cluster = three();
       ScriptedCluster.Machine a = cluster.machine("a");
@@ -151,7 +155,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void whoLeavesInOrderIsOffTheRollAndNotFenced() {
+  void unregistersGracefullyLeavingNodeWithoutFencing() {
     ScriptedCluster cluster = three();
     for (String leaver : List.of("c", "a")) {
       ScriptedCluster.Machine machine = cluster.machine(leaver);
@@ -164,9 +168,12 @@ class NodeRegistryTest {
     assertEquals(List.of(), cluster.fenced);
   }
 
-  /** The permission to leave proves nothing: the message may be lost. */
+  /**
+   * Granting a node permission to leave does not prove that it left, because the message may be
+   * lost.
+   */
   @Test
-  void whoWasLetGoAndNeverSaidFarewellIsLost() {
+  void fencesNodeThatNeverConfirmsItsLeave() {
     ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
@@ -189,11 +196,11 @@ class NodeRegistryTest {
   }
 
   @Test
-  void whoSaidFarewellLeavesEvenIfNobodyAnswers() {
+  void exitsWhenLeaveRequestIsNotAcknowledged() {
     ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
-    cluster.machine("a").diskWorks(false); // c cannot be removed from the registry
+    cluster.machine("a").diskWorks(false); // b cannot be removed from the registry
     ScriptedCluster.Machine b = cluster.machine("b");
     b.answer(new Command.Happen(new Event.ShutdownRequested("b")));
     cluster.until(() -> b.left != null);
@@ -205,7 +212,7 @@ class NodeRegistryTest {
   }
 
   @Test
-  void aLeaderThatLeavesDoesNotWaitForDisksForEver() {
+  void shutsDownLeaderEvenIfFollowersCannotPersist() {
     ScriptedCluster cluster = three();
     ScriptedCluster.Machine a = cluster.machine("a");
     cluster.machine("b").diskWorks(false);

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Policies come into force when all members can use them, whatever their versions. */
+/**
+ * Tests that policies are activated only if all members can use them, regardless of their versions.
+ */
 class PolicyAgreementTest {
   private static final String TEXT =
       """
@@ -62,12 +64,12 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void whatAllCanUseIsInForce() {
+  void activatesPoliciesThatAllMembersCanUse() {
     loads("b");
   }
 
   @Test
-  void whatOneMemberCannotUseIsRefusedWithItsNameAndReason() {
+  void rejectsPoliciesUnusableOnOneMemberWithNameAndReason() {
     cluster.virtual.operatorPolicies().unusableOn("c", UNKNOWN);
     assertEquals(
         "nothing was changed: c cannot use these policies: " + UNKNOWN, refusal("b", TEXT));
@@ -76,14 +78,14 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void aMistakeIsToldWithoutAskingTheOthers() {
+  void rejectsInvalidPolicyWithoutConsultingOtherMembers() {
     String text = refusal("b", TEXT.replace("ConfiguredResource(", "ConfiguredResorce("));
     assertTrue(text.startsWith("nothing was changed: site.drl:4: "), text);
   }
 
-  /** Each member writes a file of that name. */
+  /** Each member writes a file with the policy's name. */
   @Test
-  void aNameThatLeadsOutOfAFolderIsRefused() {
+  void rejectsUnsafePolicyFileName() {
     ScriptedCluster.Machine asked = cluster.machine("b");
     for (String name : List.of("", "/", "../../etc/passwd", "a\nb", "x".repeat(300))) {
       Reply.Refused refused =
@@ -93,14 +95,14 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void aMemberThatDoesNotUnderstandTheQuestionIsOlder() {
+  void rejectsPoliciesWhenOlderMemberDoesNotRespond() {
     cluster.virtual.operatorPolicies().olderOn("c");
     String text = refusal("a", TEXT);
     assertTrue(text.startsWith("nothing was changed: c did not say within 10 s"), text);
   }
 
   @Test
-  void otherChangesGoOnMeanwhile() {
+  void acceptsOtherChangesWhilePolicyCheckIsPending() {
     cluster.virtual.operatorPolicies().olderOn("c");
     ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
@@ -113,7 +115,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void whoIsLostMeanwhileIsNotAwaited() {
+  void stopsWaitingForMemberLostDuringPolicyCheck() {
     cluster.virtual.operatorPolicies().olderOn("c");
     ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
@@ -124,7 +126,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void theLossOfTheLeaderIsTold() {
+  void failsPendingPolicyChangeWhenLeaderIsLost() {
     cluster.virtual.operatorPolicies().olderOn("c");
     ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
@@ -135,7 +137,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void whoJoinsLaterAndCannotUseThemIsNamedUntilItCan() {
+  void reportsLateJoinerThatCannotUsePoliciesUntilItCan() {
     cluster.machine("c").kill();
     cluster.settle();
     loads("b");
@@ -153,7 +155,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void whoCannotUseThemLeadsOnlyIfNobodyElseDoes() {
+  void prefersLeaderThatCanUsePolicies() {
     cluster.virtual.operatorPolicies().unusableOn("b", UNKNOWN);
     cluster.install("site", Fate.DECIDES);
     cluster.machine("a").kill();

@@ -10,7 +10,7 @@ import io.rulemaker.engine.port.MemberDocument;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Members with restored disks; see also the scenarios in {@code recovery/}. */
+/** Tests members restored from backups. See also the scenarios in {@code recovery/}. */
 class RecoveryTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(true);
 
@@ -27,7 +27,7 @@ class RecoveryTest {
   }
 
   @Test
-  void disasterRecoveryIsRefusedInAClusterWithQuorum() {
+  void rejectsDisasterRecoveryInQuorateCluster() {
     long epoch = cluster.machine("a").state().epoch();
     for (String node : List.of("a", "b")) {
       assertTrue(refusalOfRecovery(node).contains("has quorum"));
@@ -37,7 +37,7 @@ class RecoveryTest {
   }
 
   @Test
-  void disasterRecoveryStartsFromTheNewestBackup() {
+  void startsDisasterRecoveryFromNewestBackup() {
     MemberDocument older = cluster.machine("a").disk();
     cluster.machine("c").powerOff();
     cluster.settle();
@@ -56,10 +56,10 @@ class RecoveryTest {
   }
 
   @Test
-  void aRestartDoesNotEndTheRecovery() {
+  void staysInRecoveryAfterRestart() {
     cluster.machine("a").powerOff();
     restore("b", cluster.machine("b").disk());
-    cluster.run(30_000); // b follows c, and stores its promise and its document
+    cluster.run(30_000); // b follows c and persists its vote and the CIB
     cluster.machine("b").kill();
     cluster.machine("b").start();
     cluster.run(30_000);
@@ -68,7 +68,7 @@ class RecoveryTest {
   }
 
   @Test
-  void aRecoveringMemberWithoutALeaderCanBeStopped() {
+  void shutsDownRecoveringMemberWithoutLeader() {
     cluster.machine("b").powerOff();
     cluster.machine("c").powerOff();
     restore("a", cluster.machine("a").disk());

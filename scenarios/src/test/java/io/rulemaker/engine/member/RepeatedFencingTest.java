@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A resource fails to start and to stop on every node, again after each boot. */
+/** Tests a resource that fails to start and to stop on every node, again after each reboot. */
 class RepeatedFencingTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(true);
 
-  /** Hosts boot as soon as they are fenced. */
+  /** Runs the cluster for the given time, booting each host as soon as it has been fenced. */
   private void live(int minutes) {
     for (int second = 0; second < minutes * 60; second++) {
       cluster.run(1_000);
@@ -29,7 +29,7 @@ class RepeatedFencingTest {
   }
 
   @Test
-  void endsAfterSomeRoundsAndAPersonIsAsked() {
+  void stopsRepeatedFencingAndNotifiesOperator() {
     for (String task : List.of("start", "stop")) {
       cluster.virtual.world().arm(new AgentFault("db", null, task, 1, false, "", -1));
     }

@@ -18,18 +18,21 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes one message of every kind, also of those added later. */
+/**
+ * Generates a sample of every message type by reflection, so that new types are covered
+ * automatically.
+ */
 final class SampleMessages {
   private final String node;
   private final long epoch;
   private final Element cib;
 
   /**
-   * Prepares the samples.
+   * Creates a sample generator.
    *
-   * @param node the node in the messages
-   * @param epoch the epoch of the messages
-   * @param cib for messages with a document
+   * @param node the node name to use in messages
+   * @param epoch the epoch to use in messages
+   * @param cib the CIB for messages that carry one
    */
   SampleMessages(String node, long epoch, Element cib) {
     this.node = node;
@@ -37,7 +40,7 @@ final class SampleMessages {
     this.cib = cib;
   }
 
-  /** Returns all kinds of messages that members and clients send. */
+  /** Returns all message types that members and clients send. */
   static List<Class<?>> kinds() {
     List<Class<?>> kinds = new ArrayList<>();
     for (Class<?> family :
@@ -51,7 +54,7 @@ final class SampleMessages {
     return kinds;
   }
 
-  /** Returns a message of a kind. */
+  /** Returns a sample message of the given type. */
   Message of(Class<?> kind) {
     return (Message)
         all(kind).findFirst().orElseThrow(() -> new AssertionError("no sample of " + kind));
@@ -62,7 +65,10 @@ final class SampleMessages {
         && Arrays.stream(kind.getRecordComponents()).anyMatch(part -> part.getType() == type);
   }
 
-  /** Returns a sample for each kind that a type permits, without those that hold another one. */
+  /**
+   * Returns a sample of each permitted subtype, except those that wrap another value of the same
+   * type.
+   */
   private Stream<Object> all(Class<?> type) {
     if (!type.isRecord()) {
       return Arrays.stream(type.getPermittedSubclasses())
@@ -70,7 +76,7 @@ final class SampleMessages {
           .map(kind -> all(kind).findFirst())
           .flatMap(Optional::stream);
     }
-    // If a component permits several kinds, the first one that the record accepts is used.
+    // If a component has several subtypes, use the first one that the record accepts.
     return IntStream.range(0, 20).mapToObj(choice -> make(type, choice)).flatMap(Optional::stream);
   }
 
@@ -86,7 +92,7 @@ final class SampleMessages {
       maker.setAccessible(true);
       return Optional.of(maker.newInstance(values));
     } catch (InvocationTargetException e) {
-      return Optional.empty(); // the record does not accept that kind here
+      return Optional.empty(); // the record's constructor rejects this subtype
     } catch (ReflectiveOperationException e) {
       throw new AssertionError(type.toString(), e);
     }

@@ -26,8 +26,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * A {@link VirtualCluster} that a test drives step by step, without random events: durations are
- * short and set here. The outputs of its members are kept for the test.
+ * A {@link VirtualCluster} that a test drives step by step, with short, fixed durations and no
+ * random events. Records the outputs of its members for assertions.
  */
 final class ScriptedCluster implements Watcher {
   static final long LEASE_MS = FailureTimeout.DEFAULT.ms();
@@ -57,34 +57,34 @@ final class ScriptedCluster implements Watcher {
 
   final Map<String, Machine> machines = new TreeMap<>();
 
-  /** The orders that agents carried out, on any node. */
+  /** The actions dispatched to agents, on any node. */
   final List<PerformOperation> performed = new ArrayList<>();
 
   final List<Effect.FenceNode> fenced = new ArrayList<>();
 
-  /** The complete statuses that arrived, each with the name of its receiver. */
+  /** The full status messages received, each with the name of its receiver. */
   final List<Map.Entry<String, MemberMessage.StatusFull>> statuses = new ArrayList<>();
 
-  /** The inputs of decisions to be stored, in the order of the decisions. */
+  /** The decision inputs to be saved, in decision order. */
   final List<MemberOutput.KeepInput> kept = new ArrayList<>();
 
-  /** The nodes that decided, each with its policies. */
+  /** The node and policy set of each decision. */
   final List<String> decidedWith = new ArrayList<>();
 
-  /** Failed steps, if a test expects such. */
+  /** The failed steps, for tests that expect failures. */
   final List<MemberOutput.Failed> failures = new ArrayList<>();
 
   boolean toleratesFailures;
 
-  /** How long a start takes, in ms. */
+  /** The duration of a start, in ms. */
   long startMs = 10;
 
-  /** Time after which members notice that the process of another one ended, in ms. */
+  /** The time that members take to detect that another member's process has exited, in ms. */
   long goneMs = 20;
 
   final VirtualCluster virtual;
 
-  /** The durations of this cluster. */
+  /** Supplies the fixed durations of this cluster. */
   private final class Script extends RandomChoices.None {
     Script() {
       super(new Timing(10, 10, 50, 20, -1));
@@ -110,7 +110,7 @@ final class ScriptedCluster implements Watcher {
   final class Machine {
     final String name;
 
-    /** Why its service left; null if it did not. */
+    /** The reason why its service exited, or null if it has not. */
     String left;
 
     /** The events for its alert agents. */
@@ -152,7 +152,7 @@ final class ScriptedCluster implements Watcher {
       simulated.start();
     }
 
-    /** Kills the process; its resources go on. */
+    /** Kills the service process. Its resources keep running. */
     void kill() {
       simulated.kill();
     }
@@ -161,17 +161,17 @@ final class ScriptedCluster implements Watcher {
       simulated.powerOff("the test wants it");
     }
 
-    /** Pauses or resumes the process of the service. */
+    /** Pauses or resumes the service process. */
     void pause(boolean stopped) {
       simulated.freeze(stopped, false);
     }
 
-    /** Pauses or resumes the member alone; the network still answers for it. */
+    /** Pauses or resumes only the member; its network layer keeps responding. */
     void stall(boolean stopped) {
       simulated.service().stall(stopped);
     }
 
-    /** Stops or resumes the updates of its view. */
+    /** Suspends or resumes updates of its membership view. */
     void blind(boolean isBlind) {
       virtual.network().unaware(name, isBlind);
     }
@@ -180,7 +180,7 @@ final class ScriptedCluster implements Watcher {
       simulated.service().take(input);
     }
 
-    /** Sends a command, and returns the number of its future answer. */
+    /** Sends a command and returns the request id under which the reply will be stored. */
     long ask(Command command) {
       long request = ++requests;
       simulated.service().ask(command, reply -> replies.put(request, reply));
@@ -207,7 +207,7 @@ final class ScriptedCluster implements Watcher {
     }
   }
 
-  /** Returns members a, b and c without a configuration, all off. */
+  /** Returns a cluster of members a, b and c that have no configuration and are powered off. */
   static ScriptedCluster withoutConfiguration() {
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib(true), "a", "b", "c");
     cluster.machines.values().forEach(machine -> machine.disk(null));
@@ -233,14 +233,18 @@ final class ScriptedCluster implements Watcher {
     return machine;
   }
 
-  /** Returns a small configuration: the resource db, and perhaps a fence device. */
+  /**
+   * Returns a small configuration with the resource db and, if fencing is enabled, a fence device.
+   */
   static String cib(boolean fencing) {
     String device = "<primitive id=\"power\" class=\"stonith\" type=\"fence_test\"/>";
     return CIB.replace("FENCING", Boolean.toString(fencing))
         .replace("DEVICE", fencing ? device : "");
   }
 
-  /** Returns the same configuration, in which db prefers a node. */
+  /**
+   * Returns the small configuration with a location constraint that makes db prefer the given node.
+   */
   static String cib(boolean fencing, String preferred) {
     String location = "<rsc_location id=\"l\" rsc=\"db\" score=\"100\" node=\"NODE\"/>";
     return cib(fencing)
@@ -249,7 +253,7 @@ final class ScriptedCluster implements Watcher {
         .replace("NODE", preferred);
   }
 
-  /** Returns members a, b and c with this configuration, at rest. */
+  /** Returns a started and converged cluster of members a, b and c with the small configuration. */
   static ScriptedCluster three(boolean fencing) {
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib(fencing), "a", "b", "c");
     cluster.startAll();
@@ -271,7 +275,7 @@ final class ScriptedCluster implements Watcher {
     machines.values().forEach(Machine::start);
   }
 
-  /** Makes all fence devices work, or none. */
+  /** Makes all fence devices work or fail. */
   void fencingWorks(boolean works) {
     machines.keySet().forEach(name -> virtual.fencer().setBroken(name, !works));
   }
@@ -295,7 +299,7 @@ final class ScriptedCluster implements Watcher {
     virtual.tellOfPolicies();
   }
 
-  /** Cuts both directions between two groups. */
+  /** Partitions two groups of machines from each other in both directions. */
   void part(Collection<String> some, Collection<String> others) {
     for (String one : some) {
       for (String other : others) {
@@ -314,17 +318,17 @@ final class ScriptedCluster implements Watcher {
     virtual.network().heal();
   }
 
-  /** Cuts some machines off from the brokers that carry all messages, or connects them again. */
+  /** Disconnects the given machines from the message brokers, or reconnects all machines. */
   void cutOff(boolean away, String... names) {
     virtual.network().cutOff(away ? Set.of(names) : Set.of());
   }
 
-  /** Lets time pass. */
+  /** Advances virtual time. */
   void run(long ms) {
     virtual.pass(ms);
   }
 
-  /** Lets time pass until a condition holds, at most two minutes. */
+  /** Advances virtual time until a condition holds. Fails after two minutes. */
   void until(BooleanSupplier condition) {
     for (long endMs = nowMs() + 120_000; !condition.getAsBoolean(); run(5)) {
       if (nowMs() >= endMs) {
@@ -333,7 +337,10 @@ final class ScriptedCluster implements Watcher {
     }
   }
 
-  /** Waits until all members that are up and in touch agree on a leader, and it is idle. */
+  /**
+   * Advances virtual time until every running, responsive member has a leader and reports no
+   * pending actions.
+   */
   void settle() {
     run(100);
     until(this::settled);
@@ -373,7 +380,7 @@ final class ScriptedCluster implements Watcher {
     return text.toString();
   }
 
-  /** Returns where a resource really runs. */
+  /** Returns the nodes on which a resource is actually running. */
   Set<String> placesOf(String resource) {
     return new TreeSet<>(virtual.world().nodesOf(resource));
   }

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** All members know what policies in shadow mode would have done, and continue the count. */
+/**
+ * Tests that the results of shadow-mode policies are replicated to all members and survive a
+ * failover.
+ */
 class ShadowModeTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
 
@@ -18,7 +21,7 @@ class ShadowModeTest {
   }
 
   @Test
-  void theNextLeaderCountsOnAndOtherPoliciesBeginAnew() {
+  void keepsCountsAcrossFailoverAndResetsThemForNewPolicies() {
     after("a", "first", 3, List.of());
     Reply.Shadow known = after("a", "first", 4, List.of("+ Stop db"));
     assertEquals(List.of(2, 1, 0), List.of(known.decisions(), known.different(), known.missed()));

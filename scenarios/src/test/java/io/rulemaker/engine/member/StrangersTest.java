@@ -8,12 +8,15 @@ import io.rulemaker.engine.control.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster ignores machines that do not belong to it. */
+/** Tests that the cluster rejects commands about nodes that do not belong to it. */
 class StrangersTest {
 
-  /** Once, {@code attrd_updater -N node3 -n pingd -U 100} had a machine of that name fenced. */
+  /**
+   * Regression test: {@code attrd_updater -N node3 -n pingd -U 100} caused a machine of that name
+   * to be fenced.
+   */
   @Test
-  void whatIsSaidOfAStrangerIsRefusedAndNobodyIsFenced() {
+  void rejectsCommandsAboutUnknownNodeWithoutFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     Event.AttributeChanged change = new Event.AttributeChanged("node3", "pingd", "100");
     for (Command command :

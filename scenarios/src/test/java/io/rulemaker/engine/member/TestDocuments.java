@@ -7,11 +7,11 @@ import io.rulemaker.engine.cib.SchemaUpgrade;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Configurations that are written in tests. */
+/** Parses configurations that are defined inline in tests. */
 final class TestDocuments {
   private TestDocuments() {}
 
-  /** A configuration without status, as a member has it on its disk. */
+  /** Parses a CIB and removes its status section, giving the form that a member persists. */
   static Element parse(String text) {
     try {
       Element cib =

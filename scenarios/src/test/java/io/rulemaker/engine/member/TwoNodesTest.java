@@ -12,8 +12,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two members, one of which suffices after both saw each other: a change that one of them
- * acknowledged survives whatever the other one did alone (L-9, L-33).
+ * Tests two-node clusters, in which one member has quorum once both have seen each other. A change
+ * acknowledged by one member must survive anything that the other did on its own (L-9, L-33).
  */
 class TwoNodesTest {
 
@@ -38,9 +38,12 @@ class TwoNodesTest {
     return ScriptedCluster.text(disk.cib()).contains("\"" + id + "\"");
   }
 
-  /** The member that led alone could not record the executor, nor did it later with the other. */
+  /**
+   * Regression test: the sole leader could not record the executor, and did not do so after its
+   * peer returned.
+   */
   @Test
-  void anExecutorThatCameWhileOneWasAloneIsConfiguredWhenTheOtherIsBack() {
+  void recordsExecutorThatJoinedSoleMemberOncePeerReturns() {
     ScriptedCluster cluster = two(true);
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -57,9 +60,12 @@ class TwoNodesTest {
     assertTrue(has(b.disk(), "x"), cluster.describe());
   }
 
-  /** Found by {@code try faults}: both led and fenced, and the fenced member's copy won later. */
+  /**
+   * Regression test from {@code try faults}: both members became leader and fenced, and the fenced
+   * member's CIB later won.
+   */
   @Test
-  void whatTheOneAcknowledgesOutlivesWhatTheOtherWroteBeforeItWasFenced() {
+  void keepsAcknowledgedChangeOverWritesOfFencedPeer() {
     ScriptedCluster cluster = two(true);
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -85,9 +91,12 @@ class TwoNodesTest {
     assertTrue(has(b.disk(), "mine"));
   }
 
-  /** Found over Kafka: both claimed before they heard each other, and then led in turns. */
+  /**
+   * Regression test from Kafka: both members became candidates before hearing from each other, and
+   * then alternated as leader.
+   */
   @Test
-  void ofTwoLeadersOneGivesWayHoweverLongMessagesAndDisksTake() {
+  void convergesOnOneLeaderDespiteSlowMessagesAndDisks() {
     Random random = new Random(5);
     for (int i = 0; i < 100; i++) {
       ScriptedCluster cluster = two(true);
@@ -102,16 +111,19 @@ class TwoNodesTest {
       cluster.run(random.nextInt(1_500));
       cluster.machine("a").blind(false);
       cluster.run(10_000);
-      // Each claim goes up by 64 epochs (Core.nextEpoch).
+      // Each candidacy raises the epoch by 64 (Core.nextEpoch).
       long claims = (epoch(cluster, "a") - before) / 64;
       assertTrue(claims <= 10, () -> claims + " claims\n" + cluster.describe());
       assertEquals(cluster.machine("a").state().leader(), cluster.machine("b").state().leader());
     }
   }
 
-  /** Found over Kafka: the resumed member claimed, was refused, and led all the same. */
+  /**
+   * Regression test from Kafka: the resumed member requested a vote, was rejected, and became
+   * leader anyway.
+   */
   @Test
-  void aLeaderThatWasFrozenFollowsTheOneThatLeadsByNow() {
+  void followsCurrentLeaderAfterResumingFromPause() {
     Random random = new Random(7);
     for (int i = 0; i < 200; i++) {
       ScriptedCluster cluster = two(false);
@@ -137,7 +149,7 @@ class TwoNodesTest {
   }
 
   @Test
-  void whoJoinsIsNotQuorateAloneBeforeItHasTheConfiguration() {
+  void deniesSoleQuorumToJoinerUntilItHasConfiguration() {
     ScriptedCluster cluster = two(true);
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -148,7 +160,7 @@ class TwoNodesTest {
     for (int i = 0; i < 5_000 && !"a".equals(b.state().leader()); i++) {
       cluster.run(1);
     }
-    b.diskWorks(false); // the configuration is on its way to b
+    b.diskWorks(false); // the configuration is in flight to b
     cluster.run(5);
     assertFalse(has(b.disk(), "mine"));
     cluster.part(List.of("a"), List.of("b"));
@@ -161,11 +173,11 @@ class TwoNodesTest {
   }
 
   /**
-   * Found by {@code try faults}: the other member had only led meanwhile, and written nothing but
-   * its own epoch.
+   * Regression test from {@code try faults}: the other member had also been leader but had written
+   * nothing except its own epoch.
    */
   @Test
-  void withoutFencingAChangeOutlivesALeaderThatChangedNothing() {
+  void keepsChangeOverUnchangedPeerLeaderWithoutFencing() {
     ScriptedCluster cluster = two(false);
     ScriptedCluster.Machine a = cluster.machine("a");
     cluster.part(List.of("a"), List.of("b"));

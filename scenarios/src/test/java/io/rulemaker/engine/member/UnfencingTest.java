@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Unfencing with an agent whose action {@code on} must run on the target. */
+/** Tests unfencing with an agent whose {@code on} action must run on the target. */
 class UnfencingTest {
   private static final String DISK =
       """
@@ -42,7 +42,7 @@ class UnfencingTest {
   }
 
   @Test
-  void everyNodeIsUnfencedOnceAndRunsResources() {
+  void unfencesEveryNodeOnceAndStartsResources() {
     for (String node : List.of("a", "b", "c")) {
       assertEquals(List.of("on done"), history(node), node);
     }
@@ -50,7 +50,7 @@ class UnfencingTest {
   }
 
   @Test
-  void aFencedNodeThatStillRunsIsNotUnfencedWhenItsLinkReturns() {
+  void doesNotUnfenceStillRunningFencedNodeWhenLinkReturns() {
     cluster.virtual.fencer().keepPower();
     cluster.part(List.of("c"), List.of("a", "b"));
     cluster.until(() -> history("c").contains("reboot done"));
@@ -61,7 +61,7 @@ class UnfencingTest {
   }
 
   @Test
-  void noOtherNodeUnfencesANodeThatIsDown() {
+  void rejectsUnfencingOfNodeThatIsDown() {
     cluster.machine("c").powerOff();
     cluster.until(() -> history("c").contains("reboot done"));
     Reply reply = cluster.machine("a").answer(new Command.FenceNow("c", "on"));
@@ -70,7 +70,7 @@ class UnfencingTest {
   }
 
   @Test
-  void unfencingDoesNotCountTowardsTheLimitOfRepeatedFencing() {
+  void excludesUnfencingFromRepeatedFencingLimit() {
     cluster.machine("c").powerOff();
     cluster.until(() -> history("c").contains("reboot done"));
     cluster.machine("c").start();

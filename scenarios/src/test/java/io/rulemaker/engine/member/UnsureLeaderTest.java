@@ -9,14 +9,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A leader that is not sure of its quorum, or lost it, gives no order that requires quorum (L-33,
- * F-10).
+ * Tests that a leader whose quorum is lost or unconfirmed dispatches no action that requires quorum
+ * (L-33, F-10).
  */
 class UnsureLeaderTest {
 
-  /** Found by {@code try faults}: the leader decided as if the others were still present. */
+  /**
+   * Regression test from {@code try faults}: the leader decided as if the others were still
+   * present.
+   */
   @Test
-  void aPausedLeaderWhomAllLeftMeanwhileFencesNobody() {
+  void doesNotFenceAfterLosingAllFollowersWhilePaused() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.performed.clear();
     ScriptedCluster.Machine leader = cluster.machine("a");
@@ -36,11 +39,11 @@ class UnsureLeaderTest {
   }
 
   /**
-   * Found by {@code try faults}: a second node was to repeat a failed fencing, though quorum was
-   * lost.
+   * Regression test from {@code try faults}: a second node was told to retry a failed fencing
+   * although quorum was lost.
    */
   @Test
-  void aFencingThatFailedIsNotTriedElsewhereWithoutQuorum() {
+  void doesNotRetryFailedFencingWithoutQuorum() {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "d");
     cluster.startAll();
@@ -55,27 +58,28 @@ class UnsureLeaderTest {
   }
 
   /**
-   * Found by {@code try faults}: executors obeyed the epoch that the leader had claimed meanwhile,
-   * and refused its orders.
+   * Regression test from {@code try faults}: executors had adopted the new epoch for which the
+   * leader was a candidate, and rejected its actions.
    */
   @Test
-  void aLeaderThatClaimedAnewOrdersNothingWhoeverAnswersStill() {
+  void dispatchesNoActionsWhileLeaderIsCandidateForNewEpoch() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     long epoch = leader.state().epoch();
     cluster.part(List.of("c"), List.of("a", "b"));
-    cluster.run(3_000); // c leads meanwhile, in a higher epoch
+    cluster.run(3_000); // c becomes leader in a higher epoch
     cluster.heal();
     for (int i = 0; i < 10_000 && leader.disk().promised() == epoch; i++) {
       cluster.run(1);
     }
-    cluster.machine("c").stall(true); // so that the election lasts
+    cluster.machine("c").stall(true); // prolongs the election
     cluster.performed.clear();
     leader.step(
         new MemberInput.Heard(
             "b", new MemberMessage.Alive(epoch, cluster.nowMs(), "b#2", 0, null, false)));
     leader.step(
-        new MemberInput.Happened(new Event.AttributeChanged("a", "standby", "on"))); // db moves
+        new MemberInput.Happened(
+            new Event.AttributeChanged("a", "standby", "on"))); // would move db
     cluster.run(100);
     assertEquals(epoch, leader.state().epoch());
     assertEquals(List.of(), cluster.performed);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Votes that are no longer expected, or expected again (L-33). */
+/** Tests lowering and restoring the expected votes (L-33). */
 class VoterChangesTest {
   private static final long WINDOW_MS = 10_000;
 
@@ -39,7 +39,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void whoIsLeftStaysQuorateWhileOthersAreLostOneAfterTheOther() {
+  void keepsQuorumWhileMembersFailOneAtATime() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d");
     for (String lost : List.of("d", "c")) {
       cluster.machine(lost).powerOff();
@@ -53,7 +53,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void withATieBreakerTheVeryLastStands() {
+  void keepsQuorumOnLastMemberWithTieBreaker() {
     ScriptedCluster cluster = cluster(true, false, "a", "b", "c");
     for (String lost : List.of("c", "b")) {
       cluster.machine(lost).powerOff();
@@ -64,7 +64,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void withoutTheWindowVotesAreStillExpected() {
+  void keepsExpectedVotesUntilWindowHasPassed() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d");
     cluster.machine("d").powerOff();
     cluster.run(WINDOW_MS / 2);
@@ -74,7 +74,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void whoComesBackCountsAgain() {
+  void restoresVoteOfRejoiningMember() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.run(WINDOW_MS + 2_000);
@@ -88,7 +88,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void thoseWhoDoNotKnowOfTheChangeAreNotQuorateBesideThoseWhoDo() {
+  void keepsSingleQuoratePartitionWhenSomeMembersMissVoterChange() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
     cluster.part(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);
@@ -103,7 +103,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void theChangeOutlivesALossOfPower() {
+  void keepsVoterChangeAcrossPowerFailure() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
     cluster.part(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);
@@ -119,7 +119,7 @@ class VoterChangesTest {
   }
 
   @Test
-  void whoLeavesInOrderIsNotExpectedWhereTheClusterMayShrink() {
+  void lowersExpectedVotesOnGracefulLeaveWithAllowDownscale() {
     ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
     for (String leaver : List.of("c", "b")) {
       ScriptedCluster.Machine machine = cluster.machine(leaver);
@@ -131,9 +131,12 @@ class VoterChangesTest {
     assertEquals("a", voters(cluster, "a"));
   }
 
-  /** Found by {@code try faults}: one of two votes was to suffice, and the leaver waited for it. */
+  /**
+   * Regression test from {@code try faults}: the change would have made one of two votes
+   * sufficient, and the leaving member kept waiting for it.
+   */
   @Test
-  void whoLeavesIsNotHeldUpByAChangeOfVotesThatCannotComeIntoForce() {
+  void doesNotBlockLeaveOnVoterChangeThatCannotCommit() {
     ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.settle();
@@ -145,9 +148,12 @@ class VoterChangesTest {
     assertFalse(isQuorate(cluster, "a"), "one of three");
   }
 
-  /** Found by {@code try faults}: b was lost before it had the change, which had no quorum then. */
+  /**
+   * Regression test from {@code try faults}: b failed before persisting the change, which then
+   * could not reach quorum.
+   */
   @Test
-  void aChangeOfVotesGivesWayIfItCannotComeIntoForceAnyMore() {
+  void abandonsVoterChangeThatCanNoLongerCommit() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.until(() -> cluster.machine("a").state().members().size() == 2);

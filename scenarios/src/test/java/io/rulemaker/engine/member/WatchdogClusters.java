@@ -8,10 +8,10 @@ final class WatchdogClusters {
   private WatchdogClusters() {}
 
   /**
-   * Returns members a, b and c, all powered off.
+   * Returns a cluster of members a, b and c, all powered off.
    *
    * @param home the node that the resource db prefers
-   * @param properties more cluster properties, each as {@code name=value}
+   * @param properties additional cluster properties, each as {@code name=value}
    */
   static ScriptedCluster three(String home, String... properties) {
     String pairs =

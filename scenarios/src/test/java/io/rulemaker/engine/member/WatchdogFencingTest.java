@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A node has been reset by its watchdog before its resources start elsewhere. */
+/** Tests that a node is reset by its watchdog before its resources start elsewhere. */
 class WatchdogFencingTest {
-  /** Three members with watchdogs; a leads, and db runs on c. */
+  /** Three members with watchdogs; a is the leader, and db runs on c. */
   private final ScriptedCluster cluster = WatchdogClusters.three("c");
 
   private final SimulatedMachine c = cluster.virtual.machine("c");
 
   @Test
-  void failoverWaitsForTheTimeoutThatTheDeviceConfirmed() {
+  void delaysFailoverByTimeoutConfirmedByDevice() {
     c.watchdog().fixTimeout(60_000);
     start();
 
@@ -33,7 +33,7 @@ class WatchdogFencingTest {
   }
 
   @Test
-  void aServiceThatCrashesInALoopDoesNotPostponeTheReset() {
+  void doesNotPostponeResetDuringServiceCrashLoop() {
     start();
 
     cluster.part(List.of("c"), List.of("a", "b"));
@@ -48,7 +48,7 @@ class WatchdogFencingTest {
   }
 
   @Test
-  void aServiceThatRestartsQuicklyKeepsItsMachine() {
+  void doesNotResetMachineAfterQuickServiceRestart() {
     start();
 
     c.kill();
@@ -61,7 +61,7 @@ class WatchdogFencingTest {
   }
 
   @Test
-  void aMaintenanceModeThatIsNotCommittedDoesNotSuspendSelfFencing() throws EditException {
+  void doesNotSuspendSelfFencingForUncommittedMaintenanceMode() throws EditException {
     start();
     cluster.machine("a").diskWorks(false);
     cluster.machine("b").diskWorks(false);

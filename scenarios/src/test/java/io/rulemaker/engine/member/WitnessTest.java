@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two members and a witness. */
+/** Tests a cluster of two members and a witness. */
 class WitnessTest {
   private static final String CIB =
       ScriptedCluster.cib(true)
@@ -30,7 +30,7 @@ class WitnessTest {
     return cluster;
   }
 
-  /** Names the witness in the configuration; an empty address removes it. */
+  /** Sets the witness address in the configuration. An empty address removes the witness. */
   private static void name(ScriptedCluster cluster, String address) {
     Reply reply = cluster.machine("a").answer(change(cluster, WitnessVote.OPTION, address));
     assertInstanceOf(Reply.Done.class, reply);
@@ -57,7 +57,7 @@ class WitnessTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 50, 350})
-  void whoIsLeftGoesOnWithTheWitnessAndNothingStopsThere(long witnessHopMs) {
+  void keepsSurvivorQuorateWithWitnessWithoutStoppingResources(long witnessHopMs) {
     for (String lost : List.of("a", "b")) {
       ScriptedCluster cluster = two();
       cluster.virtual.witness().slowestMs(witnessHopMs);
@@ -78,7 +78,7 @@ class WitnessTest {
   }
 
   @Test
-  void bothMembersKnowWhetherTheWitnessWouldVoteForThem() {
+  void reportsWitnessVerdictOnBothMembers() {
     ScriptedCluster cluster = two();
     cluster.run(5_000);
     for (String node : List.of("a", "b")) {
@@ -91,7 +91,7 @@ class WitnessTest {
   }
 
   @Test
-  void ofTwoThatDoNotSeeEachOtherOneHasTheVote() {
+  void grantsWitnessVoteToOnlyOnePartitionedMember() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
     cluster.part(List.of("a"), List.of("b"));
@@ -107,7 +107,7 @@ class WitnessTest {
   }
 
   @Test
-  void whoLacksWhatTheOtherOneDecidedWithTheWitnessDoesNotGoOnWithoutIt() {
+  void deniesWitnessVoteToMemberWithOutdatedConfiguration() {
     ScriptedCluster cluster = two();
     cluster.machine("b").powerOff();
     cluster.settle();
@@ -125,7 +125,7 @@ class WitnessTest {
   }
 
   @Test
-  void aWitnessThatLostItsMemoryCountsNotBeforeBothKnowOfIt() {
+  void ignoresWipedWitnessUntilBothMembersAcceptIt() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
     cluster.part(List.of("a"), List.of("b"));
@@ -142,7 +142,7 @@ class WitnessTest {
   }
 
   @Test
-  void aWitnessThatStartsAnewDoesNotGiveItsVoteToTheOtherOneAtOnce() {
+  void doesNotSwitchVoteImmediatelyAfterWitnessRestart() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
     cluster.virtual.witness().stop();
@@ -155,7 +155,7 @@ class WitnessTest {
   }
 
   @Test
-  void whoIsAloneKeepsTheVoteOfAWitnessThatIsNoLongerNamed() {
+  void keepsVoteOfRemovedWitnessUntilPeerReturns() {
     ScriptedCluster cluster = two();
     cluster.machine("b").powerOff();
     cluster.settle();
@@ -168,7 +168,7 @@ class WitnessTest {
   }
 
   @Test
-  void withoutTheWitnessTwoGoOnAndItCanBeTakenAway() {
+  void keepsQuorumWithoutWitnessAndAllowsItsRemoval() {
     ScriptedCluster cluster = two();
     cluster.virtual.witness().stop();
     cluster.run(20_000);

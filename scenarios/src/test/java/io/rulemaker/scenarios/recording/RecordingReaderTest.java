@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recordings that are complete, cut off, damaged, or newer than this version. */
+/** Tests reading recordings that are complete, truncated, corrupt, or from a newer version. */
 class RecordingReaderTest {
   private static final Recording STEP =
       new StepTaken(5, List.of(new Event.ShutdownRequested("s1")), List.of());
@@ -55,7 +55,7 @@ class RecordingReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"r.jsonl", "r.jsonl.gz"})
-  void comesBackAsItWasWritten(String name) throws Exception {
+  void readsBackWrittenEntries(String name) throws Exception {
     Path file = write(name, 3);
     assertTrue(RecordingReader.isRecording(file));
     assertEquals(3, count(file));
@@ -64,14 +64,14 @@ class RecordingReaderTest {
   }
 
   @Test
-  void nothingIsOverwritten() throws Exception {
+  void refusesToOverwriteExistingFile() throws Exception {
     write("r.jsonl", 1);
     assertThrows(FileAlreadyExistsException.class, () -> write("r.jsonl", 1));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"r.jsonl", "r.jsonl.gz"})
-  void aCutOffEndIsPassedOver(String name) throws Exception {
+  void skipsTruncatedLastLine(String name) throws Exception {
     Path file = write(name, 3);
     byte[] all = Files.readAllBytes(file);
     Files.write(file, Arrays.copyOf(all, all.length - 12));
@@ -82,7 +82,7 @@ class RecordingReaderTest {
   }
 
   @Test
-  void damageInTheMiddleIsOneLine() throws Exception {
+  void reportsCorruptEntryInSingleLine() throws Exception {
     Path file = write("r.jsonl", 3);
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(2, "nonsense");
@@ -93,7 +93,7 @@ class RecordingReaderTest {
   }
 
   @Test
-  void newerFieldsAndLinesAreIgnoredButNewerSchemasAreNot() throws Exception {
+  void ignoresUnknownFieldsAndEntriesButRejectsNewerSchema() throws Exception {
     Path file = write("r.jsonl", 1);
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(0, lines.get(0).replace("{", "{\"colour\":\"red\","));
@@ -109,7 +109,7 @@ class RecordingReaderTest {
   }
 
   @Test
-  void otherFilesAreNone() throws Exception {
+  void rejectsFilesThatAreNotRecordings() throws Exception {
     Path file = Files.writeString(folder.resolve("s.yaml"), "title: a scenario\n");
     assertFalse(RecordingReader.isRecording(file));
     assertFalse(RecordingReader.isRecording(folder.resolve("missing")));

@@ -45,10 +45,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the failure report for users' clusters and the patterns with the same loss on the
- * simulated cluster. Exactly the services that the report names stop. Those that return were away
- * for half to twice the reported time. Those that may run twice according to the report do so if
- * the node only lost its network, and no others.
+ * Checks the failure report's forecasts against the same failures on the simulated cluster, for the
+ * user and pattern clusters. Exactly the services that the report names must stop. Services that
+ * recover must be down for between half and twice the reported time. If the node only loses its
+ * network, exactly the services that the report flags must become multiple active.
  */
 class ClaimsTest {
   private static final long START_MS = 1_767_225_600_000L;
@@ -65,7 +65,7 @@ class ClaimsTest {
               + "|(?<way>node (\\S+) reaches no ping target)"
               + "|(?<target>a ping target of (\\S+) is reached from no node)");
 
-  /** Between two losses. */
+  /** The separator between two simultaneous failures. */
   private static final String AT_ONCE = ", and (?!its )";
 
   private static final Pattern TWICE = Pattern.compile("(\\S+) was started on .* while .*");
@@ -86,7 +86,7 @@ class ClaimsTest {
         "patterns/active-active/cluster.xml",
         "patterns/split-site/paris.xml"
       })
-  void whatItSaysHappens(String cluster) throws Exception {
+  void matchesSimulationForSingleFailures(String cluster) throws Exception {
     playAll(cluster);
   }
 
@@ -103,15 +103,18 @@ class ClaimsTest {
         "patterns/n-to-1/cluster.xml",
         "patterns/n-to-n/cluster.xml"
       })
-  void soItDoesInTheOtherClusters(String cluster) throws Exception {
+  void matchesSimulationForSingleFailuresInRemainingClusters(String cluster) throws Exception {
     playAll(cluster);
   }
 
-  /** Two losses at once, except that of both nodes, after which no member reports anything. */
+  /**
+   * Covers two simultaneous failures, except the loss of both nodes, which leaves no member to
+   * report anything.
+   */
   @ParameterizedTest
   @Tag("long")
   @ValueSource(strings = {"apache-vip/cluster.xml", "webip-nginx/cluster-monitored.xml"})
-  void whatItSaysOfPairsHappens(String cluster) throws Exception {
+  void matchesSimulationForPairsOfFailures(String cluster) throws Exception {
     begin(Path.of("../scenarios", cluster));
     for (Forecast forecast : report().pairs()) {
       if (!forecast.loss().matches("node \\S+ loses power, and node \\S+ loses power")) {
@@ -133,7 +136,7 @@ class ClaimsTest {
     assertEquals("", String.join("\n", wrong));
   }
 
-  /** Starts with the cluster in which everything runs. */
+  /** Brings the cluster to the state in which all resources are running. */
   private void begin(Path file) throws Exception {
     Element configured = ClusterReader.read(file, Status.NONE);
     SchemaUpgrade.upgrade(configured, notice -> {});
@@ -171,11 +174,11 @@ class ClaimsTest {
       actions.addAll(actions(loss));
       Matcher broken = LOSS.matcher(loss);
       if (broken.matches() && broken.group("broken") != null) {
-        mayNotRun.add(broken.group(8)); // expected to stop, so not worth comparing
+        mayNotRun.add(broken.group(8)); // expected to stop, so excluded from the comparison
         mayNotRun.add(broken.group(8) + " (promoted)");
       }
     }
-    // A broken service cannot break again, nor on a node without power.
+    // Power off nodes last: a service cannot be broken twice, or on a node that is already off.
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
     Played played = play(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();
@@ -190,7 +193,7 @@ class ClaimsTest {
     }
     stopped.removeAll(mayNotRun);
     expect(forecast, "stops", new TreeSet<>(forecast.stops()), stopped);
-    // otherwise the result depends on how far a decision came before the next failure
+    // otherwise the result depends on how far a transition got before the next failure
     if (mayNotRun.isEmpty()) {
       expect(forecast, "is away", forecast.away().keySet(), awayMs.keySet());
     }
@@ -223,7 +226,7 @@ class ClaimsTest {
     return loss.matches() ? List.of(loss.group(2)) : List.of();
   }
 
-  /** Returns the actions that cause a loss on the simulated cluster. */
+  /** Returns the actions that cause a failure on the simulated cluster. */
   private List<StepAction> actions(String loss) {
     Matcher matcher = LOSS.matcher(loss);
     if (!matcher.matches()) {
@@ -252,13 +255,16 @@ class ClaimsTest {
     return actions;
   }
 
-  /** Of several instances a promoted one fails. */
+  /** Returns an action that breaks one instance of a service, preferring a promoted one. */
   private BreakService breakdown(String service) {
     Set<String> on = places.getOrDefault(service + " (promoted)", places.get(service));
     return new BreakService(service, on.iterator().next(), 7);
   }
 
-  /** Starts with the state before a loss; measured attributes change on all nodes at once. */
+  /**
+   * Returns the initial CIB for a forecast. If a ping target fails, its attribute is set to 0 on
+   * all nodes at once.
+   */
   private Element begin(Forecast forecast) {
     Element begin = cib.copy();
     if (forecast.loss().startsWith("a ping target")) {
@@ -286,7 +292,7 @@ class ClaimsTest {
     return played;
   }
 
-  /** Records the results of a loss. */
+  /** Records the effects of a failure. */
   private final class Played implements ReplayListener {
     private final TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
     private Map<String, Set<String>> before = Map.of();
@@ -314,7 +320,7 @@ class ClaimsTest {
       result = ended;
     }
 
-    /** Returns how long a service ran on no node, in ms; -1 if it does not return. */
+    /** Returns a service's downtime in ms, or -1 if it does not recover. */
     long awayMs(String service) {
       if (isGoneUnseen(service)) {
         return -1;
@@ -334,7 +340,8 @@ class ClaimsTest {
     }
 
     /**
-     * Returns when a node lost power; one that is fenced alive may lose it as the fencing begins.
+     * Returns when the service's run on a node ended. A live node that is fenced may lose power as
+     * soon as fencing begins.
      */
     private long powerOffMs(Timeline timeline, Stay stay) {
       return timeline.acts().stream()
@@ -345,7 +352,10 @@ class ClaimsTest {
           .orElse(stay.toMs());
     }
 
-    /** Returns whether a service runs nowhere although the cluster believes that it does. */
+    /**
+     * Returns whether a service is not running anywhere although the cluster status shows it as
+     * running.
+     */
     private boolean isGoneUnseen(String service) {
       String name = service.split(" ")[0];
       return after.stream()
@@ -356,7 +366,7 @@ class ClaimsTest {
                   each.promoted().isEmpty() && (each.nodes().isEmpty() || service.contains(" ")));
     }
 
-    /** Returns the services that were started while they ran elsewhere. */
+    /** Returns the services that were started while already running elsewhere. */
     Set<String> twice() {
       Set<String> services = new TreeSet<>();
       for (ReplayResult.Failure failure : result.failures()) {

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replays of small scenarios: what they find, and what they print. */
+/** Tests what replays of small scenarios detect and print. */
 class ReplayTest {
   private static final String CLUSTER =
       """
@@ -52,7 +52,7 @@ class ReplayTest {
   }
 
   @Test
-  void anUnmetExpectationIsNamedWithItsLine() throws ScenarioException, IOException {
+  void reportsUnmetExpectationWithLineNumber() throws ScenarioException, IOException {
     ReplayResult result = run("  - node-lost: n1\n    expect:\n      running: {db: n1}\n");
     assertFalse(result.passed());
     ReplayResult.Failure failure = result.failures().get(0);
@@ -65,7 +65,7 @@ class ReplayTest {
   }
 
   @Test
-  void aServiceThatRunsTwiceIsFoundEvenIfNobodyExpectsAnything()
+  void detectsMultipleActiveServiceWithoutExplicitExpectation()
       throws ScenarioException, IOException {
     ReplayResult result = run("  - node-isolated: n1\n");
     assertEquals(
@@ -73,7 +73,7 @@ class ReplayTest {
   }
 
   @Test
-  void theSameScenarioRunsTheSameWayEachTime() throws ScenarioException, IOException {
+  void replaysScenarioDeterministically() throws ScenarioException, IOException {
     String steps = "  - service-fails: db\n  - node-lost: n1\n  - node-joined: n1\n";
     run(steps);
     List<String> first = List.copyOf(lines);
@@ -83,7 +83,7 @@ class ReplayTest {
   }
 
   @Test
-  void aRecordedClusterGoesOnAsItWas() throws ScenarioException, IOException {
+  void resumesRecordedClusterWithoutMovingResources() throws ScenarioException, IOException {
     String status =
         "<status>"
             + state(1, "n1", operation("start", 0, 2) + operation("monitor", 10_000, 3))
@@ -111,7 +111,10 @@ class ReplayTest {
         id, name, id, history);
   }
 
-  /** Returns an entry of the history, with the digest of no parameters (monitors: no timeout). */
+  /**
+   * Returns an operation history entry with the digest of an empty parameter list (for monitors,
+   * without a timeout).
+   */
   private static String operation(String task, long intervalMs, int call) {
     String id = intervalMs == 0 ? "db_last_0" : "db_monitor_" + intervalMs;
     String digest =
@@ -125,7 +128,7 @@ class ReplayTest {
   }
 
   @Test
-  void aStepThatMakesNoSenseIsRefusedWithItsLine() {
+  void rejectsImpossibleStepWithLineNumber() {
     assertRefused("  - node-joined: n1\n", "node [n1] is up already");
     assertRefused("  - node-lost: n7\n", "node [n7] is not up; the nodes that are: [n1, n2]");
     assertRefused("  - stop: web\n", "resource [web] is not configured; there are [db]");
@@ -141,7 +144,7 @@ class ReplayTest {
   }
 
   @Test
-  void theTimelineTellsEventDecisionReasonActionsAndPlaces() throws ScenarioException, IOException {
+  void printsEventsDecisionsReasonsActionsAndLocations() throws ScenarioException, IOException {
     run("  - step: power fails\n    node-lost: n1\n    expect: {running: {db: n2}}\n");
     String text = String.join("\n", lines);
     for (String part :

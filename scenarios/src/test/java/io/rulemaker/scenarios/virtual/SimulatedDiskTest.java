@@ -14,7 +14,7 @@ class SimulatedDiskTest {
   private final List<String> answers = new ArrayList<>();
 
   @Test
-  void whatWasReportedSurvives() {
+  void keepsAcknowledgedWriteAfterCrash() {
     SimulatedDisk disk = disk(1);
     store(disk, 1);
     pass();
@@ -24,7 +24,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void whatWasNotReportedMaySurviveOrNot() {
+  void mayKeepOrLoseUnacknowledgedWritesAfterCrash() {
     Set<Long> survived = new HashSet<>();
     for (int seed = 0; seed < 50; seed++) {
       SimulatedDisk disk = disk(seed);
@@ -39,7 +39,7 @@ class SimulatedDiskTest {
   }
 
   @Test
-  void aFullDiskRefusesAndKeepsWhatItHas() {
+  void rejectsWriteAndKeepsContentWhenFull() {
     SimulatedDisk disk = disk(1);
     disk.setFull(true);
     store(disk, 1);
@@ -66,7 +66,7 @@ class SimulatedDiskTest {
   private void pass() {
     long untilMs = time.nowMs() + 10_000;
     while (time.next(untilMs)) {
-      // one thing after the other
+      // process events until the deadline
     }
   }
 }

@@ -58,14 +58,14 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void allMeetInOrderOfSeniority() {
+  void listsMembersInJoinOrder() {
     for (Listener listener : List.of(a, b, c)) {
       assertEquals(List.of("a", "b", "c"), listener.view.members());
     }
   }
 
   @Test
-  void messagesOfOneSenderStayInOrder() {
+  void preservesMessageOrderPerSender() {
     network.slowestMs(1_000);
     for (int i = 0; i < 50; i++) {
       a.end.send("b", new Text(i));
@@ -75,7 +75,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void aShortOutageDelaysMessagesAndALongOneLosesThem() {
+  void delaysMessagesInShortOutageAndDropsThemInLongOutage() {
     network.cut("a", "b");
     a.end.send("b", new Text(1));
     pass(100);
@@ -95,7 +95,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void whoIsMuteIsLostToTheOthersAndDoesNotKnow() {
+  void removesNodeThatCannotSendOnlyFromOtherViews() {
     network.cut("a", "b");
     network.cut("a", "c");
     pass(10_000);
@@ -104,7 +104,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void whoIsStoppedIsLostAndComesBack() {
+  void removesPausedNodeFromViewUntilItResumes() {
     b.responds = false;
     network.lookAround();
     pass(5_000);
@@ -116,7 +116,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void aNewRunTakesThePlaceOfTheOldOneAndHearsNothingMeantForThat() {
+  void replacesOldIncarnationWithoutDeliveringItsMessages() {
     network.slowestMs(0);
     b.end.send("a", new Text(1));
     b.end.detach(false);
@@ -133,7 +133,7 @@ class SimulatedNetworkTest {
   private void pass(long ms) {
     long untilMs = time.nowMs() + ms;
     while (time.next(untilMs)) {
-      // one thing after the other
+      // process events until the deadline
     }
   }
 }

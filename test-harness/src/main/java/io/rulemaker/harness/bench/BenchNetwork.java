@@ -47,8 +47,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Participants of a cluster in this process: members on one thread, executors on another. They are
- * connected directly, or each through a channel of its own.
+ * Runs cluster participants in this process, with members on one thread and executors on another.
+ * They are connected either directly or each through its own channel.
  */
 final class BenchNetwork implements AutoCloseable {
   private static final int OPENED_AT_ONCE = 4;
@@ -66,15 +66,15 @@ final class BenchNetwork implements AutoCloseable {
   private final Deque<String> notes = new ArrayDeque<>();
   private final Function<String, MemberChannel> channels;
 
-  /** All participants are in this process. */
+  /** Creates a network whose participants are all in this process. */
   BenchNetwork() {
     this(null);
   }
 
   /**
-   * Participants here and in other processes.
+   * Creates a network whose participants may be in this or other processes.
    *
-   * @param channels makes the channel of a participant
+   * @param channels creates the channel of a participant
    */
   BenchNetwork(Function<String, MemberChannel> channels) {
     this.channels = channels;
@@ -86,9 +86,9 @@ final class BenchNetwork implements AutoCloseable {
   }
 
   /**
-   * Opens the channels, several at a time.
+   * Opens the channels, several in parallel.
    *
-   * @throws LinkException if one cannot be opened
+   * @throws LinkException if a channel cannot be opened
    */
   void open() throws InterruptedException, LinkException {
     ExecutorService opening = Executors.newFixedThreadPool(OPENED_AT_ONCE);
@@ -108,13 +108,13 @@ final class BenchNetwork implements AutoCloseable {
     }
   }
 
-  /** Sends the new view to all; members are the most senior ones. */
+  /** Sends the new view to all participants. Members are the most senior in it. */
   void show() {
     ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(stations.keySet()));
     stations.values().forEach(station -> station.see(view));
   }
 
-  /** Removes participants with all that runs there; the others notice. */
+  /** Removes participants and their resources abruptly, and sends the new view to the others. */
   void vanish(Collection<String> names) {
     names.forEach(name -> stations.remove(name).gone = true);
     show();
@@ -145,7 +145,7 @@ final class BenchNetwork implements AutoCloseable {
     notes.add(note);
   }
 
-  /** Returns the last notes of participants. */
+  /** Returns the most recent notices from participants. */
   synchronized List<String> notes() {
     return List.copyOf(notes);
   }
@@ -172,7 +172,7 @@ final class BenchNetwork implements AutoCloseable {
     }
   }
 
-  /** One participant with its agents and timers; used on its thread only. */
+  /** One participant with its agents and timers. Confined to its thread. */
   private final class Station {
     final String name;
     final Participant participant;
@@ -252,7 +252,7 @@ final class BenchNetwork implements AutoCloseable {
         case MONITOR -> {
           return OperationResult.done(runs ? ExitCode.OK : ExitCode.NOT_RUNNING);
         }
-        default -> {} // other outputs have no effect here
+        default -> {} // other operations have no effect here
       }
       return OperationResult.done(ExitCode.OK);
     }
@@ -332,7 +332,7 @@ final class BenchNetwork implements AutoCloseable {
       }
     }
 
-    /** Sends a message to one participant, or to all in view. */
+    /** Sends a message to one participant, or to all in the view if {@code to} is null. */
     private void transmit(String to, byte[] body) {
       if (channel != null) {
         channel.send(to, body);

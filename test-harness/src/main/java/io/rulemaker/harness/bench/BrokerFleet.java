@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Executors in two processes and the leader in this one, all attached to a real Kafka broker. Those
- * that can vanish are in one process, which is killed.
+ * Runs executors in two child processes and the leader in this one, all connected to a real Kafka
+ * broker. The executors that are to fail share one process, which is killed.
  */
 final class BrokerFleet implements ExecutorFleet {
   private static final int END_S = 10;
@@ -33,7 +33,7 @@ final class BrokerFleet implements ExecutorFleet {
   /**
    * Starts the broker.
    *
-   * @param classPath where Kafka's server jars are
+   * @param classPath the class path of Kafka's server jars
    */
   BrokerFleet(int count, int lost, String classPath)
       throws IOException, InterruptedException, LinkException {

@@ -26,9 +26,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Measures how fast a cluster of three processes reacts to events on a follower: each event travels
- * to the leader, which makes a decision and answers the sender. The leader and one follower are
- * processes of their own; the events happen on the other follower, which is this process.
+ * Measures how fast a three-process cluster reacts to events on a follower. Each event travels to
+ * the leader, which makes a decision and replies to the sender. The leader and one follower run in
+ * child processes; the events originate on the other follower, which runs in this process.
  */
 public final class BusBench {
   private static final List<String> OTHERS = List.of("leader", "second");
@@ -41,11 +41,11 @@ public final class BusBench {
   private final Consumer<String> out;
 
   /**
-   * Prepares.
+   * Creates the benchmark and prints the table header.
    *
-   * @param events how many, one after the other and then many at once
-   * @param atOnce how many are under way at the same time
-   * @param out takes lines of a table
+   * @param events the number of events, sent first sequentially and then concurrently
+   * @param atOnce the number of events in flight in the concurrent phase
+   * @param out receives the lines of the result table
    */
   public BusBench(int events, int atOnce, Consumer<String> out) {
     this.events = events;
@@ -61,9 +61,9 @@ public final class BusBench {
   }
 
   /**
-   * Measures members that are connected through a broker in a further process.
+   * Measures members that are connected through a broker in a separate process.
    *
-   * @param classPath where Kafka's server jars are
+   * @param classPath the class path of Kafka's server jars
    */
   public void kafka(String classPath) throws IOException, InterruptedException, LinkException {
     measure("Kafka, one broker", classPath);
@@ -85,12 +85,12 @@ public final class BusBench {
       Map<String, String> members = addresses();
       for (String name : OTHERS) {
         running.add(begin(folder, bus, key, name, members));
-        TimeUnit.SECONDS.sleep(3); // the first member is to be the most senior one
+        TimeUnit.SECONDS.sleep(3); // ensures that the first member is the most senior
       }
       BenchNetwork here = BusMember.open(bus, key, SELF, members);
       running.add(here);
       awaitSettled(here);
-      once(here, events / 10, 1); // the compilers warm up
+      once(here, events / 10, 1); // JIT warm-up
       row(title, 1, once(here, events, 1));
       row(title, atOnce, once(here, events, atOnce));
     } finally {
@@ -169,7 +169,10 @@ public final class BusBench {
     throw new IOException("the three members did not come to rest; seen last: " + seen);
   }
 
-  /** Sends events; returns how long each took in ns, and last how long all took. */
+  /**
+   * Sends events and returns the latency of each in ns, followed by the total time as the last
+   * element.
+   */
   private static long[] once(BenchNetwork here, int count, int atOnce)
       throws InterruptedException, IOException {
     long[] took = new long[count + 1];

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A voting member of a benchmark, in this process or, by {@link #main}, in one of its own: the real
- * member, scheduler, agents' executor and bus; agents do nothing, and nothing is kept on disk.
+ * A voting member for a benchmark, run in this process or in its own via {@link #main}. Uses the
+ * real member, scheduler, executor and bus, but agents are no-ops and nothing is persisted.
  */
 final class BusMember {
   private static final int RESOURCES = 20;
@@ -26,8 +26,9 @@ final class BusMember {
   private BusMember() {}
 
   /**
-   * The process of a member: the broker, or {@code jgroups}; the file with the cluster's key; its
-   * name; then {@code name=host:port} for each member. It ends with its standard input.
+   * Runs a member until standard input is closed. The arguments are the broker address or {@code
+   * jgroups}, the cluster key file, the member's name, and then {@code name=host:port} for each
+   * member.
    */
   public static void main(String[] args) throws IOException, InterruptedException, LinkException {
     Map<String, String> members = new TreeMap<>();
@@ -37,7 +38,7 @@ final class BusMember {
     }
     open(args[0], Path.of(args[1]), args[2], members);
     while (System.in.read() >= 0) {
-      // no input is expected: its end means that the parent process ended
+      // no input is expected; EOF means that the parent process has exited
     }
     Runtime.getRuntime().halt(0);
   }

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Hundreds of executors and one leader, on real clocks: the real member, scheduler and executors.
- * Agents do nothing.
+ * Benchmarks one leader with hundreds of executors in real time, using the real member, scheduler
+ * and executors. Agents are no-ops.
  */
 public final class ExecutorBench {
   private static final String LEADER = "v1";
@@ -41,7 +41,10 @@ public final class ExecutorBench {
   private final long patienceMs;
   private final long restMs;
 
-  /** What is measured. */
+  /**
+   * The benchmark size: the number of executors, how many of them fail, and on how many each
+   * resource may run.
+   */
   public record Size(int executors, int lost, int places) {}
 
   private ExecutorBench(
@@ -55,11 +58,12 @@ public final class ExecutorBench {
   }
 
   /**
-   * Runs all in this process; messages are encoded, but not sent over a network.
+   * Creates a benchmark that runs entirely in this process. Messages are encoded but not sent over
+   * a network.
    *
-   * @param patienceMs how long each phase may take, in ms
-   * @param restMs for how long the cluster is measured at rest, in ms
-   * @param out takes lines with figures
+   * @param patienceMs the timeout of each phase, in ms
+   * @param restMs how long to measure the idle cluster, in ms
+   * @param out receives the result lines
    */
   public static ExecutorBench inProcess(
       Size size, long patienceMs, long restMs, Consumer<String> out) {
@@ -69,9 +73,10 @@ public final class ExecutorBench {
   }
 
   /**
-   * Uses a real broker, and executors in two processes, one of which is killed.
+   * Creates a benchmark that uses a real broker and runs the executors in two processes, one of
+   * which is killed.
    *
-   * @param classPath where Kafka's server jars are
+   * @param classPath the class path of Kafka's server jars
    */
   public static ExecutorBench onBroker(
       Size size, String classPath, long patienceMs, long restMs, Consumer<String> out)
@@ -81,9 +86,9 @@ public final class ExecutorBench {
   }
 
   /**
-   * Runs.
+   * Runs the benchmark.
    *
-   * @return whether each phase came to its end in time
+   * @return whether every phase completed within its timeout
    */
   public boolean run() throws IOException, InterruptedException, LinkException {
     int executors = cluster.executors();
@@ -135,7 +140,7 @@ public final class ExecutorBench {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      return 0; // asked again
+      return 0; // the caller polls again
     }
     return 0;
   }
@@ -153,7 +158,7 @@ public final class ExecutorBench {
     return true;
   }
 
-  /** Time, CPU and memory since it was made. */
+  /** Measures elapsed time, CPU and memory usage since its creation. */
   private final class Figures {
     private final long startedNanos = System.nanoTime();
     private final long cpuMs = cpuMs(ProcessHandle.current());
@@ -210,7 +215,7 @@ public final class ExecutorBench {
             .findFirst()
             .orElse("");
       } catch (IOException e) {
-        return ""; // no Linux, or the process ended
+        return ""; // not Linux, or the process has exited
       }
     }
   }

@@ -10,25 +10,29 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * A cluster in which only executors run anything: each has a resource, monitored every 10 s.
+ * Generates a cluster in which only executors run resources. There is one resource per executor,
+ * monitored every 10 s.
  *
- * @param executors how many
- * @param places on how many executors each resource may run, and is probed; 0 for all
+ * @param executors the number of executors
+ * @param places the number of executors on which each resource may run and is probed; 0 for all
  */
 record ExecutorCluster(int executors, int places) {
   private static final String MONITOR_MS = "10000";
 
-  /** The name of an executor, counted from 0. */
+  /** Returns the name of the executor with the given 0-based index. */
   static String name(int number) {
     return String.format(Locale.ROOT, "x%04d", number);
   }
 
-  /** A document for members alone, with so many resources that any of them may run. */
+  /**
+   * Returns a CIB for a cluster without executors, with the given number of unconstrained
+   * resources.
+   */
   static Element plain(int resources) {
     return new ExecutorCluster(resources, 0).cib("");
   }
 
-  /** The document, in which no executor has a node yet. */
+  /** Returns the initial CIB, in which no executor has a node entry yet. */
   Element cib() {
     return cib(constraints());
   }
@@ -69,7 +73,7 @@ record ExecutorCluster(int executors, int places) {
         """);
     for (int i = 0; i < executors; i++) {
       for (int place = 0; place < places; place++) {
-        // Spread, so that executors that vanish together are not the only places of a resource.
+        // Spread the locations, so that no resource is limited to executors that fail together.
         int node = (i + place * (executors / places)) % executors;
         constraints.append(
             """
@@ -82,7 +86,10 @@ record ExecutorCluster(int executors, int places) {
     return constraints.toString();
   }
 
-  /** How many resources are started and monitored on nodes that are not among these. */
+  /**
+   * Returns the number of resources that are started and monitored on nodes other than the given
+   * ones.
+   */
   static int monitored(Element cib, Collection<String> without) {
     Set<String> found = new HashSet<>();
     for (Element state : cib.child("status").children("node_state")) {
@@ -98,7 +105,10 @@ record ExecutorCluster(int executors, int places) {
     return found.size();
   }
 
-  /** Returns whether a history shows one of these resources running, with a recurring monitor. */
+  /**
+   * Returns whether an operation history shows a benchmark resource as running with a recurring
+   * monitor.
+   */
   private static boolean isMonitored(Element history) {
     boolean started = false;
     boolean repeats = false;
@@ -107,7 +117,7 @@ record ExecutorCluster(int executors, int places) {
       started |= well && "start".equals(entry.get("operation"));
       repeats |= well && MONITOR_MS.equals(entry.get("interval"));
     }
-    // The history of a stopped resource keeps its last monitor.
+    // Also require a start, because the history of a stopped resource keeps its last monitor.
     return started && repeats && history.id().startsWith("r");
   }
 }

@@ -7,37 +7,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Executors for a benchmark, of which the first ones can vanish all at once. */
+/** The executors of a benchmark, the first of which can be made to fail all at once. */
 interface ExecutorFleet extends AutoCloseable {
 
-  /** Returns the network to which the leader is to be attached before {@link #start}. */
+  /** Returns the network to which the leader must be attached before {@link #start}. */
   BenchNetwork network();
 
-  /** How long silence lasts before it counts as a loss, in ms. */
+  /** Returns the failure detection timeout, in ms. */
   long leaseMs();
 
   /** Starts the executors. */
   void start() throws IOException, InterruptedException, LinkException;
 
-  /** Ends the executors that can vanish. */
+  /** Terminates the executors that are designated to fail. */
   void lose() throws InterruptedException;
 
-  /** Returns the other processes, by their role. */
+  /** Returns the child processes, keyed by role. */
   Map<String, ProcessHandle> processes();
 
   @Override
   void close();
 
-  /** The names of executors, counted from 0. */
+  /** Returns the names of the executors in a range of 0-based indexes, excluding {@code to}. */
   static List<String> names(int from, int to) {
     return IntStream.range(from, to).mapToObj(ExecutorCluster::name).toList();
   }
 
   /**
-   * All in this process, without a network.
+   * Runs all executors in this process, without a real network.
    *
-   * @param count how many
-   * @param lost how many can vanish
+   * @param count the number of executors
+   * @param lost the number of executors designated to fail
    */
   record InProcess(BenchNetwork network, int count, int lost) implements ExecutorFleet {
     @Override

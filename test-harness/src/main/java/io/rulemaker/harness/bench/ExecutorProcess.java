@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Executors in a process of their own: the broker's address, the file with the cluster's key, the
- * first executor, and the one after the last. It ends with its standard input.
+ * Runs executors in a separate process until standard input is closed. The arguments are the broker
+ * address, the cluster key file, the first executor index, and the exclusive end index.
  */
 final class ExecutorProcess {
   private static final long ALONE_MS = 600_000;
@@ -26,7 +26,7 @@ final class ExecutorProcess {
     }
     network.open();
     while (System.in.read() >= 0) {
-      // no input is expected: its end means that the parent process ended
+      // no input is expected; EOF means that the parent process has exited
     }
     Runtime.getRuntime().halt(0);
   }

@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One run of a whole process.
+ * The measurements of one run of a process.
  *
- * @param wallSeconds from start to exit
- * @param cpuSeconds user and system time; the last value seen while it ran
- * @param peakMegabytes high-water mark of resident memory
- * @param exit exit status; -1 if it was stopped at the time limit
+ * @param wallSeconds the time from start to exit
+ * @param cpuSeconds user and system time, as last sampled while it ran
+ * @param peakMegabytes the high-water mark of resident memory
+ * @param exit the exit status, or -1 if it was killed at the time limit
  */
 record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int exit) {
   private static final int POLL_MS = 5;
 
-  /** Runs a command to its end, or to the time limit. */
+  /** Runs a command until it exits or reaches the time limit. */
   static ProcessRun of(List<String> command, Duration limit)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
@@ -51,7 +51,7 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
         }
       }
     } catch (IOException e) {
-      // The process ended between two readings: the earlier one counts.
+      // The process exited between two samples; the caller keeps the previous peak.
       return 0;
     }
     return 0;

@@ -33,13 +33,15 @@ import java.util.function.IntConsumer;
 public final class SchedulerBench {
   private static final long NOW = 1_700_000_000L;
 
-  /** Number of elements or probes above which the graph is not kept, but passed on in parts. */
+  /**
+   * The number of elements and probes above which the graph is streamed instead of kept in memory.
+   */
   private static final long HUGE = 1_000_000;
 
-  /** Processor time after which the compiler has optimised the code, in s. */
+  /** The CPU time allowed for JIT warm-up, in seconds. */
   private static final double WARM_UP_SECONDS = 10;
 
-  /** Distributes the failures of successive runs over nodes. */
+  /** The stride that spreads the failures of successive runs over the nodes. */
   private static final int SPREAD = 37;
 
   private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
@@ -51,12 +53,12 @@ public final class SchedulerBench {
   private final Duration limit;
 
   /**
-   * A benchmark.
+   * Creates a benchmark.
    *
-   * @param own the command that starts our {@code simulate}, without options
-   * @param folder for the clusters
-   * @param runs counted runs of each command; medians are printed
-   * @param limit after which a process is stopped
+   * @param own the command that starts Rulemaker's {@code simulate}, without options
+   * @param folder the directory for the generated clusters
+   * @param runs the number of measured runs of each command, whose median is printed
+   * @param limit the time after which a process is killed
    */
   public SchedulerBench(List<String> own, Path folder, PrintWriter out, int runs, Duration limit) {
     this.own = List.copyOf(own);
@@ -66,9 +68,9 @@ public final class SchedulerBench {
     this.limit = limit;
   }
 
-  /** A cluster to be decided. */
+  /** The size and initial state of a generated cluster. */
   public record Size(boolean running, int nodes, int resources) {
-    /** Reads {@code start-64x1000} or {@code running-64x1000}. */
+    /** Parses {@code start-64x1000} or {@code running-64x1000}. */
     public static Size parse(String text) {
       var matcher = java.util.regex.Pattern.compile("(start|running)-(\\d+)x(\\d+)").matcher(text);
       if (!matcher.matches()) {
@@ -81,7 +83,7 @@ public final class SchedulerBench {
           Integer.parseInt(matcher.group(3)));
     }
 
-    /** About how many elements its document has. */
+    /** Returns the approximate number of elements in the cluster's CIB. */
     long elements() {
       return 3L * resources + (running ? 2L * nodes * resources : nodes);
     }
@@ -98,7 +100,7 @@ public final class SchedulerBench {
     }
   }
 
-  /** Ten rules as operators write them, for the clusters that this benchmark makes. */
+  /** Returns ten typical user rules for the generated clusters. */
   public static PolicySource tenRules() {
     String name = "ten-rules.drl";
     try (InputStream in = SchedulerBench.class.getResourceAsStream(name)) {
@@ -108,7 +110,7 @@ public final class SchedulerBench {
     }
   }
 
-  /** Measures new processes, of this scheduler and of the peer if it is installed. */
+  /** Measures cold processes of this scheduler and, if it is installed, of crm_simulate. */
   public void processes(List<Size> sizes) throws IOException, InterruptedException {
     out.printf("%-18s %-14s %9s %9s %9s%n", "cluster", "scheduler", "wall s", "cpu s", "peak MB");
     for (Size size : sizes) {
@@ -152,10 +154,10 @@ public final class SchedulerBench {
   }
 
   /**
-   * Decisions in this JVM after warming up: from scratch, and in a session after each failure of a
-   * monitor, where something runs.
+   * Measures decisions in this JVM after warm-up: from scratch and, for running clusters,
+   * incrementally after one failed monitor.
    *
-   * @param policies by which they are made
+   * @param policies the policies used for the decisions
    */
   public void warm(List<Size> sizes, PolicySet policies) throws CibException {
     out.printf(
@@ -173,7 +175,8 @@ public final class SchedulerBench {
       if (size.elements() + (long) size.nodes() * size.resources() < HUGE) {
         warmRow(size, "from scratch", run -> {}, () -> scheduler.schedule(snapshot));
       } else {
-        // The graph of a start has an action for every resource and node.
+        // The graph of a cluster start has an action for every resource and node, which is too
+        // large to keep.
         warmRow(
             size,
             "graph not kept",
@@ -201,10 +204,9 @@ public final class SchedulerBench {
   }
 
   /**
-   * Prints the median of the counted runs. Runs for some seconds before, until the code is
-   * compiled.
+   * Warms up the JIT compiler for several seconds, then prints the median of the measured runs.
    *
-   * @param before what to do before each run, given its number; not counted
+   * @param before the untimed setup before each run, given the run number
    */
   private void warmRow(Size size, String name, IntConsumer before, Runnable decision) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();

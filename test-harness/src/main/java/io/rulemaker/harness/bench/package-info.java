@@ -1,2 +1,2 @@
-/** Measures decisions: whole cold processes beside another scheduler, and a warm JVM. */
+/** Benchmarks decisions in cold processes, compared with another scheduler, and in a warm JVM. */
 package io.rulemaker.harness.bench;

@@ -1,12 +1,13 @@
 package io.rulemaker.harness.corpus;
 
 /**
- * The output of the simulation of a case.
+ * The output of simulating a case.
  *
- * @param summary status before, transition summary, executed actions, status after
- * @param graph the transition graph as XML; empty if it was not reached
- * @param scores the score lines, sorted; empty if they were not reached
- * @param error the error; null if there was none
+ * @param summary the status before, the transition summary, the executed actions, and the status
+ *     after
+ * @param graph the transition graph as XML; empty if the simulation failed before producing it
+ * @param scores the sorted score lines; empty if the simulation failed before producing them
+ * @param error the error, or null if there was none
  */
 public record CaseOutput(String summary, String graph, String scores, Throwable error) {
 

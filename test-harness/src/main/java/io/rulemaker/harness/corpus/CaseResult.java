@@ -4,7 +4,7 @@ package io.rulemaker.harness.corpus;
 public record CaseResult(
     CorpusCase corpusCase, CaseOutput output, OutputComparison verdict, long milliseconds) {
 
-  /** Returns whether there was no error and every level is equal. */
+  /** Returns whether the case ran without error and matches at every level. */
   public boolean passesEverything() {
     for (Level level : Level.values()) {
       if (!verdict.passes(level)) {

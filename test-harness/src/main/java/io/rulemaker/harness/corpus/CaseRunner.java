@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Runs one case as the regression procedure does (SO-43), its two runs in one. */
+/** Runs one case according to the regression procedure (SO-43), combining its two runs into one. */
 record CaseRunner(Corpus corpus, Scheduler scheduler, long clockSeconds) {
-  /** Runs a case. An error becomes part of its output, after all that was written before. */
+  /** Runs a case. If it fails, the output contains the error and everything written before it. */
   CaseOutput run(CorpusCase corpusCase) {
     List<String> summary = new ArrayList<>();
     List<String> scores = new ArrayList<>();

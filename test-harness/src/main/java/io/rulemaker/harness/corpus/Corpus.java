@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A folder of recorded clusters: {@code cases.tsv} names them, {@code xml/}, {@code summary/},
- * {@code exp/} and {@code scores/} hold their input and expected output.
+ * A directory of recorded clusters. {@code cases.tsv} lists the cases; {@code xml/}, {@code
+ * summary/}, {@code exp/} and {@code scores/} hold their input and expected output.
  */
 public final class Corpus {
   private static final Pattern TIME = Pattern.compile("-t\\s+(?:\"([^\"]*)\"|'([^']*)'|(\\S+))");
@@ -27,7 +27,7 @@ public final class Corpus {
   /**
    * Opens a corpus.
    *
-   * @throws IOException if the folder has no readable {@code cases.tsv}
+   * @throws IOException if the directory has no readable {@code cases.tsv}
    */
   public static Corpus open(Path folder) throws IOException {
     List<CorpusCase> cases = new ArrayList<>();
@@ -54,17 +54,17 @@ public final class Corpus {
     return null;
   }
 
-  /** All cases, in the order of the list. */
+  /** Returns all cases in the order listed. */
   public List<CorpusCase> cases() {
     return cases;
   }
 
-  /** The recorded cluster of a case. */
+  /** Returns the path of a case's recorded cluster. */
   public Path input(CorpusCase corpusCase) {
     return folder.resolve("xml").resolve(corpusCase.name() + ".xml");
   }
 
-  /** What is expected of a case. */
+  /** Returns the expected output of a case. */
   public CaseOutput expected(CorpusCase corpusCase) throws IOException {
     return new CaseOutput(
         read("summary", corpusCase, ".summary"),

@@ -1,10 +1,10 @@
 package io.rulemaker.harness.corpus;
 
 /**
- * A recorded cluster.
+ * A test case of the corpus: one recorded cluster.
  *
- * @param name its name, also of its files
- * @param tier the features that it needs: those of tiers 1 to this one
- * @param time the time for its run; null for none
+ * @param name the case name, which is also the base name of its files
+ * @param tier the highest feature tier that the case needs
+ * @param time the time at which to simulate it, or null if none is specified
  */
 public record CorpusCase(String name, int tier, String time) {}

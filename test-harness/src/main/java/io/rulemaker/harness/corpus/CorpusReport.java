@@ -10,9 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The results of a run over the corpus: counts for people, and files for an independent judge. */
+/**
+ * Reports the results of a corpus run, as summary tables and as files for an independent checker.
+ */
 public record CorpusReport(List<CaseResult> results) {
-  /** A line per tier and one for all: cases, errors, and passes by level. */
+  /**
+   * Returns a table with one row per tier and a total row, showing cases, errors, and passes per
+   * level.
+   */
   public List<String> table() {
     Map<Integer, List<CaseResult>> byTier = new TreeMap<>();
     for (CaseResult result : results) {
@@ -40,7 +45,7 @@ public record CorpusReport(List<CaseResult> results) {
     return row.toString();
   }
 
-  /** Errors grouped by their line, most frequent first, each with one case that shows it. */
+  /** Returns the errors grouped by message, most frequent first, each with an example case. */
   public List<String> errors() {
     Map<String, List<String>> byLine = new TreeMap<>();
     for (CaseResult result : results) {
@@ -59,7 +64,7 @@ public record CorpusReport(List<CaseResult> results) {
     return lines;
   }
 
-  /** Everything that differs in one case. */
+  /** Returns all differences of one case. */
   public static List<String> details(CaseResult result) {
     List<String> lines = new ArrayList<>();
     lines.add(result.corpusCase().name() + " (tier " + result.corpusCase().tier() + ")");
@@ -77,8 +82,8 @@ public record CorpusReport(List<CaseResult> results) {
   }
 
   /**
-   * Writes NAME.summary, NAME.exp and NAME.scores of every case, NAME.error for errors, and
-   * levels.tsv with the levels that passed.
+   * Writes NAME.summary, NAME.exp and NAME.scores for every case, NAME.error for each case with an
+   * error, and levels.tsv with the levels that passed and failed.
    */
   public void write(Path folder) throws IOException {
     Files.createDirectories(folder);

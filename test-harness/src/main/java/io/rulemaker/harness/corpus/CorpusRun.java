@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs many cases in one Java process, in parallel; one that hangs or fails stops no other. */
+/** Runs cases in parallel in one JVM. A case that hangs or fails does not affect the others. */
 public final class CorpusRun {
   private static final long CASE_LIMIT_MS = 60_000;
 
@@ -16,16 +16,19 @@ public final class CorpusRun {
   private final CaseRunner runner;
 
   /**
-   * Prepares.
+   * Creates a run over a corpus.
    *
-   * @param clockSeconds the time for cases that record none, epoch seconds
+   * @param clockSeconds the time for cases that do not record one, in seconds since the Unix epoch
    */
   public CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
     this.corpus = corpus;
     this.runner = new CaseRunner(corpus, scheduler, clockSeconds);
   }
 
-  /** Runs and judges cases; the results are in the order of the cases. */
+  /**
+   * Runs the cases and compares their output with the expected output. The results are in the order
+   * of the cases.
+   */
   public List<CaseResult> run(List<CorpusCase> cases, int threads)
       throws IOException, InterruptedException {
     CaseResult[] results = new CaseResult[cases.size()];
@@ -71,7 +74,7 @@ public final class CorpusRun {
     return new CaseResult(corpusCase, output, verdict, milliseconds);
   }
 
-  /** Runs a case in a thread of its own, which is abandoned if it does not end. */
+  /** Runs a case in its own thread, which is abandoned if it times out. */
   private CaseOutput runGuarded(CorpusCase corpusCase) {
     CaseOutput[] output = new CaseOutput[1];
     DaemonThread thread =

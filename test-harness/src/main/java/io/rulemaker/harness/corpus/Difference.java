@@ -5,13 +5,15 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Differences between expected and actual lines, as text; empty if there are none. */
+/**
+ * Formats the differences between expected and actual lines. The result is empty if there are none.
+ */
 public final class Difference {
   private static final int SHOWN = 40;
 
   private Difference() {}
 
-  /** What is missing and what is extra, order left aside. */
+  /** Returns the missing and extra lines, ignoring order. */
   public static List<String> ofBags(Collection<String> expected, Collection<String> actual) {
     TreeMap<String, Integer> surplus = new TreeMap<>();
     expected.forEach(line -> surplus.merge(line, -1, Integer::sum));
@@ -29,7 +31,7 @@ public final class Difference {
     return cut(lines);
   }
 
-  /** The lines as a whole, position by position, with the lines that only one side has marked. */
+  /** Returns the missing and extra lines or, if only the order differs, the first mismatch. */
   static List<String> ofLists(List<String> expected, List<String> actual) {
     if (expected.equals(actual)) {
       return List.of();

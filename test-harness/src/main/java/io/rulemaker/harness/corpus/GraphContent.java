@@ -14,13 +14,12 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A transition graph without the numbers of its actions, so that graphs that mean the same are
- * equal.
+ * A transition graph with its action ids removed, so that equivalent graphs compare equal.
  *
- * @param header attributes of the root
- * @param actions keys of all actions, with repetitions
- * @param edges direct inputs between keys, without repetitions, sorted
- * @param contents every action in full, with the priority of its synapse
+ * @param header the attributes of the root element
+ * @param actions the keys of all actions, including duplicates
+ * @param edges the direct dependencies between keys, sorted and without duplicates
+ * @param contents the full content of each action, with the priority of its synapse
  */
 public record GraphContent(
     Map<String, String> header, List<String> actions, List<String> edges, List<String> contents) {
@@ -28,12 +27,12 @@ public record GraphContent(
   private static final Pattern IGNORED =
       Pattern.compile("batch-limit=\"[0-9]*\"|crm_feature_set=\"[^\"]*\"");
 
-  /** The text without what the comparison leaves out. */
+  /** Returns the graph XML without the attributes that the comparison ignores. */
   static String withoutIgnored(String graph) {
     return IGNORED.matcher(graph).replaceAll("");
   }
 
-  /** Reads a graph; throws if it is none. */
+  /** Parses a graph, throwing an exception if the text is not a valid graph. */
   public static GraphContent of(String graph) throws CibException {
     byte[] bytes = withoutIgnored(graph).getBytes(StandardCharsets.UTF_8);
     Element root = CibReader.read(new ByteArrayInputStream(bytes), "graph", "transition_graph");

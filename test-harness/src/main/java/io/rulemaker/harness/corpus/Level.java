@@ -23,7 +23,7 @@ public enum Level {
     return meaning;
   }
 
-  /** The name as the judge of the corpus writes it, such as {@code L3c}. */
+  /** Returns the name as the corpus checker writes it, such as {@code L3c}. */
   public String label() {
     return this == LX
         ? "LX"

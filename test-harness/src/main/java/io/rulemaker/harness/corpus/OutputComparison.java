@@ -13,16 +13,16 @@ import java.util.TreeSet;
 /**
  * The differences between an actual output and the expected one.
  *
- * @param differences the differences of each level; an empty list if it is equal
+ * @param differences the differences at each level; an empty list if the level matches
  */
 public record OutputComparison(Map<Level, List<String>> differences) {
 
-  /** Whether a level is equal. */
+  /** Returns whether the outputs match at the given level. */
   public boolean passes(Level level) {
     return differences.get(level).isEmpty();
   }
 
-  /** Compares. */
+  /** Compares an actual output with the expected one at every level. */
   public static OutputComparison of(CaseOutput expected, CaseOutput actual) {
     Map<Level, List<String>> differences = new EnumMap<>(Level.class);
     compareSummaries(expected.summary(), actual.summary(), differences);

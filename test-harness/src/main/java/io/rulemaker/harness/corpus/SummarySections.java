@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The four sections of a summary, white space collapsed. */
+/** The four sections of a summary, with whitespace collapsed. */
 final class SummarySections {
   private static final Pattern TITLE =
       Pattern.compile(
@@ -17,7 +17,7 @@ final class SummarySections {
           Pattern.CASE_INSENSITIVE);
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
-  /** A section, by the first word of its title. */
+  /** A section, named after the first word of its title. */
   enum Section {
     CURRENT,
     TRANSITION,
@@ -49,12 +49,12 @@ final class SummarySections {
     return sections;
   }
 
-  /** The lines of a section; null if it is missing. */
+  /** Returns the lines of a section, or null if it is missing. */
   List<String> get(Section section) {
     return lines.get(section);
   }
 
-  /** A line with single blanks between words and none around. */
+  /** Trims a line and collapses each run of whitespace to a single space. */
   static String collapse(String line) {
     return BLANKS.matcher(line.strip()).replaceAll(" ");
   }

@@ -1,2 +1,2 @@
-/** Runs recorded clusters with expected decisions, and compares the results. */
+/** Simulates recorded clusters and compares the decisions with the expected ones. */
 package io.rulemaker.harness.corpus;

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Properties of a cluster that explanations of differences need. */
+/**
+ * The properties of a cluster that are needed to explain known differences between the schedulers.
+ */
 final class ClusterShape {
   private final OwnView own;
   private boolean inquorate;
@@ -30,13 +32,13 @@ final class ClusterShape {
   private final Set<String> byForce = new HashSet<>();
   private final Map<String, Map<String, Integer>> capacities = new HashMap<>();
 
-  /** Looks at a cluster. */
+  /** Extracts the properties of a cluster from its CIB. */
   ClusterShape(Element cib) {
     this.own = new OwnView(cib);
     cib.walk(this::read);
   }
 
-  /** The id of a resource without the number of an instance. */
+  /** Returns a resource id without its instance number. */
   static String withoutInstance(String id) {
     return id.replaceFirst(":\\d+$", "");
   }
@@ -45,7 +47,7 @@ final class ClusterShape {
     switch (element.name()) {
       case "cib" -> inquorate = List.of("0", "false").contains(element.get("have-quorum", "0"));
       case "node_state" -> {
-        // "true", or in newer releases the time since which it is there
+        // "true" or, in newer releases, the time at which the node joined
         boolean present = element.get("in_ccm", "").matches("true|[1-9]\\d*");
         if (present && !"member".equals(element.get("join"))) {
           joining.add(element.get("uname", ""));
@@ -94,7 +96,7 @@ final class ClusterShape {
     return node + " " + resource;
   }
 
-  /** The node that a part of the nodes section or of the status belongs to. */
+  /** Returns the name of the node that an element of the nodes or status section belongs to. */
   private static String nodeOf(Element element) {
     for (Element at = element; at != null; at = at.parent()) {
       if (at.is("node") || at.is("node_state")) {
@@ -114,12 +116,12 @@ final class ClusterShape {
     return capacity;
   }
 
-  /** Whether a resource has a history on a node that is in maintenance. */
+  /** Returns whether a resource has operation history on a node that is in maintenance. */
   boolean isRecordedInMaintenance(String id) {
     return recordedInMaintenance.contains(id);
   }
 
-  /** Whether a mandatory colocation concerns a resource. */
+  /** Returns whether a resource is part of a mandatory colocation. */
   boolean isColocatedByForce(String id) {
     return byForce.contains(id);
   }
@@ -128,7 +130,7 @@ final class ClusterShape {
     return capacities.values().stream().anyMatch(capacity -> !capacity.isEmpty());
   }
 
-  /** Returns whether two nodes have different capacities, but neither has more than the other. */
+  /** Returns whether two nodes have different capacities that compare as a tie. */
   boolean hasTieOfCapacities() {
     List<Map<String, Integer>> all = new ArrayList<>(capacities.values());
     return all.stream()
@@ -143,12 +145,18 @@ final class ClusterShape {
         .sum();
   }
 
-  /** Returns whether this scheduler tries to keep an instance on its node more than once. */
+  /**
+   * Returns whether this scheduler makes more than one attempt to keep an instance on its current
+   * node.
+   */
   boolean isRetried(String id) {
     return own.retried().contains(id);
   }
 
-  /** The same of any instance of a clone, or of any container of a bundle. */
+  /**
+   * Returns whether {@code isRetried} holds for any instance of a clone or any container of a
+   * bundle.
+   */
   boolean hasRetriedInstance(String id) {
     Element collective = resources.get(id);
     return collective != null
@@ -177,13 +185,13 @@ final class ClusterShape {
     return is(id, "bundle");
   }
 
-  /** Whether a resource is a group, clone or bundle; or an instance of a cloned group. */
+  /** Returns whether a resource is a group, clone or bundle, or an instance of a cloned group. */
   boolean isCollective(String id) {
     String plain = withoutInstance(id);
     return resources.containsKey(plain) && !is(plain, "primitive");
   }
 
-  /** Whether a resource is in a clone. */
+  /** Returns whether a resource is inside a clone. */
   boolean isInClone(String id) {
     for (Element at = resources.get(id); at != null; at = at.parent()) {
       if (at.is("clone")) {
@@ -197,17 +205,17 @@ final class ClusterShape {
     return !"7".equals(operation.get("rc-code")) && !"stop".equals(operation.get("operation"));
   }
 
-  /** Returns whether a node is connected without being a member yet. */
+  /** Returns whether a node is connected but not yet a member. */
   boolean isJoining(String node) {
     return joining.contains(node);
   }
 
-  /** Whether a resource is a member of a group, perhaps a cloned one. */
+  /** Returns whether a resource is a member of a group, possibly a cloned one. */
   boolean isMember(String id) {
     return resources.containsKey(id) && resources.get(id).parent().is("group");
   }
 
-  /** Whether a member of a group is active on a node where an earlier one is not. */
+  /** Returns whether a group member is active on a node where an earlier member is not. */
   boolean isActiveBeforePredecessor(String id) {
     return isMember(id)
         && active.stream()
@@ -227,7 +235,7 @@ final class ClusterShape {
     return false;
   }
 
-  /** Returns whether another resource is colocated with this bundle, or the one around it. */
+  /** Returns whether a resource is, or belongs to, a bundle that is the primary of a colocation. */
   boolean isPartOfPrimaryBundle(String id) {
     return resources.values().stream()
         .anyMatch(
@@ -240,12 +248,12 @@ final class ClusterShape {
                             .anyMatch(inner -> inner.id().equals(id))));
   }
 
-  /** Whether a resource runs in the containers of a bundle. */
+  /** Returns whether a resource runs inside the containers of a bundle. */
   boolean isInBundle(String id) {
     return resources.containsKey(id) && resources.get(id).parent().is("bundle");
   }
 
-  /** Whether a resource is a container of a bundle. */
+  /** Returns whether a resource is a container of a bundle. */
   boolean isContainer(String id) {
     return resources.values().stream()
         .anyMatch(resource -> resource.is("bundle") && isContainerOf(resource.id(), id));
@@ -255,12 +263,12 @@ final class ClusterShape {
     return id.matches(Pattern.quote(bundle) + "-(docker|podman)-\\d+");
   }
 
-  /** Whether a resource is a member of a cloned group. */
+  /** Returns whether a resource is a member of a cloned group. */
   boolean isInClonedGroup(String id) {
     return isInClone(id) && resources.get(id).parent().is("group");
   }
 
-  /** Whether a resource is in a clone whose instances start one after the other, or in a bundle. */
+  /** Returns whether a resource is in an ordered clone or in a bundle. */
   boolean isOrderedInstance(String id) {
     for (Element at = resources.get(id); at != null; at = at.parent()) {
       if (at.is("bundle") || at.is("clone") && "true".equals(meta(at, "ordered"))) {
@@ -274,7 +282,7 @@ final class ClusterShape {
     return NameValueBlocks.get(resource, "meta_attributes", name);
   }
 
-  /** Whether both are members of a group, the first one before the second. */
+  /** Returns whether two resources are in the same group, with the first preceding the second. */
   boolean precedes(String earlier, String later) {
     Element first = resources.get(earlier);
     Element second = resources.get(later);
@@ -286,17 +294,17 @@ final class ClusterShape {
         && first.parent().children().indexOf(first) < first.parent().children().indexOf(second);
   }
 
-  /** Whether a cluster has remote nodes and no quorum. */
+  /** Returns whether the cluster has remote nodes and no quorum. */
   boolean isInquorateWithRemoteNodes() {
     return inquorate && remoteNodes;
   }
 
-  /** Whether a resource is a clone that does not say whether its instances are unique. */
+  /** Returns whether a resource is a clone that does not set {@code globally-unique}. */
   boolean leavesUniquenessOpen(String id) {
     return isClone(id) && meta(resources.get(id), "globally-unique") == null;
   }
 
-  /** Whether a resource has a meta-attribute of its own or of what contains it. */
+  /** Returns whether a meta-attribute is set on a resource or on one of its ancestors. */
   boolean hasMeta(String id, String name) {
     for (Element at = resources.get(id); at != null; at = at.parent()) {
       if (meta(at, name) != null) {
@@ -306,12 +314,12 @@ final class ClusterShape {
     return false;
   }
 
-  /** Whether a resource is a member of a group, but not its first. */
+  /** Returns whether a resource is a group member other than the first. */
   boolean isLaterMember(String id) {
     return isMember(id) && members(id).get(0) != resources.get(id);
   }
 
-  /** Whether a resource is a member of a group, but not its last. */
+  /** Returns whether a resource is a group member other than the last. */
   boolean isEarlierMember(String id) {
     return isMember(id) && members(id).get(members(id).size() - 1) != resources.get(id);
   }
@@ -320,7 +328,10 @@ final class ClusterShape {
     return resources.get(member).parent().children("primitive");
   }
 
-  /** Returns whether another resource is colocated with this group, or with the one around it. */
+  /**
+   * Returns whether a resource is, or belongs to, a group that is a colocation primary or has a
+   * member that is one.
+   */
   boolean isGroupWithDependents(String id) {
     Element resource = resources.get(id);
     Element group = isMember(id) ? resource.parent() : resource;
@@ -331,8 +342,8 @@ final class ClusterShape {
   }
 
   /**
-   * Whether a resource is a clone or bundle, or in a clone, with an instance for every node that
-   * may be used.
+   * Returns whether a resource is, or is inside, a clone or bundle that has an instance for every
+   * available node.
    */
   boolean isSpreadOverAllNodes(String id) {
     for (Element at = resources.get(id); at != null; at = at.parent()) {
@@ -351,7 +362,10 @@ final class ClusterShape {
     return Integer.parseInt(instances) >= own.availableNodes();
   }
 
-  /** Whether a resource is a clone of a group, perhaps one with a member we do not manage. */
+  /**
+   * Returns whether a resource is a cloned group. If {@code unmanaged} is set, the group must also
+   * have an unmanaged member.
+   */
   boolean isClonedGroup(String id, boolean unmanaged) {
     return isClone(id)
         && resources.get(id).children("group").stream()
@@ -363,15 +377,18 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether a resource, a part of it, or one that follows it may run on one node only and
-   * has a score below 0 on another, without colocations.
+   * Returns whether a resource, or any of its parts or dependents, is a bundle or, ignoring
+   * colocations, may run on only one node and has a negative score on another.
    */
   boolean mayRunOnOneNodeOnly(String id) {
     return withWhatFollows(id).stream()
         .anyMatch(part -> own.bound().contains(part) || resources.get(part).is("bundle"));
   }
 
-  /** Returns a resource with its parts, all resources colocated with any of these, and so on. */
+  /**
+   * Returns a resource and, transitively, its children, its parent and the resources colocated with
+   * any of them.
+   */
   private Set<String> withWhatFollows(String id) {
     Set<String> found = new LinkedHashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(id));
@@ -393,7 +410,10 @@ final class ClusterShape {
     return found;
   }
 
-  /** Returns whether others are colocated with a resource, or with members of it. */
+  /**
+   * Returns whether other resources are colocated with a resource, explicitly or implicitly through
+   * a group or guest node.
+   */
   boolean hasDependents(String id) {
     Element resource = resources.get(id);
     if (resource == null) {

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads elements {@code rsc_colocation}. */
+/** Helper methods that read {@code rsc_colocation} elements. */
 final class Colocations {
   private Colocations() {}
 
-  /** The resources that a colocation places with others; of sets all members. */
+  /** Returns the dependent resources of a colocation, including all members of its sets. */
   static List<String> dependents(Element colocation) {
     return named(colocation, "rsc");
   }
 
-  /** The resources that a colocation places others with; of sets all members. */
+  /** Returns the primary resources of a colocation, including all members of its sets. */
   static List<String> primaries(Element colocation) {
     return named(colocation, "with-rsc");
   }
@@ -32,7 +32,7 @@ final class Colocations {
     return ids.stream().flatMap(id -> tagged(colocation, id).stream()).toList();
   }
 
-  /** Returns the resources of a tag; for a resource itself. */
+  /** Expands a tag id to its resources. Any other id is returned unchanged. */
   private static List<String> tagged(Element colocation, String id) {
     Element constraints = colocation.parent();
     Element configuration = constraints == null ? null : constraints.parent();
@@ -67,7 +67,7 @@ final class Colocations {
     return scores(colocation).stream().mapToInt(score -> score).min().orElse(0);
   }
 
-  /** The score of a colocation, and those of its sets. */
+  /** Returns the score of a colocation and the scores of its sets. */
   static List<Integer> scores(Element colocation) {
     return Stream.concat(
             Stream.of(colocation),

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A decision in a form in which two schedulers can be compared.
+ * A decision in a normalized form, for comparing two schedulers.
  *
- * @param actions keys of every action in the graph
- * @param edges direct inputs between keys
+ * @param actions the keys of all actions in the graph
+ * @param edges the direct dependencies between keys
  * @param scores the score lines
  */
 record ComparableDecision(List<String> actions, List<String> edges, List<String> scores) {
 
-  /** Reads a decision from the text of a graph and score lines. */
+  /** Builds a decision from the XML of a graph and the score lines. */
   static ComparableDecision of(String graph, List<String> scoreLines) throws CibException {
     GraphContent content = GraphContent.of(graph);
     return new ComparableDecision(
@@ -26,8 +26,8 @@ record ComparableDecision(List<String> actions, List<String> edges, List<String>
   }
 
   /**
-   * Returns what only this one has ({@code +}), and what only the other one has ({@code -}): lines
-   * such as {@code action + rsc_op:db_start_0@node1}, repeated for each surplus.
+   * Returns the entries found only in this decision ({@code +}) or only in the other ({@code -}),
+   * one line per surplus occurrence, such as {@code action + rsc_op:db_start_0@node1}.
    */
   List<String> differencesFrom(ComparableDecision other) {
     List<String> lines = new ArrayList<>();

@@ -14,16 +14,17 @@ final class Comparison {
   private final long now;
 
   /**
-   * Compares with a peer.
+   * Creates a comparison against the peer scheduler.
    *
-   * @param now the time of decisions about clusters without one, epoch seconds
+   * @param now the decision time for clusters that do not record one, in seconds since the Unix
+   *     epoch
    */
   Comparison(Peer peer, long now) {
     this.peer = peer;
     this.now = now;
   }
 
-  /** The differences; empty if the peer refuses the cluster. */
+  /** Returns the differences, or an empty optional if the peer rejects the cluster. */
   Optional<List<String>> of(Element cib) {
     try {
       if (!cib.has("execution-date")) {

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** Makes decisions with this scheduler and with the peer, and reports every difference. */
+/** Runs this scheduler and the peer scheduler on the same clusters and reports every difference. */
 public final class DifferentialRun {
   private static final int SHOWN_LINES = 12;
 
@@ -35,20 +35,22 @@ public final class DifferentialRun {
   /**
    * The result of a run.
    *
-   * @param decided how many clusters were decided by both
-   * @param equal how many of them in the same way
-   * @param refused how many the peer refused
-   * @param known how many differ in a known, explained way, by reason; some for several reasons
-   * @param unexplained how many differ otherwise
+   * @param decided the number of clusters that both schedulers decided
+   * @param equal the number of those with identical decisions
+   * @param refused the number of clusters that the peer rejected
+   * @param known the number of clusters with a known difference, by reason; a cluster may count
+   *     under several reasons
+   * @param unexplained the number of clusters with any other difference
    */
   public record Result(
       int decided, int equal, int refused, TreeMap<String, Integer> known, int unexplained) {}
 
   /**
-   * A run that writes minimised clusters into a folder.
+   * Creates a run that writes minimized clusters to a directory.
    *
-   * @param minimising make clusters that differ as small as they can be and still differ
-   * @param now the time of decisions about clusters without one, epoch seconds
+   * @param minimising whether to reduce each differing cluster to a minimal one that still differs
+   * @param now the decision time for clusters that do not record one, in seconds since the Unix
+   *     epoch
    */
   public DifferentialRun(Path folder, PrintWriter out, boolean minimising, long now)
       throws IOException {
@@ -61,12 +63,15 @@ public final class DifferentialRun {
     this.minimising = minimising;
   }
 
-  /** Whether the peer is installed. */
+  /** Returns whether the peer scheduler is installed. */
   public static boolean possible() {
     return Peer.installed();
   }
 
-  /** Compares the decisions for clusters of seeds from first (inclusive) to last (exclusive). */
+  /**
+   * Compares the decisions for the random clusters of seeds {@code first} (inclusive) to {@code
+   * last} (exclusive).
+   */
   public Result run(long first, long last) throws IOException {
     for (long seed = first; seed < last; seed++) {
       compare("seed-" + seed, RandomClusters.of(seed), () -> false);
@@ -74,7 +79,10 @@ public final class DifferentialRun {
     return result();
   }
 
-  /** Compares the decisions for recorded clusters; recorded ones of a later release are right. */
+  /**
+   * Compares the decisions for recorded clusters. A decision recorded by a later release of the
+   * peer is treated as correct.
+   */
   public Result run(List<Path> files) throws IOException, CibException {
     for (Path file : files) {
       Element cib = CibReader.read(file);
@@ -88,9 +96,9 @@ public final class DifferentialRun {
   }
 
   /**
-   * Compares the decisions for recorded clusters with random changes.
+   * Compares the decisions for random mutations of recorded clusters.
    *
-   * @param changed how many changed clusters to make of each
+   * @param changed the number of mutations to generate from each cluster
    */
   public Result runChanged(List<Path> files, int changed) throws IOException, CibException {
     for (Path file : files) {
@@ -150,7 +158,7 @@ public final class DifferentialRun {
     show(name + ": " + file, unexplained(small));
   }
 
-  /** Writes one line for each cluster with a known difference, so that reasons can be counted. */
+  /** Appends one line for a cluster with a known difference, so that the reasons can be counted. */
   private void note(String name, Set<String> reasons) throws IOException {
     Files.writeString(
         folder.resolve("reasons.txt"),

@@ -70,9 +70,10 @@ final class InstanceDifferences {
   }
 
   /**
-   * Returns whether the peer has a score line of an instance fewer times, and no other difference;
-   * or the end of monitors that are not configured, because members of a cloned group keep the
-   * state of a trial.
+   * Returns whether a line results from this scheduler's repeated placement attempts for an
+   * instance: either a score line that the peer prints fewer times, or the cancellation of an
+   * unconfigured monitor, because members of a cloned group keep state from an earlier attempt. No
+   * other kind of difference may be present.
    */
   private static boolean isFurtherTrial(
       ClusterShape cluster, Element cib, List<String> all, String line) {
@@ -96,7 +97,10 @@ final class InstanceDifferences {
     return all.stream().noneMatch(l -> l.startsWith(otherValue));
   }
 
-  /** Returns whether it scores a clone or bundle on some nodes, or everything on a healthy node. */
+  /**
+   * Returns whether an element gives a clone or bundle a location score, or is a node health
+   * attribute, which scores every resource.
+   */
   private static boolean isPreferenceOfClone(ClusterShape cluster, Element element) {
     return element.is("rsc_location")
             && (!element.has("rsc")
@@ -119,7 +123,10 @@ final class InstanceDifferences {
                 && Colocations.anyDependent(element, cluster::isSpreadOverAllNodes));
   }
 
-  /** Returns whether it is the history of an instance that only this scheduler tried repeatedly. */
+  /**
+   * Returns whether an element is the operation history of a cloned group member that only this
+   * scheduler tried to place repeatedly.
+   */
   private static boolean isRetriedInstance(ClusterShape cluster, Element element) {
     return element.is("lrm_resource")
         && cluster.isInClonedGroup(ClusterShape.withoutInstance(element.id()))
@@ -153,7 +160,10 @@ final class InstanceDifferences {
     return element.is("nvpair") && element.get("name", "").matches("(?:master|promoted)-.+");
   }
 
-  /** Returns whether only the peer has a line of a bundle that is the primary of a colocation. */
+  /**
+   * Returns whether a line is a score line that only the peer prints, for a bundle that is the
+   * primary of a colocation.
+   */
   private static boolean isRepeatOfBundle(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher score =
@@ -163,7 +173,10 @@ final class InstanceDifferences {
         && cluster.isPartOfPrimaryBundle(ClusterShape.withoutInstance(score.group(1)));
   }
 
-  /** Returns whether one scheduler only has a line of a container fewer times. */
+  /**
+   * Returns whether a line is a container's score line that one scheduler merely prints fewer times
+   * than the other.
+   */
   private static boolean isTrialOfContainer(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     if (all.stream().anyMatch(l -> !l.startsWith("score"))) {
@@ -180,7 +193,10 @@ final class InstanceDifferences {
     return all.stream().noneMatch(l -> l.startsWith(opposite));
   }
 
-  /** Returns whether it is a finite colocation that counted in a trial and counts again. */
+  /**
+   * Returns whether an element is a finite colocation that is applied again when placement of an
+   * instance is retried.
+   */
   private static boolean isColocationOfRetriedInstance(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && Colocations.isFinite(element)

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 
 /**
- * A difference that may change everything that follows, caused by a part of the configuration.
+ * A known difference that is caused by certain CIB elements and can affect the entire decision.
  *
  * @param reason why there is a difference
  * @param causes selects the elements that cause it

@@ -4,23 +4,23 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
 /**
- * Explains why release 2.1.5 decides differently from the specification. Some differences show only
- * in lines of a certain form; others may change everything that follows, and are recognised because
- * they vanish with their cause.
+ * Explains why release 2.1.5 of the peer scheduler deviates from the specification. Some
+ * differences appear only in lines of a certain form. Others can affect the entire decision, and
+ * are recognised by disappearing when their cause is removed.
  */
 interface KnownDifference {
-  /** The reason, in a few words. */
+  /** Returns a short description of the reason. */
   String reason();
 
-  /** Returns the differences that this does not explain. */
+  /** Returns the difference lines that this reason does not explain. */
   default List<String> unexplained(Element cib, List<String> differences) {
     return differences;
   }
 
   /**
-   * Removes the cause from a cluster.
+   * Removes the cause of this difference from a CIB.
    *
-   * @return whether there was one
+   * @return whether the CIB contained the cause
    */
   default boolean removeCause(Element cib) {
     return false;

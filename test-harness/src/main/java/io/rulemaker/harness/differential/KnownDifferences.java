@@ -9,17 +9,18 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Judges differences from release 2.1.5. They are known if a known reason explains the form of
- * every line, or if they vanish when the cause of a known reason is removed from the cluster.
+ * Classifies differences from release 2.1.5 of the peer scheduler. They are known if every line
+ * matches a known reason, or if they disappear when the causes of known differences are removed
+ * from the CIB.
  */
 final class KnownDifferences {
   private final List<KnownDifference> explanations;
   private final Function<Element, Optional<List<String>>> compare;
 
   /**
-   * Judges by the given explanations.
+   * Creates a classifier that uses the given explanations.
    *
-   * @param compare returns the differences for a cluster; empty if it cannot be compared
+   * @param compare returns the differences for a CIB; empty if the decisions cannot be compared
    */
   KnownDifferences(
       List<KnownDifference> explanations, Function<Element, Optional<List<String>>> compare) {
@@ -27,13 +28,15 @@ final class KnownDifferences {
     this.compare = compare;
   }
 
-  /** The reasons of all differences of a cluster; empty if any is not explained. */
+  /**
+   * Returns the reasons for all differences of a cluster; empty if any difference is unexplained.
+   */
   Optional<Set<String>> reasons(Element cib, List<String> differences) {
     Set<String> reasons = new TreeSet<>();
     if (unexplained(cib, differences, reasons).isEmpty()) {
       return Optional.of(reasons);
     }
-    // Removes one cause after the other, since that may uncover another cause.
+    // Remove the causes one at a time, since removing one may uncover another.
     List<KnownDifference> causes = new ArrayList<>();
     Element cured = cib.copy();
     for (KnownDifference explanation : explanations) {
@@ -56,12 +59,12 @@ final class KnownDifferences {
     return Optional.of(reasons);
   }
 
-  /** Returns the lines that no reason explains by their form. */
+  /** Returns the difference lines that match no known reason. */
   List<String> withoutReason(Element cib, List<String> differences) {
     return unexplained(cib, differences, new TreeSet<>());
   }
 
-  /** A copy without any cause of a known difference. */
+  /** Returns a copy of the CIB with the causes of all known differences removed. */
   Element withoutCauses(Element cib) {
     Element cured = cib.copy();
     explanations.forEach(explanation -> explanation.removeCause(cured));

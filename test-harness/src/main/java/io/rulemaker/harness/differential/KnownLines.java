@@ -4,18 +4,18 @@ import io.rulemaker.engine.cib.Element;
 import java.util.List;
 
 /**
- * A difference that shows in single lines.
+ * A known difference that is recognised by individual lines of the comparison.
  *
  * @param reason why there is a difference
  * @param condition selects the lines
  */
 record KnownLines(String reason, Condition condition) implements KnownDifference {
-  /** Recognises the lines of this reason. */
+  /** Matches the lines that this reason explains. */
   interface Condition {
     /**
-     * Returns whether a line has this reason.
+     * Returns whether this reason explains a line.
      *
-     * @param all the differences that are not explained otherwise
+     * @param all all difference lines that are still unexplained
      */
     boolean holds(ClusterShape cluster, Element cib, List<String> all, String line);
   }

@@ -5,12 +5,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A difference that may change everything that follows, and depends on a setting that is better
- * changed than removed.
+ * A known difference that can affect the entire decision and is eliminated by changing a setting
+ * rather than by removing elements.
  *
  * @param reason why there is a difference
- * @param applies selects the clusters
- * @param cure changes a cluster so that the difference vanishes
+ * @param applies selects the affected clusters
+ * @param cure modifies a CIB so that the difference disappears
  */
 record KnownSetting(String reason, Predicate<ClusterShape> applies, Consumer<Element> cure)
     implements KnownDifference {

@@ -5,11 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Removes parts of a CIB while a property holds, at first many at a time. */
+/**
+ * Shrinks a CIB by removing elements, in chunks of decreasing size, as long as a given property
+ * still holds.
+ */
 final class Minimizer {
   private Minimizer() {}
 
-  /** Returns the smallest cluster found with a property that the given one has. */
+  /** Returns the smallest reduction of {@code cib} found that still satisfies {@code property}. */
   static Element minimize(Element cib, Predicate<Element> property) {
     Element best = cib;
     for (int chunk = removable(cib).size() / 2; chunk > 1; chunk /= 2) {
@@ -23,7 +26,9 @@ final class Minimizer {
     return best;
   }
 
-  /** Removes so many successive elements at once, wherever that is possible. */
+  /**
+   * Removes each run of {@code chunk} consecutive elements whose removal preserves the property.
+   */
   private static Element withoutChunks(Element cib, int chunk, Predicate<Element> property) {
     Element best = cib;
     int parts = removable(best).size();
@@ -41,7 +46,10 @@ final class Minimizer {
     return best;
   }
 
-  /** Everything but the frame of the document, in document order (so parents come first). */
+  /**
+   * Returns all elements except the structural sections of the CIB, in document order (parents
+   * first).
+   */
   private static List<Element> removable(Element cib) {
     List<Element> list = new ArrayList<>();
     cib.walk(

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Differences of orderings, probes and fencing. */
+/** Known differences in ordering, probes and fencing. */
 final class OrderDifferences {
   private OrderDifferences() {}
 
@@ -51,7 +51,10 @@ final class OrderDifferences {
             OrderDifferences::isMandatoryColocationWithGroup));
   }
 
-  /** Stop of a member, then start of an earlier member of the same group (OG-14). */
+  /**
+   * Returns whether a line is an edge from the stop or probe of a group member to the start of an
+   * earlier member of the same group (OG-14).
+   */
   private static boolean isStopBeforeEarlierStart(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher edge =
@@ -65,7 +68,7 @@ final class OrderDifferences {
             ClusterShape.withoutInstance(edge.group(1)));
   }
 
-  /** Between two instances of one resource. */
+  /** Returns whether a line is an edge between two instances of the same ordered clone. */
   private static boolean isBetweenOrderedInstances(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher edge =
@@ -81,7 +84,8 @@ final class OrderDifferences {
   }
 
   /**
-   * Returns whether only one scheduler orders the container's start directly before an instance.
+   * Returns whether a line is an edge to the start of a clone instance, from the start of either
+   * the container (peer) or the resource inside it (this scheduler).
    */
   private static boolean isOrderAfterContainer(
       ClusterShape cluster, Element cib, List<String> all, String line) {
@@ -133,7 +137,10 @@ final class OrderDifferences {
         && cluster.hasClones();
   }
 
-  /** Returns whether a serialising ordering shares two of its resources with a later one. */
+  /**
+   * Returns whether an element is a {@code Serialize} ordering constraint that shares at least two
+   * resources with a later ordering constraint.
+   */
   private static boolean isSerialBeforeOther(ClusterShape cluster, Element element) {
     if (!element.is("rsc_order") || !"Serialize".equals(element.get("kind"))) {
       return false;

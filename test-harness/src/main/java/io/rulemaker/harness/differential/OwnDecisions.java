@@ -17,13 +17,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes decisions with this scheduler. */
+/** Runs Rulemaker's own scheduler for comparison with the peer. */
 final class OwnDecisions {
   private static final Logger LOG = LoggerFactory.getLogger(OwnDecisions.class);
 
   private final Scheduler scheduler = new Scheduler(PolicySet.builtIn());
 
-  /** Returns the decision at the execution date of the cluster. */
+  /** Returns the decision for a CIB, computed as of its {@code execution-date}. */
   ComparableDecision decide(Element cib) throws CibException {
     List<String> lines = new ArrayList<>();
     Decision decision = decide(cib, lines);
@@ -31,14 +31,14 @@ final class OwnDecisions {
   }
 
   /**
-   * A decision.
+   * The result of a scheduler run.
    *
-   * @param cluster the cluster with all that was decided
+   * @param cluster the cluster model, including all placements and actions
    * @param scores the score lines
    */
   record Decided(Cluster cluster, List<String> scores) {}
 
-  /** Returns the decision for a cluster; empty if none is possible. */
+  /** Returns the decision for a CIB; empty if scheduling fails. */
   static Optional<Decided> decided(Element cib) {
     List<String> lines = new ArrayList<>();
     try {

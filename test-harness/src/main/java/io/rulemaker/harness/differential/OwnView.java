@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Facts from this scheduler's decision that explanations of differences need. Decides on first use;
- * empty for a cluster without a decision.
+ * Facts from this scheduler's decision that are needed to explain differences. The decision is
+ * computed on first use; if scheduling fails, all results are empty.
  */
 final class OwnView {
   private static final Pattern TRIAL =
@@ -39,7 +39,10 @@ final class OwnView {
     return decided;
   }
 
-  /** Returns the resources, without instance numbers, with an instance that is tried repeatedly. */
+  /**
+   * Returns the IDs, without instance numbers, of resources with an instance whose placement was
+   * attempted more than once.
+   */
   Set<String> retried() {
     if (retried == null) {
       retried = new HashSet<>();
@@ -54,7 +57,7 @@ final class OwnView {
     return retried;
   }
 
-  /** How many nodes may be used, connected remote and guest nodes among them. */
+  /** Returns the number of available nodes, including connected remote and guest nodes. */
   int availableNodes() {
     return decided()
         .map(
@@ -66,7 +69,7 @@ final class OwnView {
         .orElse(0);
   }
 
-  /** Whether the cluster does not manage a resource, or an instance of it. */
+  /** Returns whether a resource, or any instance of it, is unmanaged. */
   boolean isUnmanaged(String id) {
     return decided().isPresent() && isUnmanaged(decided().get().cluster().resources, id);
   }
@@ -80,8 +83,8 @@ final class OwnView {
   }
 
   /**
-   * Returns the primitives, without instance numbers, that may run on one node only and have a
-   * score below 0 on another, without colocations.
+   * Returns the IDs, without instance numbers, of primitives that can run on exactly one node and
+   * have a negative score on at least one other, ignoring colocations.
    */
   Set<String> bound() {
     if (bound == null) {

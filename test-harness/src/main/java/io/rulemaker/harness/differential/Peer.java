@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The installed {@code crm_simulate}, run as a process.
+ * Runs the installed {@code crm_simulate} as an external process.
  *
- * @param folder an existing scratch folder
+ * @param folder an existing scratch directory
  */
 record Peer(Path folder) {
   private static final Path PROGRAM = Path.of("/usr/sbin/crm_simulate");
@@ -37,9 +37,9 @@ record Peer(Path folder) {
   }
 
   /**
-   * Changes a cluster for the defaults of release 2.1.5: it fences one node after the other, asks
-   * nodes without the attribute {@code probe_complete} to probe again if other nodes have it, and
-   * finds no fail counts of single operations in clusters from releases that had none.
+   * Returns a copy of a CIB adjusted for the defaults of release 2.1.5. That release fences nodes
+   * one at a time, re-probes nodes that lack the {@code probe_complete} attribute if other nodes
+   * have it, and ignores per-operation fail counts in CIBs from releases that predate them.
    */
   private static Element withOurDefaults(Element cib) {
     Element copy = cib.copy();
@@ -82,7 +82,10 @@ record Peer(Path folder) {
     }
   }
 
-  /** The same options have older names in release 2.1.5, and its newest schema is 3.9. */
+  /**
+   * Translates a CIB for release 2.1.5, which uses older option names and supports schemas only up
+   * to 3.9.
+   */
   private static String inTheirWords(String cib) {
     String text = cib;
     for (String[] name : OLDER_NAMES) {
@@ -92,14 +95,14 @@ record Peer(Path folder) {
         "validate-with=\"pacemaker-(3\\.10|4\\.[0-9]+)\"", "validate-with=\"pacemaker-3.9\"");
   }
 
-  /** The same lines are spelled differently by release 2.1.5. */
+  /** Translates a score line from the wording of release 2.1.5 to this scheduler's wording. */
   private static String inOurWords(String line) {
     return line.replace("pcmk__clone_allocate:", "pcmk__clone_assign:")
         .replace("pcmk__bundle_allocate:", "pcmk__bundle_assign:")
         .replaceFirst("promotion score on none: \\S+", "promotion score (inactive): -INFINITY");
   }
 
-  /** Returns the decision of the peer; empty if it refuses the input or crashes. */
+  /** Returns the peer's decision; empty if it rejects the input, crashes or times out. */
   Optional<ComparableDecision> decide(Element cib) throws IOException, InterruptedException {
     Path input = folder.resolve("cluster.xml");
     Path graph = folder.resolve("graph.xml");

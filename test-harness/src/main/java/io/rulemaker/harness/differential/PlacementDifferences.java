@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Differences in how resources are placed that are neither clones nor bundles. */
+/** Known differences in the placement of resources other than clones and bundles. */
 final class PlacementDifferences {
   private PlacementDifferences() {}
 
@@ -37,7 +37,7 @@ final class PlacementDifferences {
             PlacementDifferences::isDislikeOfBoundResource));
   }
 
-  /** A banned node that only the peer lists. */
+  /** Returns whether a line is a -INFINITY score that only the peer lists in an opt-in cluster. */
   private static boolean isNodeOfOptInCluster(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher score =
@@ -54,7 +54,10 @@ final class PlacementDifferences {
         && cluster.hasTieOfCapacities();
   }
 
-  /** A finite colocation of a resource that a mandatory one concerns too. */
+  /**
+   * Returns whether an element is a finite colocation involving a resource that is also part of a
+   * mandatory colocation.
+   */
   private static boolean isOptionalBesideMandatory(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && Math.abs(Colocations.score(element)) < Score.INFINITY
@@ -64,9 +67,9 @@ final class PlacementDifferences {
   }
 
   /**
-   * Returns whether an element is a finite colocation of a resource on which others depend, whose
-   * factors are not multiplied; or any colocation of such a group, whose dependents' preferences
-   * are not passed on.
+   * Returns whether an element is a finite colocation of a resource that has dependents of its own
+   * (the factors are not multiplied), or any colocation of a group that has dependents (their
+   * preferences are not propagated).
    */
   private static boolean isColocationOfPrimary(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
@@ -75,14 +78,20 @@ final class PlacementDifferences {
             || Colocations.anyDependent(element, cluster::isGroupWithDependents));
   }
 
-  /** Returns whether it is a colocation of a member but the first, or with one but the last. */
+  /**
+   * Returns whether an element is a colocation whose dependent is a group member other than the
+   * first, or whose primary is a member other than the last.
+   */
   private static boolean isColocationOfMember(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && (Colocations.anyDependent(element, cluster::isLaterMember)
             || Colocations.anyPrimary(element, cluster::isEarlierMember));
   }
 
-  /** Returns whether a dependent may run on one node only before its colocations count. */
+  /**
+   * Returns whether an element is a negative colocation whose dependent can run on only one node
+   * before colocations are applied.
+   */
   private static boolean isDislikeOfBoundResource(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && Colocations.lowestScore(element) < 0

@@ -9,16 +9,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Decisions that a later release than the peer's has recorded beside the clusters of the
- * conformance corpus: {@code xml/NAME.xml}, {@code exp/NAME.exp}, {@code scores/NAME.scores}.
+ * The expected decisions stored with the conformance corpus, which were recorded by a later release
+ * than the peer's: {@code xml/NAME.xml}, {@code exp/NAME.exp}, {@code scores/NAME.scores}.
  */
 final class Recorded {
-  /** Why a decision equal to the record may differ from the peer's. */
+  /** The reason reported when a decision differs from the peer's but matches the recorded one. */
   static final String REASON = "decided as a later release has recorded this very cluster";
 
   private Recorded() {}
 
-  /** Whether a decision is recorded for the cluster of a file, and ours is equal to it. */
+  /**
+   * Returns whether the CIB file has a recorded decision and this scheduler's decision matches it.
+   */
   static boolean confirms(Path file, Element cib) {
     try {
       return confirmsReadably(file, cib);

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lists where release 2.1.5 differs from the specification, which describes a later one. Each entry
- * names a recorded cluster of the conformance corpus whose expected decision proves that the later
- * release does as specified, or says that there is none.
+ * Lists the known differences between release 2.1.5 and the specification, which describes a later
+ * release. Each entry names a conformance corpus case whose expected decision shows that the later
+ * release behaves as specified, or notes that no such case exists.
  */
 final class Release215 {
   private Release215() {}

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Differences in the reading of configuration and history, before anything is placed. */
+/**
+ * Known differences in how the configuration and operation history are interpreted, before
+ * placement.
+ */
 final class StatusDifferences {
   private StatusDifferences() {}
 
@@ -105,7 +108,10 @@ final class StatusDifferences {
         && !element.has("op-digest");
   }
 
-  /** A failed stop, or a failure as promoted, of a resource whose failures expire. */
+  /**
+   * Returns whether an element is a failed stop, or a failure in the promoted role, of a resource
+   * that has a {@code failure-timeout}.
+   */
   private static boolean isFailureThatExpires(ClusterShape cluster, Element element) {
     return element.is("lrm_rsc_op")
         && ("stop".equals(element.get("operation")) && !"0".equals(element.get("rc-code"))

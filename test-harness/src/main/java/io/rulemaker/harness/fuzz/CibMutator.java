@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Damages a CIB: flipped bits, dropped, doubled and swapped elements, extreme values. */
+/**
+ * Corrupts a CIB by flipping bits, by dropping, duplicating and moving elements, and by setting
+ * extreme values.
+ */
 public record CibMutator(Random random) {
   private static final List<String> EXTREMES =
       List.of(
@@ -33,7 +36,7 @@ public record CibMutator(Random random) {
           "(((((((((",
           ".*");
 
-  /** A damaged copy as bytes. */
+  /** Returns a corrupted copy of a CIB, serialized to bytes. */
   byte[] mutate(Element cib) {
     Element copy = cib.copy();
     int changes = 1 + random.nextInt(6);
@@ -50,7 +53,10 @@ public record CibMutator(Random random) {
     return bytes;
   }
 
-  /** Makes one change in place: drops, doubles or moves an element, or changes an attribute. */
+  /**
+   * Applies one random mutation in place: drops, duplicates or moves an element, or changes an
+   * attribute.
+   */
   public void change(Element cib) {
     List<Element> all = new ArrayList<>();
     cib.walk(all::add);

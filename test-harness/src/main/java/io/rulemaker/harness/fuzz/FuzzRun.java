@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Makes decisions for damaged clusters: each must be refused in one line or decided, quickly. */
+/**
+ * Runs the scheduler on corrupted CIBs. Each input must quickly produce either a decision or a
+ * one-line error.
+ */
 public final class FuzzRun {
   private static final long TOO_SLOW_MS = 10_000;
 
@@ -31,18 +34,18 @@ public final class FuzzRun {
   /**
    * The result of a run.
    *
-   * @param decided inputs that were decided
-   * @param refused inputs that were refused in one line
-   * @param crashed inputs that ended in an unexpected exception
-   * @param tooSlow inputs that took more than ten seconds
-   * @param slowestMs the longest time for one input
+   * @param decided the number of inputs that produced a decision
+   * @param refused the number of inputs rejected with a one-line error
+   * @param crashed the number of inputs that caused an unexpected exception
+   * @param tooSlow the number of inputs that took more than ten seconds
+   * @param slowestMs the longest time taken by one input
    */
   public record Result(int decided, int refused, int crashed, int tooSlow, long slowestMs) {}
 
   /**
-   * Makes a run that stores inputs with crashes in a folder.
+   * Creates a run that saves crashing and slow inputs in a directory.
    *
-   * @param recorded clusters to damage besides random ones
+   * @param recorded CIB files to mutate in addition to random clusters
    */
   public FuzzRun(Path folder, PrintWriter out, List<Path> recorded)
       throws IOException, CibException {
@@ -53,7 +56,7 @@ public final class FuzzRun {
     }
   }
 
-  /** Tries inputs from seeds first (inclusive) to last (exclusive). */
+  /** Tests one input for each seed from {@code first} (inclusive) to {@code last} (exclusive). */
   public Result run(long first, long last) throws IOException {
     int decided = 0;
     int refused = 0;

@@ -1,2 +1,5 @@
-/** Feeds damaged input to the readers and the scheduler: it must fail in one line, or decide. */
+/**
+ * Feeds corrupted input to the readers and the scheduler, which must produce either a decision or a
+ * one-line error.
+ */
 package io.rulemaker.harness.fuzz;

@@ -43,7 +43,7 @@ final class CibBuilder {
     return configuration;
   }
 
-  /** Removes empty elements that the schema forbids. */
+  /** Removes the empty sections that the schema forbids and returns the CIB. */
   Element finish() {
     if (tags.children().isEmpty()) {
       tags.detach();
@@ -87,7 +87,7 @@ final class CibBuilder {
     }
     if (block == null) {
       block = new Element(tag).set("id", id(tag));
-      // The schema wants nvset blocks before operations and members.
+      // The schema requires nvset blocks to precede operations and members.
       int at = 0;
       while (at < owner.children().size()
           && (owner.children().get(at).is("meta_attributes")

@@ -31,7 +31,7 @@ final class HistoryEntries {
     this.cib = cib;
   }
 
-  /** An empty history of a resource on a node. */
+  /** Adds an empty operation history for a resource to a node's history. */
   Element resource(Element history, String id, Runnable resource) {
     call = 0;
     Element entry =
@@ -45,7 +45,7 @@ final class HistoryEntries {
     return entry;
   }
 
-  /** Adds an operation; a later one of the same kind replaces an earlier one. */
+  /** Adds an operation to a history, replacing any earlier entry of the same kind. */
   Element add(Element entry, String node, Operation operation) {
     call++;
     String resource = entry.id();
@@ -82,7 +82,10 @@ final class HistoryEntries {
     return element;
   }
 
-  /** Only agents without parameters have a digest that is known here. */
+  /**
+   * Returns whether the operation digest is known, which is the case only for agents without
+   * parameters.
+   */
   private static boolean hasKnownParameters(Element entry) {
     String type = entry.get("type");
     return type.equals("Dummy") || type.equals("Stateful") || type.equals("fence_xvm");
@@ -97,7 +100,7 @@ final class HistoryEntries {
         : resource + "_last_0";
   }
 
-  /** Makes an operation one whose result is not known yet. */
+  /** Marks an operation as pending. */
   static void setPending(Element operation) {
     String key = operation.get("transition-key");
     operation

@@ -7,14 +7,14 @@ import io.rulemaker.harness.generate.RandomCluster.Named;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Random bundles. Their implicit resources get a history of their own. */
+/** Generates random bundles. The history of their implicit resources is generated separately. */
 final class RandomBundles {
   /**
-   * A bundle.
+   * A generated bundle.
    *
    * @param technology docker or podman
-   * @param addresses whether each replica has an IP address, from 192.168.n.131 on
-   * @param inner the resource inside; null if there is none
+   * @param addresses whether each replica has an IP address, starting at 192.168.n.131
+   * @param inner the ID of the resource inside the bundle; null if there is none
    */
   record Bundle(
       String id,

@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** A random cluster under construction: the document, and elements for later references. */
+/**
+ * A random cluster under construction: the CIB, and the nodes and resources that later elements can
+ * refer to.
+ */
 final class RandomCluster {
   /**
-   * A resource that constraints may name.
+   * A resource that constraints can refer to.
    *
-   * @param root the id of the topmost resource around it
+   * @param root the ID of its top-level resource
    */
   record Named(String id, String root, boolean cloned, boolean promotable) {}
 
@@ -29,10 +32,10 @@ final class RandomCluster {
   }
 
   /**
-   * A node that runs behind a connection.
+   * A remote or guest node.
    *
-   * @param connection the id of the connection, which is the node's name too
-   * @param container the resource that brings the node up; null for a remote node
+   * @param connection the ID of the connection resource, which is also the node name
+   * @param container the resource that starts the guest node; null for a remote node
    */
   record RemoteNode(String connection, String container) {}
 
@@ -71,7 +74,7 @@ final class RandomCluster {
     return pick("INFINITY", "-INFINITY", "100", "-100", "1", "5000", "0", "INFINITY");
   }
 
-  /** A cluster, remote or guest node. */
+  /** Returns the name of a random cluster, remote or guest node. */
   String anyNode() {
     if (!remoteNodes.isEmpty() && chance(25)) {
       return pick(remoteNodes).connection();

@@ -3,16 +3,20 @@ package io.rulemaker.harness.generate;
 import io.rulemaker.engine.cib.Element;
 
 /**
- * Random valid clusters: the same seed gives the same cluster. One to twelve nodes, all features;
- * rare ones appear together in few clusters only, so that a difference can be traced to one.
+ * Generates valid random clusters of one to twelve nodes; the same seed yields the same cluster.
+ * All features are covered, but rare ones are seldom combined, so that a difference can be traced
+ * to a single feature.
  */
 public final class RandomClusters {
-  /** Earlier seeds are without rarities, so that what was found with them can be found again. */
+  /**
+   * The first seed that uses {@code RandomRarities}. Earlier seeds do not, so that findings made
+   * with them stay reproducible.
+   */
   private static final long FIRST_WITH_RARITIES = 2001;
 
   private RandomClusters() {}
 
-  /** The cluster of a seed. */
+  /** Returns the CIB generated from a seed. */
   public static Element of(long seed) {
     RandomCluster draft = new RandomCluster(seed);
     RandomOptions options = new RandomOptions(draft);

@@ -5,7 +5,7 @@ import io.rulemaker.harness.generate.RandomCluster.Named;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Random constraints; orderings never form a circle. */
+/** Generates random constraints. Ordering constraints never form a cycle. */
 final class RandomConstraints {
   private final RandomCluster draft;
   private final CibBuilder cib;
@@ -56,7 +56,7 @@ final class RandomConstraints {
     }
   }
 
-  /** By pattern, template, tag or set. */
+  /** Adds a location constraint that selects resources by pattern, template, tag or set. */
   private void addLocationOfMany() {
     Element location = constraint("rsc_location", "loc");
     switch (draft.upTo(3)) {
@@ -147,7 +147,7 @@ final class RandomConstraints {
   }
 
   private void addOrder() {
-    // Ordered by position, so that no circle arises.
+    // Order resources by list position to avoid cycles.
     int first = draft.upTo(draft.named.size());
     int then = draft.upTo(draft.named.size());
     Named firstResource = draft.named.get(first);

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Makes small random changes of a recorded cluster that leave it plausible: other scores and
- * options, another state of a node or operation, a part less.
+ * Makes small, plausible random edits to a recorded cluster: changes scores, options or the state
+ * of a node or operation, or removes an element.
  */
 public final class RandomEdits {
   private static final List<String> SCORES =
@@ -36,7 +36,7 @@ public final class RandomEdits {
     cib.walk(elements::add);
   }
 
-  /** A copy of a cluster with one to four changes; the same seed makes the same ones. */
+  /** Returns a copy of a CIB with one to four edits; the same seed yields the same edits. */
   public static Element of(Element cib, long seed) {
     Random random = new Random(seed);
     Element copy = cib.copy();
@@ -86,7 +86,7 @@ public final class RandomEdits {
     state.set("expected", up || random.nextBoolean() ? "member" : "down");
   }
 
-  /** Makes a recorded success a failure. */
+  /** Turns a random recorded operation into a failure. */
   private void fail() {
     Element operation = any(element -> element.is("lrm_rsc_op") && element.has("rc-code"));
     if (operation == null || !operation.has("transition-key")) {

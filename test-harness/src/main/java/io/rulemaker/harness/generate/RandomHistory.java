@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes a random but plausible status: members, places of resources, and failures. */
+/** Generates a random but plausible status section: membership, resource locations and failures. */
 final class RandomHistory {
   private static final String LONG_AGO = "1600000000";
 
@@ -18,7 +18,7 @@ final class RandomHistory {
   private final List<Bundle> bundles;
   private final HistoryEntries entries;
 
-  /** The history section of every node that has one, by the node's name. */
+  /** The history section of each node that has one, by node name. */
   private final Map<String, Element> histories = new HashMap<>();
 
   private final Map<String, Element> states = new HashMap<>();
@@ -116,7 +116,7 @@ final class RandomHistory {
   private String homeOf(Runnable resource, boolean clusterOnly) {
     for (RemoteNode node : draft.remoteNodes) {
       if (node.connection().equals(resource.id()) && node.container() != null) {
-        // The connection of a guest runs where its machine runs.
+        // A guest node's connection runs on the same host as its virtual machine.
         for (String name : draft.nodes) {
           Element machine = entry(name, node.container());
           if (machine != null && machine.children().size() > 1) {
@@ -188,7 +188,7 @@ final class RandomHistory {
     }
   }
 
-  /** A migration that got stuck after its first half, or whose second half failed. */
+  /** Adds a live migration that is incomplete or has failed. */
   private void addMigration(Element entry, String node, Runnable resource) {
     List<String> others =
         histories.keySet().stream()

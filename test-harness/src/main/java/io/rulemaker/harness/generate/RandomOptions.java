@@ -4,7 +4,7 @@ import static io.rulemaker.harness.generate.CibBuilder.add;
 
 import io.rulemaker.engine.cib.Element;
 
-/** Random cluster options, defaults of resources and operations, and cluster nodes. */
+/** Generates random cluster options, resource and operation defaults, and cluster nodes. */
 final class RandomOptions {
   private final RandomCluster draft;
   private final CibBuilder cib;
@@ -69,7 +69,7 @@ final class RandomOptions {
       cib.property("shutdown-lock", "true");
       option(50, "shutdown-lock-limit", "1h", "10000d");
     }
-    // Releases differ in its default.
+    // Always set explicitly, because the default differs between releases.
     cib.property("concurrent-fencing", Boolean.toString(!draft.chance(15)));
   }
 

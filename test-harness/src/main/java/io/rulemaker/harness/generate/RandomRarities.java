@@ -7,9 +7,9 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /**
- * Adds what few clusters have: changed parameters, rare failures of agents, nodes that join or
- * leave, sets with roles and actions, tags in every constraint, unfencing, old schemas. Each
- * cluster gets a few of them.
+ * Adds uncommon features to a cluster: changed parameters, rare agent failures, joining or leaving
+ * nodes, sets with roles and actions, tags in constraints, unfencing and old schemas. Each cluster
+ * gets only a few of them.
  */
 final class RandomRarities {
   private static final String NO_PARAMETERS = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
@@ -27,7 +27,7 @@ final class RandomRarities {
     this.cib = draft.cib.cib;
   }
 
-  /** Adds one to five of them. */
+  /** Adds one to five uncommon features. */
   void add() {
     int count = 1 + random.nextInt(5);
     for (int i = 0; i < count; i++) {
@@ -71,7 +71,10 @@ final class RandomRarities {
                 && condition.test(element));
   }
 
-  /** A start with other parameters than now: reload, restart or only private ones. */
+  /**
+   * Changes the digests of a recorded start to simulate a change of reloadable, non-reloadable or
+   * only private parameters.
+   */
   private void changeParameters() {
     Element start = anyOperation(operation -> "start".equals(operation.get("operation")));
     if (start == null) {
@@ -206,7 +209,7 @@ final class RandomRarities {
     }
   }
 
-  /** Puts a tag, or a new one of two resources, into a constraint. */
+  /** Replaces a resource in a constraint with a new tag that contains that resource. */
   private void nameTag() {
     Element constraint =
         any(

@@ -5,7 +5,7 @@ import io.rulemaker.harness.generate.RandomCluster.Named;
 import io.rulemaker.harness.generate.RandomCluster.RemoteNode;
 import io.rulemaker.harness.generate.RandomCluster.Runnable;
 
-/** Adds random resources: primitives, groups, clones, templates, and those that launch nodes. */
+/** Adds random resources: primitives, groups, clones, templates, and remote and guest nodes. */
 final class RandomResources {
   private final RandomCluster draft;
   private final CibBuilder cib;
@@ -29,7 +29,7 @@ final class RandomResources {
     }
   }
 
-  /** Devices that fence: one or two, perhaps in a topology, perhaps one that unfences. */
+  /** Adds one or two fence devices, optionally with a fencing topology or unfencing. */
   void addFenceDevices() {
     int count = draft.chance(25) ? 2 : 1;
     for (int i = 0; i < count; i++) {
@@ -54,7 +54,7 @@ final class RandomResources {
     }
   }
 
-  /** A node without cluster software, reached through a connection. */
+  /** Adds the connection resource of a remote node. */
   void addRemoteNode(int number) {
     String id = "remote" + number;
     Element connection =
@@ -79,7 +79,7 @@ final class RandomResources {
     draft.remoteNodes.add(new RemoteNode(id, null));
   }
 
-  /** A virtual machine that is a node when it runs. */
+  /** Adds a virtual machine resource that acts as a guest node. */
   void addGuestNode(int number) {
     Element machine = addPrimitive(cib.resources, "vm" + number, "Dummy", true);
     cib.meta(machine, "remote-node", "guest" + number);

@@ -4,9 +4,9 @@ import static io.rulemaker.harness.generate.CibBuilder.add;
 
 import io.rulemaker.engine.cib.Element;
 
-/** Random rules: conditions on node attributes, dates, resources and operations. */
+/** Generates random rules with conditions on node attributes, dates, resources and operations. */
 record RandomRules(RandomCluster draft) {
-  /** A rule about nodes, with a score or the name of an attribute that holds it. */
+  /** Adds a rule with a {@code score} or {@code score-attribute} to a location constraint. */
   Element ofLocation(Element location, String score) {
     Element rule = rule(location);
     if (draft.chance(15)) {
@@ -18,7 +18,7 @@ record RandomRules(RandomCluster draft) {
     return rule;
   }
 
-  /** A rule that guards a block of values; it knows the time only. */
+  /** Adds a rule that has only date conditions to an attribute block. */
   void ofBlock(Element block) {
     Element rule = rule(block);
     rule.set("score", "0");
@@ -29,7 +29,7 @@ record RandomRules(RandomCluster draft) {
     }
   }
 
-  /** A rule of the resource defaults. */
+  /** Adds a rule with a resource expression to a block of resource defaults. */
   void ofResourceDefaults(Element block) {
     Element rule = rule(block);
     Element expression = add(rule, "rsc_expression", "id", draft.cib.id("rexpr"));
@@ -39,7 +39,7 @@ record RandomRules(RandomCluster draft) {
     }
   }
 
-  /** A rule of the operation defaults. */
+  /** Adds a rule with an operation expression to a block of operation defaults. */
   void ofOperationDefaults(Element block) {
     Element rule = rule(block);
     Element expression = add(rule, "op_expression", "id", draft.cib.id("oexpr"));
@@ -109,7 +109,7 @@ record RandomRules(RandomCluster draft) {
       default -> {
         Element spec =
             add(date.set("operation", "date_spec"), "date_spec", "id", draft.cib.id("spec"));
-        // The time of decisions is a Tuesday in November 2023, 22:13 UTC.
+        // Decisions are computed for a Tuesday in November 2023, 22:13 UTC.
         spec.set("hours", draft.pick("0-8", "9-23", "22"));
         if (draft.chance(50)) {
           spec.set("weekdays", draft.pick("1-5", "6-7", "2"));

@@ -19,21 +19,24 @@ public final class ScaleClusters {
     return build(nodes, resources, false).finish();
   }
 
-  /** Returns a cluster with all resources probed everywhere and running on preferred nodes. */
+  /**
+   * Returns a cluster in which every resource has been probed on all nodes and runs on its
+   * preferred node.
+   */
   public static Element running(int nodes, int resources) {
     return build(nodes, resources, true).finish();
   }
 
   /**
-   * Lets the recurring monitor of a running resource report that it found the resource stopped.
+   * Records that the recurring monitor of a running resource found it stopped.
    *
-   * @param cib as {@link #running} made it
+   * @param cib a CIB created by {@link #running}
    */
   public static void failMonitor(Element cib, int resource) {
     report(cib, resource, 4, 7);
   }
 
-  /** Lets that monitor report again that the resource runs, as {@link #running} has it. */
+  /** Restores the successful monitor result that {@link #running} recorded for a resource. */
   public static void passMonitor(Element cib, int resource) {
     report(cib, resource, 3, 0);
   }
@@ -91,7 +94,10 @@ public final class ScaleClusters {
     return cib;
   }
 
-  /** A colocated resource prefers its partner's home. */
+  /**
+   * Returns the number of a resource's preferred node. A colocated resource prefers the same node
+   * as its primary.
+   */
   private static int home(int resource, int nodes) {
     int owner = resource % 4 == 3 ? resource - 1 : resource;
     return owner % nodes + 1;
@@ -127,12 +133,12 @@ public final class ScaleClusters {
     }
   }
 
-  /** Ten million histories contain the same few texts: one object of each suffices. */
+  /** Interns a string, because up to ten million history entries repeat the same few values. */
   private static String shared(String text) {
     return text.intern();
   }
 
-  /** Digest of a recurring operation without parameters and with the default time-out of 20 s. */
+  /** Digest of a recurring operation without parameters and with the default timeout of 20 s. */
   private static final String RECURRING_DIGEST = "4811cef7f7f94e3a35a70be7916cb2fd";
 
   private static void operation(

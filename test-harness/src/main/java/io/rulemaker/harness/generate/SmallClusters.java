@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Small clusters, from a seed, on which everything can run as soon as all nodes are well: a few
- * primitives, perhaps a group, a clone and a promotable clone, that depend on one another in one
- * direction only.
+ * Generates small clusters from a seed in which every resource can run once all nodes are healthy.
+ * Each has a few primitives and optionally a group, a clone and a promotable clone, with acyclic
+ * dependencies between them.
  */
 public final class SmallClusters {
   private final SplittableRandom random;
@@ -22,7 +22,7 @@ public final class SmallClusters {
     this.random = new SplittableRandom(seed);
   }
 
-  /** A cluster of nodes {@code n1} … with fencing, or without. */
+  /** Returns the CIB of a cluster with the given nodes, with or without fencing. */
   public static Element cib(long seed, List<String> nodes, boolean fencing) {
     return new SmallClusters(seed).build(nodes, fencing);
   }
@@ -185,7 +185,10 @@ public final class SmallClusters {
     if (clone != null && percent(50)) {
       order(clone, singles.get(random.nextInt(singles.size())), null);
     }
-    String dependent = singles.get(0); // has no other constraint, or both could not be satisfied
+    String dependent =
+        singles.get(
+            0); // Use the first resource: it depends on no other single resource, which could
+                // conflict with the following constraints.
     if (promotable != null && percent(60)) {
       colocate(dependent, promotable, "Promoted", "INFINITY");
       order(promotable, dependent, "promote");

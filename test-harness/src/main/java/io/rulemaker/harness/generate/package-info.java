@@ -1,2 +1,5 @@
-/** Clusters made from a seed or to a size, for comparisons, fuzzing and benchmarks. */
+/**
+ * Generates clusters from a seed or with a given size, for differential tests, fuzzing and
+ * benchmarks.
+ */
 package io.rulemaker.harness.generate;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the root image of guests: Debian, with Rulemaker installed from its packages. */
+/** Builds the root file system image for guests: Debian with the Rulemaker packages installed. */
 public final class GuestImage {
   /** Where {@code ./package} writes the packages, relative to the checkout. */
   public static final String DEFAULT_PACKAGES = "target/packages";
@@ -22,7 +22,7 @@ public final class GuestImage {
 
   private GuestImage() {}
 
-  /** Returns why this machine cannot run guests, as one line; empty if it can. */
+  /** Returns a one-line reason why this machine cannot run guests; empty if it can. */
   public static Optional<String> whyNot() {
     List<String> missing = PROGRAMS.stream().filter(name -> !LabRequirements.has(name)).toList();
     if (missing.isEmpty()) {

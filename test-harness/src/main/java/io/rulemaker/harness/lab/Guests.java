@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What differs for hosts that run their own kernel (User-Mode Linux). The kernel is a process in
- * the namespaces of an ordinary lab host, so power and cables work as for any other.
+ * Support for lab hosts that run their own kernel (User-Mode Linux). The kernel is a process in the
+ * namespaces of an ordinary lab host, so power and network faults work as for any other host.
  */
 public final class Guests {
-  /** An empty block device that each guest has for itself. */
+  /** An empty block device that is private to each guest. */
   public static final String LOCAL_DISK = "/dev/ubdb";
 
   /** Two empty block devices that are attached to all guests. */
@@ -21,7 +21,10 @@ public final class Guests {
   /** The address of a guest on its management link, in the network namespace of its host. */
   public static final String MANAGEMENT_ADDRESS = "169.254.0.2";
 
-  /** A guest has one slow processor: a busy one can miss heartbeats for the default second. */
+  /**
+   * The failure detection timeout for guests. A guest has a single slow CPU and, under load, can
+   * miss heartbeats for longer than the default of one second.
+   */
   public static final Duration LOSS_DETECTION = Duration.ofSeconds(4);
 
   private static final long DISK_BYTES = 160L << 20;
@@ -33,7 +36,7 @@ public final class Guests {
     this.lab = lab;
   }
 
-  /** Creates the disks, and the key with which commands log in. */
+  /** Creates the disks and the SSH key used to run commands in guests. */
   void build() throws LabException {
     for (LabHost host : lab.plan().hosts()) {
       createDisk(lab.hostFolder(host.name()).resolve("disk/local"));
@@ -53,7 +56,7 @@ public final class Guests {
     }
   }
 
-  /** Waits until a guest that has power accepts commands. */
+  /** Waits until a powered-on guest accepts commands. */
   void awaitBoot(String host) throws LabException {
     long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
     for (String status = lab.status(host); !status.equals("on"); status = lab.status(host)) {
@@ -69,7 +72,7 @@ public final class Guests {
     return String.join(" | ", Machine.run("tail", "-n", "5", console + "").lines().toList());
   }
 
-  /** Returns the command of this machine that runs a command in a guest. */
+  /** Returns the command line that runs {@code command} in a guest. */
   List<String> inside(String host, List<String> command) {
     String socket = lab.hostFolder(host).resolve("ssh.sock").toString();
     String quoted = command.stream().map(LabFiles::quote).collect(Collectors.joining(" "));
@@ -89,8 +92,8 @@ public final class Guests {
   }
 
   /**
-   * Sends a signal to the kernel of a guest. Its processes are traced by the kernel, and would
-   * receive the signal as their own.
+   * Sends a signal to a guest's kernel process only. The guest's other processes are traced by that
+   * kernel and would handle the signal themselves.
    */
   void signalKernel(String host, String signal) throws LabException {
     String pidFile = lab.hostFolder(host).resolve("uml/" + host + "/pid").toString();

@@ -7,23 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The processes of a host, found by its process namespace. */
+/** The processes of a lab host, identified by its PID namespace. */
 record HostProcesses(Path namespace) {
-  /** Returns the processes of the host whose first process has this number. */
+  /** Returns the processes of the host whose init process has the given PID. */
   static HostProcesses of(String firstProcess) throws IOException {
     return new HostProcesses(Files.readSymbolicLink(Path.of("/proc", firstProcess, "ns/pid")));
   }
 
   /** Freezes all processes. */
   void stop() throws IOException, LabException {
-    // Twice: the first round may have missed children that were just being born.
+    // Signal twice: the first pass may miss children that were being forked.
     signal("STOP", "ns/pid");
     signal("STOP", "ns/pid");
   }
 
   /**
-   * Resumes all processes, and those outside of the host that wait for one of them: these freeze
-   * with it.
+   * Resumes all processes, including those outside the host that wait for one of them and were
+   * therefore stopped too.
    */
   void proceed() throws IOException, LabException {
     signal("CONT", "ns/pid_for_children");
@@ -45,7 +45,7 @@ record HostProcesses(Path namespace) {
     try {
       return Files.readSymbolicLink(link);
     } catch (IOException e) {
-      // The process ended meanwhile, or is a thread of the kernel.
+      // The process has exited, or is a kernel thread.
       return null;
     }
   }

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Hosts on one machine: each with its own processes, network and files, all connected to one
- * switch, together with a client. Needs root on Linux, see {@link LabRequirements}.
+ * A set of simulated hosts on one machine. Each has its own processes, network and files, and all
+ * are connected to one switch together with a client. Requires root on Linux; see {@link
+ * LabRequirements}.
  *
- * <p>A host reads the machine's files. Its own changes stay on its disk while its power is off; its
- * processes, {@code /run}, {@code /tmp}, addresses and connections are lost. If the plan has a
- * guest image, hosts run their own kernel and file system instead, see {@link Guests}.
+ * <p>A host sees the machine's files. Its own changes survive a power-off; its processes, {@code
+ * /run}, {@code /tmp}, addresses and connections do not. If the plan has a guest image, hosts run
+ * their own kernel and file system instead; see {@link Guests}.
  */
 public final class Lab implements AutoCloseable {
-  /** The name under which commands are run on the client. */
+  /** The host name that selects the client when running commands. */
   public static final String CLIENT = "client";
 
   private static final Path LABS = Path.of("/run/rulemaker-lab");
@@ -35,7 +36,10 @@ public final class Lab implements AutoCloseable {
     folder = LABS.resolve(plan.name());
   }
 
-  /** Makes a lab and switches its hosts on. Services are not started: there is no node.yaml yet. */
+  /**
+   * Creates a lab and powers on its hosts. The cluster services are not started, because node.yaml
+   * does not exist yet.
+   */
   public static Lab create(LabPlan plan) throws LabException {
     if (Files.exists(LABS.resolve(plan.name()))) {
       throw new LabException(
@@ -71,7 +75,9 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Returns the names of the labs of this machine, also of those whose run was killed. */
+  /**
+   * Returns the names of all labs on this machine, including those left behind by a killed process.
+   */
   public static List<String> names() throws LabException {
     if (!Files.isDirectory(LABS)) {
       return List.of();
@@ -83,7 +89,7 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Removes labs whose owner was killed before it could do so; returns their names. */
+  /** Removes the labs whose owner process died without cleaning up, and returns their names. */
   public static List<String> removeAbandoned() throws LabException {
     List<String> removed = new ArrayList<>();
     for (String name : names()) {
@@ -148,12 +154,12 @@ public final class Lab implements AutoCloseable {
     return plan;
   }
 
-  /** The cables and the switch. */
+  /** Returns the lab's network: its cables and switch. */
   public LabNetwork network() {
     return new LabNetwork(this);
   }
 
-  /** Returns the faults of hosts other than the loss of power and network. */
+  /** Returns the injector for host faults other than power and network failures. */
   public LabFaults faults() {
     return new LabFaults(this);
   }
@@ -175,8 +181,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Reboots a host with systemd as its first process, now and after each later boot. No service of
-   * this machine starts with it.
+   * Reboots a host with systemd as its init process, which also applies to later boots. Services
+   * that are enabled on this machine are not started on the host.
    */
   public void useSystemd(String host) throws LabException {
     script(host, "rm -f /etc/systemd/system/*.target.wants/*.service; : > /var/lib/lab/systemd");
@@ -187,22 +193,25 @@ public final class Lab implements AutoCloseable {
         "until systemctl is-system-running | grep -q 'running\\|degraded'; do sleep 0.1; done");
   }
 
-  /** Ends all processes of a host at once, without closing their connections. */
+  /** Kills all processes of a host at once, without closing their connections. */
   public void powerOff(String host) throws LabException {
     power("off", host);
   }
 
-  /** Returns whether a host has power and has booted, so that commands can run on it. */
+  /** Returns whether a host is powered on and has booted, so that commands can run on it. */
   public boolean isOn(String host) throws LabException {
     return status(host).equals("on");
   }
 
-  /** {@code on}, {@code off} or {@code booting}. */
+  /** Returns the power state of a host: {@code on}, {@code off} or {@code booting}. */
   String status(String host) throws LabException {
     return power("status", host);
   }
 
-  /** When hosts were switched, a line each: ms since the epoch, {@code on} or {@code off}, host. */
+  /**
+   * Returns the power events, one per line: milliseconds since the epoch, {@code on} or {@code
+   * off}, and the host.
+   */
   public List<String> powerLog() throws LabException {
     Path log = folder.resolve("power.log");
     try {
@@ -213,8 +222,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Disconnects or connects a cable of a host that has power. Uses the script of the power switch,
-   * which may be booting the host: its cables would change in between.
+   * Disconnects or connects a cable of a powered-on host. Uses the power switch script to avoid
+   * racing with a boot of the host, which changes its cables.
    */
   void cable(String host, int link, boolean plugged) throws LabException {
     power(plugged ? "plug" : "unplug", host, String.valueOf(link));
@@ -228,12 +237,14 @@ public final class Lab implements AutoCloseable {
     return Machine.run(command.toArray(String[]::new)).strip();
   }
 
-  /** Runs a command on a host or on the client, which may fail. */
+  /** Runs a command on a host or on the client and returns its outcome, even if it fails. */
   public Outcome attempt(String host, String... command) throws LabException {
     return Machine.attempt(inside(host, List.of(command)), LIMIT);
   }
 
-  /** Runs a command on a host or on the client that must succeed; returns its output. */
+  /**
+   * Runs a command on a host or on the client and returns its output. Throws if the command fails.
+   */
   public String run(String host, String... command) throws LabException {
     Outcome outcome = attempt(host, command);
     if (!outcome.succeeded()) {
@@ -245,8 +256,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Runs a script for bash on a host or on the client, in which no command may fail; returns its
-   * output.
+   * Runs a bash script on a host or on the client and returns its output. Throws if any command in
+   * the script fails.
    */
   public String script(String host, String text) throws LabException {
     Outcome outcome = attempt(host, "bash", "-ec", text);
@@ -259,7 +270,7 @@ public final class Lab implements AutoCloseable {
     return outcome.output();
   }
 
-  /** Returns the command of this machine that runs a command on a host or on the client. */
+  /** Returns the command line that runs {@code command} on a host or on the client. */
   public List<String> inside(String host, List<String> command) throws LabException {
     List<String> words = new ArrayList<>();
     if (host.equals(CLIENT)) {
@@ -289,17 +300,17 @@ public final class Lab implements AutoCloseable {
     return terminal == null ? "dumb" : terminal;
   }
 
-  /** Writes a file on a host, and the folders it lies in. */
+  /** Writes a text file on a host, creating its parent directories. */
   public void write(String host, String path, String mode, String text) throws LabException {
     write(host, path, mode, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Writes a file on a host, and the folders it lies in. */
+  /** Writes a binary file on a host, creating its parent directories. */
   public void write(String host, String path, String mode, byte[] content) throws LabException {
     try {
       Path source = Files.createTempFile(folder, "file", "");
       Files.write(source, content);
-      // The shell of this machine opens the source before it enters the host.
+      // The shell on this machine opens the source file before entering the host's namespaces.
       List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" < \"$0\""));
       command.add(source.toString());
       command.addAll(
@@ -328,7 +339,7 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** The number that the first process of a host has on this machine. */
+  /** Returns the PID of a host's init process, as seen from this machine. */
   long firstProcess(String host) throws LabException {
     requireOn(host);
     Path file = hostFolder(host).resolve("init");
@@ -339,7 +350,10 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Returns the path on this machine to a file of a host that has power and is no guest. */
+  /**
+   * Returns the path on this machine to a file of a host. The host must be powered on and must not
+   * be a guest.
+   */
   public Path file(String host, String path) throws LabException {
     return Path.of("/proc/" + firstProcess(host) + "/root" + path);
   }
@@ -351,22 +365,25 @@ public final class Lab implements AutoCloseable {
         : file(host, LiveClient.SOCKET.toString());
   }
 
-  /** Returns the folder with the output of a host's first process, which explains a failed boot. */
+  /**
+   * Returns the directory that holds the output of a host's init process, which helps to diagnose a
+   * failed boot.
+   */
   public Path hostFolder(String host) {
     return folder.resolve("hosts").resolve(host);
   }
 
-  /** Returns a file that a host wrote, which may be off now. */
+  /** Returns the path on this machine to a file that a host wrote. The host may be powered off. */
   Path disk(String host, String path) {
     return hostFolder(host).resolve("disk/upper" + path);
   }
 
-  /** Returns the folder for the lab's own files. */
+  /** Returns the directory for the lab's own files. */
   Path folder() {
     return folder;
   }
 
-  /** Waits a while. */
+  /** Sleeps for the given time. */
   public static void pause(long milliseconds) throws LabException {
     try {
       Thread.sleep(milliseconds);
@@ -376,7 +393,7 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Takes the lab down: no process, namespace, mount or file is left. */
+  /** Tears down the lab, removing all its processes, namespaces, mounts and files. */
   @Override
   public void close() throws LabException {
     LabRemoval.remove(folder);

@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stores the state of a lab, to find the cause of a fault later: a folder for each host, and the
- * logs of the power switch. A file that cannot be had contains the reason.
+ * Collects diagnostics from a lab for later analysis: a directory for each host, and the power
+ * switch logs. If an item cannot be collected, its file contains the reason.
  */
 public record LabEvidence(Lab lab) {
-  /** A frozen host or service must not prevent the rest from being stored. */
+  /**
+   * Timeout for each command, so that a frozen host or service does not block the rest of the
+   * collection.
+   */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final String PROCESSES =
@@ -27,11 +30,11 @@ public record LabEvidence(Lab lab) {
       """;
 
   /**
-   * Stores the state.
+   * Collects the diagnostics.
    *
-   * @param folder is created
-   * @param questions shell scripts for every host, by the file for their output
-   * @param logs files of every host that are copied from its disk, which also works without power
+   * @param folder the output directory, which is created
+   * @param questions shell scripts to run on every host, by output file name
+   * @param logs files to copy from each host's disk, which works even if the host is powered off
    */
   public void keep(Path folder, Map<String, String> questions, List<String> logs)
       throws LabException {
@@ -58,7 +61,7 @@ public record LabEvidence(Lab lab) {
     say(folder.resolve("routes"), network(host, "route", "show", "table", "all"));
     say(folder.resolve("neighbours"), network(host, "neighbour"));
     say(folder.resolve("processes"), onHost(host, PROCESSES));
-    // Copied before the scripts run, which may write to them.
+    // Copy the logs first, because the scripts may write to them.
     for (String log : logs) {
       Path file = Path.of(log);
       copy(lab.disk(host, log), folder.resolve(file.getFileName()));

@@ -3,7 +3,7 @@ package io.rulemaker.harness.lab;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 
-/** The lab cannot do what was requested. The message is one line for the user. */
+/** A failed lab operation. The message is a single line for the user. */
 public final class LabException extends CommandFailure {
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,7 @@ public final class LabException extends CommandFailure {
     super(exitCode, message);
   }
 
-  /** Something that was named does not exist. */
+  /** Returns an exception for a named object that does not exist. */
   static LabException noSuchThing(String message) {
     return new LabException(ExitCodes.NO_SUCH_THING, message);
   }

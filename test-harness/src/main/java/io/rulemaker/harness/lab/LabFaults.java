@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Causes faults of a lab's hosts other than the loss of power and network. */
+/** Injects faults into lab hosts, other than power and network failures. */
 public record LabFaults(Lab lab) {
   private static final String FILLER = "/var/lib/lab/filler";
   private static final String FAULTS = "/run/lab-faults";
   private static final String CALLS = "/var/log/lab-agents";
 
   /**
-   * Kills the cluster service of a host; its resources go on. Returns when the service is gone, so
-   * that a new one does not find it running.
+   * Kills the cluster service of a host, leaving its resources running. Waits until the process has
+   * exited, so that a new instance does not find it still running.
    */
   public void killService(String host) throws LabException {
     String pid = lab.run(host, "lab-service", "pid").strip();
@@ -30,7 +30,7 @@ public record LabFaults(Lab lab) {
     lab.run(host, "kill", "-" + signal, pid);
   }
 
-  /** Freezes all processes of a host, as in a machine that swaps, or during a snapshot. */
+  /** Freezes all processes of a host, as heavy swapping or a snapshot would. */
   public void freeze(String host) throws LabException {
     if (lab.plan().hasGuests()) {
       lab.guests().signalKernel(host, "STOP");
@@ -72,12 +72,12 @@ public record LabFaults(Lab lab) {
   }
 
   /**
-   * Makes an action of a resource agent fail or hang on a host, or work again. Other actions, and
-   * other hosts, are not affected. Forgotten when the host loses its power.
+   * Makes an action of a resource agent fail or hang on one host, or clears that fault. Other
+   * actions and other hosts are not affected. The fault is cleared when the host is powered off.
    *
    * @param agent {@code ocf:PROVIDER:TYPE} or {@code lsb:TYPE}
    * @param action such as {@code stop}
-   * @param how {@code fail}, {@code hang}, an exit code, or {@code ok} to work again
+   * @param how {@code fail}, {@code hang}, an exit code, or {@code ok} to clear the fault
    */
   public void agent(String host, String agent, String action, String how) throws LabException {
     String path = path(agent);
@@ -92,9 +92,9 @@ public record LabFaults(Lab lab) {
   }
 
   /**
-   * The calls of watched agents on a host, a line each: microseconds since the epoch, a number that
-   * changes when the host boots, resource, action, interval in ms, the epoch of the leader, and the
-   * key of the action in its transition.
+   * Returns the recorded calls of watched agents on a host, one per line. The fields are:
+   * microseconds since the Unix epoch, a number that changes at each boot, resource, action,
+   * interval in ms, the leader's epoch, and the action's transition key.
    */
   public List<String> agentCalls(String host) throws LabException {
     return lab.run(host, "sh", "-c", "cat " + CALLS + " 2> /dev/null || true").lines().toList();
@@ -105,13 +105,17 @@ public record LabFaults(Lab lab) {
         host,
         "sh",
         "-c",
-        // Moves the agent aside once, with its whole path, so that it still knows its own name.
+        // Move the real agent only once, and keep its full path so that it can still derive its own
+        // name.
         "real=/var/lib/lab/agents$0; [ -e \"$real\" ] || { mkdir -p \"${real%/*}\" && mv \"$0\""
             + " \"$real\" && cp /var/lib/lab/faulty-agent \"$0\"; }",
         path);
   }
 
-  /** Makes an action of the fence agent fail or hang when run from a host, or work again. */
+  /**
+   * Makes an action of the fence agent fail or hang when it is run from the given host, or clears
+   * that fault.
+   */
   public void fenceAgent(String host, String action, String how) throws LabException {
     setFault(host, "fence_lab-" + action, how);
   }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Writes the folder of a lab: its scripts and their data. */
+/** Writes the directory of a lab: its scripts and their data. */
 final class LabFiles {
   private static final List<String> SCRIPTS =
       List.of(
@@ -31,7 +31,7 @@ final class LabFiles {
 
   private LabFiles() {}
 
-  /** Writes what all hosts of a lab share. */
+  /** Writes the lab's shared scripts and settings, and the settings of each host. */
   static void write(Path folder, LabPlan plan) throws IOException {
     Files.createDirectories(folder.resolve("power-switch"));
     Files.createDirectories(folder.resolve("shared"));
@@ -78,7 +78,7 @@ final class LabFiles {
         + "'\n";
   }
 
-  /** Returns what the script needs to connect a host with one of the networks. */
+  /** Returns the parameters that the power script needs to connect a host to one network. */
   private static String link(LabPlan plan, LabHost host, int link) {
     return String.join(
         ",",
@@ -113,8 +113,8 @@ final class LabFiles {
   }
 
   /**
-   * Returns the mount points of other file systems that contain the program or its runtime: a host
-   * sees the root file system, and these.
+   * Returns the mount points, other than the root, that contain the program or its runtime. A host
+   * sees only the root file system and these.
    */
   private static Set<String> otherFileSystems(List<String> program) throws IOException {
     Set<String> used = new TreeSet<>();

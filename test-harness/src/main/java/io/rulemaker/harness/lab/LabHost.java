@@ -6,12 +6,12 @@ import java.util.stream.Collectors;
 /**
  * A host of the lab.
  *
- * @param name of host and node
- * @param address in the lab's network, IPv4
+ * @param name the host name, which is also the node name
+ * @param address the IPv4 address in the lab's network
  * @param executor whether its service is an executor
  */
 public record LabHost(String name, String address, boolean executor) {
-  /** A host whose service is a member. */
+  /** Creates a host whose service is a voting member. */
   public LabHost(String name, String address) {
     this(name, address, false);
   }
@@ -27,7 +27,7 @@ public record LabHost(String name, String address, boolean executor) {
     }
   }
 
-  /** Returns the hardware address of its link, which shows in ARP answers which host answered. */
+  /** Returns the host's MAC address, which identifies the host in ARP replies. */
   public String mac() {
     return "02:00:"
         + Arrays.stream(address.split("\\."))
@@ -35,17 +35,17 @@ public record LabHost(String name, String address, boolean executor) {
             .collect(Collectors.joining(":"));
   }
 
-  /** Returns the hardware address that a guest has in one of the networks, from 0. */
+  /** Returns the MAC address of a guest on the given link, numbered from 0. */
   String mac(int link) {
     return "02:0" + link + mac().substring("02:00".length());
   }
 
-  /** The first three parts of its address, with a dot at the end. */
+  /** Returns the first three octets of the address, with a trailing dot. */
   String network() {
     return address.substring(0, address.lastIndexOf('.') + 1);
   }
 
-  /** The last part of its address. */
+  /** Returns the last octet of the address. */
   String number() {
     return address.substring(address.lastIndexOf('.') + 1);
   }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The networks of a lab: a switch for each, and the cables to the hosts. A fault of a host's
- * network affects all of its links, unless one is named by its number, from 0.
+ * The networks of a lab: a switch for each, and the cables to the hosts. A network fault affects
+ * all links of a host unless a link number, starting at 0, is given.
  */
 public final class LabNetwork {
-  /** An unused hardware address: packets to it are lost. */
+  /** An unused MAC address; packets sent to it are lost. */
   private static final String NOBODY = "02:ff:ff:ff:ff:ff";
 
   private final Lab lab;
@@ -19,7 +19,7 @@ public final class LabNetwork {
     plan = lab.plan();
   }
 
-  /** Makes the switch and connects the client. Hosts are connected when they get power. */
+  /** Creates the switches and connects the client. Hosts are connected when they are powered on. */
   void build() throws LabException {
     String network = plan.namespace("switch");
     String client = plan.namespace(Lab.CLIENT);
@@ -39,7 +39,7 @@ public final class LabNetwork {
     ip("-n", client, "link", "set", "eth0", "up");
   }
 
-  /** Disconnects all cables of a host, which sees that its links are down. */
+  /** Disconnects all cables of a host, so that it loses the carrier on its links. */
   public void unplug(String host) throws LabException {
     for (int link = 0; link < plan.links(); link++) {
       unplug(host, link);
@@ -88,7 +88,7 @@ public final class LabNetwork {
     cutOneWay(other, one);
   }
 
-  /** Cuts every host of one list from every host that is not in it. */
+  /** Drops all packets between the hosts in {@code side} and the remaining hosts. */
   public void partition(List<String> side) throws LabException {
     for (String host : side) {
       for (LabHost other : plan.hosts()) {
@@ -99,7 +99,7 @@ public final class LabNetwork {
     }
   }
 
-  /** Ends all cuts and delays between hosts that have power, and connects their cables. */
+  /** Removes all partitions and delays from the powered-on hosts and reconnects their cables. */
   public void heal() throws LabException {
     for (LabHost host : plan.hosts()) {
       if (lab.isOn(host.name())) {
@@ -118,7 +118,7 @@ public final class LabNetwork {
     }
   }
 
-  /** Delays the packets that a host sends, in ms. */
+  /** Delays the outgoing packets of a host by the given number of milliseconds. */
   public void slowDown(String host, int milliseconds) throws LabException {
     for (int link = 0; link < plan.links(); link++) {
       Machine.Outcome outcome = delay(host, link, "replace", "netem", "delay", milliseconds + "ms");
@@ -151,7 +151,7 @@ public final class LabNetwork {
                 .formatted(
                     namespace, change, plan.address(target, link), LabPlan.device(link), NOBODY);
     Machine.Outcome outcome = Machine.attempt(command.split(" "));
-    // Without a cut there is nothing to delete.
+    // A delete fails harmlessly if the link was not cut.
     if (!outcome.succeeded() && !change.equals("delete")) {
       throw new LabException("cannot cut [" + from + "] from [" + to + "]: " + outcome.lastLine());
     }

@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The parts of a lab.
+ * The specification of a lab.
  *
- * @param name unique on this machine
- * @param hosts in the order of their numbers; all in one /24 network
- * @param diskMegabytes how much each host may write
- * @param program starts Rulemaker on a host: a command and its first arguments
- * @param owner number of the process with which the lab ends; 0 if it stays until it is removed
- * @param links how many networks each host is connected to; the client is in the first one only
+ * @param name the lab name, unique on this machine
+ * @param hosts the hosts, ordered by number; all in one /24 network
+ * @param diskMegabytes the disk space available to each host
+ * @param program the command and leading arguments that start Rulemaker on a host
+ * @param owner the PID of the process whose lifetime bounds the lab's; 0 if the lab persists until
+ *     it is removed
+ * @param links the number of networks to which each host is connected; the client is connected to
+ *     the first only
  * @param guestImage the root image ({@link GuestImage}) if each host runs its own kernel; null if
  *     hosts are namespaces of this machine's kernel
  */
@@ -34,13 +36,13 @@ public record LabPlan(
   private static final int FIRST_EXECUTOR = 211;
   private static final int MOST_LINKS = 4;
 
-  /** One network. */
+  /** Creates a plan with a single network. */
   public LabPlan(
       String name, List<LabHost> hosts, int diskMegabytes, List<String> program, long owner) {
     this(name, hosts, diskMegabytes, program, owner, 1);
   }
 
-  /** Hosts that are namespaces. */
+  /** Creates a plan whose hosts are namespaces rather than guests. */
   public LabPlan(
       String name,
       List<LabHost> hosts,
@@ -54,7 +56,7 @@ public record LabPlan(
   public LabPlan {
     hosts = List.copyOf(hosts);
     program = List.copyOf(program);
-    // Without '-', because the parts of a lab have names that begin with "NAME-".
+    // Disallow '-', because the names of a lab's components begin with "NAME-".
     if (!name.matches("[a-z0-9]{1,30}")) {
       throw new IllegalArgumentException(
           "lab name [" + name + "]: use lower-case letters and digits");
@@ -87,14 +89,14 @@ public record LabPlan(
     return guestImage != null;
   }
 
-  /** Hosts {@code node1} to {@code nodeN}. */
+  /** Returns hosts {@code node1} to {@code nodeN}. */
   public static List<LabHost> numbered(int count) {
     return IntStream.rangeClosed(1, count)
         .mapToObj(n -> new LabHost("node" + n, NETWORK + n))
         .toList();
   }
 
-  /** Returns executors {@code x1} to {@code xN} in the network of other hosts. */
+  /** Returns executors {@code x1} to {@code xN} in the same network as the given hosts. */
   public static List<LabHost> executors(int count, List<LabHost> beside) {
     String network = beside.get(0).network();
     return IntStream.range(0, count)
@@ -102,7 +104,7 @@ public record LabPlan(
         .toList();
   }
 
-  /** The hosts whose services have a vote. */
+  /** Returns the hosts whose services are voting members. */
   public List<LabHost> members() {
     return hosts.stream().filter(host -> !host.executor()).toList();
   }
@@ -117,12 +119,12 @@ public record LabPlan(
     return address(CLIENT_NUMBER);
   }
 
-  /** An address in the hosts' network, by its last part. */
+  /** Returns the address with the given last octet in the hosts' network. */
   public String address(int number) {
     return hosts.get(0).network() + number;
   }
 
-  /** A host by its name. */
+  /** Returns the host with the given name. */
   public LabHost host(String hostName) throws LabException {
     return hosts.stream()
         .filter(host -> host.name().equals(hostName))
@@ -142,17 +144,20 @@ public record LabPlan(
     return "rmlab-" + name + "-" + of;
   }
 
-  /** The address of a host in one of the networks, from 0; the first one is its own. */
+  /**
+   * Returns the address of a host on the given link, numbered from 0. Link 0 has the host's primary
+   * address.
+   */
   public String address(LabHost host, int link) {
     return link == 0 ? host.address() : "172.29." + link + "." + host.number();
   }
 
-  /** The interface of a host in one of the networks. */
+  /** Returns the name of a host's network interface for the given link. */
   static String device(int link) {
     return "eth" + link;
   }
 
-  /** The switch of one of the networks. */
+  /** Returns the name of the bridge for the given link. */
   static String switchOf(int link) {
     return link == 0 ? "switch" : "switch" + link;
   }

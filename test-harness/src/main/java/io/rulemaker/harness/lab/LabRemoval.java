@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Removes a lab in whatever state it is: incomplete, or left behind by a killed run. */
+/**
+ * Removes a lab in any state, including one that is only partly built or was left behind by a
+ * killed process.
+ */
 final class LabRemoval {
   private static final int ATTEMPTS = 200;
 
@@ -39,7 +42,7 @@ final class LabRemoval {
     }
   }
 
-  /** The control groups of hosts with systemd, which have no process any more. */
+  /** Removes the now empty cgroups of hosts that ran systemd. */
   private static void removeGroups(String prefix) throws LabException {
     String script =
         "mount -t cgroup2 cgroup2 /mnt && find /mnt -depth -path \"/mnt/$0*\" -type d -exec rmdir"
@@ -51,15 +54,17 @@ final class LabRemoval {
     Path file = folder.resolve("power-switch.pid");
     if (Files.exists(file)) {
       long pid = Long.parseLong(Files.readString(file).strip());
-      // The number may belong to another process by now.
+      // The PID may have been reused by another process.
       Path commandLine = Path.of("/proc/" + pid + "/cmdline");
       if (Files.exists(commandLine) && Files.readString(commandLine).contains(folder.toString())) {
-        Machine.attempt("kill", "-KILL", "--", "-" + pid); // the process has a session of its own
+        Machine.attempt(
+            "kill", "-KILL", "--",
+            "-" + pid); // Kill the whole process group; the power switch runs in its own session.
       }
     }
   }
 
-  /** Ends the first process of a host, and with it all others. */
+  /** Kills the init process of a host, which terminates all its other processes. */
   private static void endProcess(Path file) throws IOException, LabException {
     if (!Files.exists(file)) {
       return;
@@ -74,7 +79,8 @@ final class LabRemoval {
         throw new LabException("process " + known[0] + " does not end");
       }
       Machine.attempt("kill", "-KILL", known[0]);
-      // Processes that wait for one of a frozen host froze with it, and would not notice its end.
+      // Outside processes that wait for a process of a frozen host were stopped with it and must be
+      // resumed to see it exit.
       processes.proceed();
       Lab.pause(10);
     }
@@ -85,7 +91,7 @@ final class LabRemoval {
     try {
       text = Files.readString(Path.of("/proc/" + pid + "/stat"));
     } catch (IOException e) {
-      return false; // the process has ended
+      return false; // The process has exited.
     }
     String[] stat = text.substring(text.lastIndexOf(')') + 2).split(" ");
     return stat[19].equals(born) && !stat[0].equals("Z");

@@ -19,7 +19,7 @@ public final class LabRequirements {
 
   private LabRequirements() {}
 
-  /** Returns why this machine cannot run a lab, as one line; empty if it can. */
+  /** Returns a one-line reason why this machine cannot run a lab; empty if it can. */
   public static Optional<String> whyNot() {
     List<String> missing = new ArrayList<>();
     if (!Files.isReadable(Path.of("/proc/filesystems"))) {
@@ -42,7 +42,10 @@ public final class LabRequirements {
     return whyNotFromHere().or(LabRequirements::whyNoNamespaces);
   }
 
-  /** Refuses a program in a folder that hosts replace by their own: they would not see it. */
+  /**
+   * Returns an error if the class path includes a directory under {@code /tmp} or {@code /run},
+   * which hosts cannot see because they mount their own.
+   */
   private static Optional<String> whyNotFromHere() {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       Path place = Path.of(entry).toAbsolutePath().normalize();
@@ -73,7 +76,10 @@ public final class LabRequirements {
     }
   }
 
-  /** Root in a container may lack the right to make namespaces: only an attempt shows it. */
+  /**
+   * Returns an error if namespaces cannot be created. Root in a container may lack the privilege,
+   * and the only way to find out is to try.
+   */
   private static Optional<String> whyNoNamespaces() {
     try {
       Machine.Outcome trial =

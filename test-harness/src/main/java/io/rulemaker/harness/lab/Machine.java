@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs programs of this machine and waits for them. */
+/** Runs programs on this machine and waits for them to exit. */
 final class Machine {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -17,7 +17,7 @@ final class Machine {
   /**
    * The result of a program.
    *
-   * @param exitCode its own
+   * @param exitCode the program's exit code
    * @param output standard output
    * @param errors standard error
    */
@@ -26,14 +26,16 @@ final class Machine {
       return exitCode == 0;
     }
 
-    /** Returns the last line of its output, that on standard error first. */
+    /**
+     * Returns the last line of standard error, or of standard output if standard error is blank.
+     */
     public String lastLine() {
       String text = errors.isBlank() ? output : errors;
       return text.strip().lines().reduce("", (first, second) -> second);
     }
   }
 
-  /** Runs a program that must succeed; returns its output. */
+  /** Runs a program and returns its output. Throws if the program fails. */
   static String run(String... command) throws LabException {
     Outcome outcome = attempt(List.of(command), LIMIT);
     if (!outcome.succeeded()) {
@@ -44,16 +46,16 @@ final class Machine {
     return outcome.output();
   }
 
-  /** Runs a program that may fail. */
+  /** Runs a program and returns its outcome, even if it fails. */
   static Outcome attempt(String... command) throws LabException {
     return attempt(List.of(command), LIMIT);
   }
 
   /**
-   * Runs a program that may fail.
+   * Runs a program and returns its outcome, even if it fails.
    *
-   * @param limit after which it is killed
-   * @throws LabException if it cannot be started or does not end in time
+   * @param limit the timeout after which the program is killed
+   * @throws LabException if the program cannot be started or times out
    */
   static Outcome attempt(List<String> command, Duration limit) throws LabException {
     // Uses files, not pipes: a daemon that the program leaves behind would keep a pipe open.

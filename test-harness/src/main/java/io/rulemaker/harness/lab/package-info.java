@@ -1,2 +1,2 @@
-/** Hosts of a cluster as Linux namespaces, and faults that happen to them. */
+/** Runs the hosts of a cluster as Linux namespaces and injects faults into them. */
 package io.rulemaker.harness.lab;

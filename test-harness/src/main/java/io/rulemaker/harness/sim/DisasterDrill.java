@@ -14,10 +14,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Backs up a converged cluster, fails over twice, and returns all members to the backup while the
- * witness keeps its state. The cluster must then survive the failure of a member again.
+ * Backs up a converged cluster, fails over twice, and restores all members from the backup while
+ * the witness keeps its state. The cluster must then survive another member failure.
  *
- * @param converge waits until the cluster has converged and checks it; takes the phase for messages
+ * @param converge waits until the cluster has converged and checks it; takes the phase name for
+ *     messages
  */
 record DisasterDrill(
     VirtualCluster cluster,
@@ -32,7 +33,7 @@ record DisasterDrill(
     if (!chance.percent(hasWitness() ? 50 : 5)) {
       return;
     }
-    cluster.pass(60_000); // the last scheduled faults end
+    cluster.pass(60_000); // Let the last scheduled faults end.
     cluster.operatorPolicies().recover();
     converge.accept("before the backup");
     MemberDocument backup = cluster.leader().disk().durable();
@@ -92,7 +93,7 @@ record DisasterDrill(
     SimulatedMachine survivor = members.get(1 - failed);
     WitnessVerdict reported = survivor.state().voting().witness();
     members.get(failed).setBroken(true);
-    cluster.pass(15_000); // the survivor notices the failure
+    cluster.pass(15_000); // Give the survivor time to detect the failure.
     await(
         () -> isQuorate(survivor),
         survivor.name() + " gets no quorum after the restore; its status reported " + reported);

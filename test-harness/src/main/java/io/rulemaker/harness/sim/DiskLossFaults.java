@@ -23,7 +23,7 @@ final class DiskLossFaults {
   private SimulatedMachine victim;
   private MemberDocument backup;
 
-  /** When the victim lost its disk last; negative if it has not. */
+  /** When the victim last lost its disk; negative if it never has. */
   private long lostMs = -1;
 
   private long untilMs;
@@ -100,8 +100,8 @@ final class DiskLossFaults {
   }
 
   /**
-   * Requests disaster recovery if the intact members may not be a quorum. Three or more members
-   * with fixed votes get no such help: their victim has to catch up by itself.
+   * Requests disaster recovery if the intact members may not form a quorum. Clusters of three or
+   * more members with fixed votes are excluded: there the victim must catch up on its own.
    */
   void recoverIfStuck() {
     boolean fixedMajority =
@@ -118,7 +118,7 @@ final class DiskLossFaults {
     }
   }
 
-  /** Schedules a step, unless the period of faults is over by then. */
+  /** Schedules a step, unless it would run after the end of the fault period. */
   private void later(long delayMs, Runnable step) {
     if (cluster.time().nowMs() + delayMs < untilMs) {
       cluster.time().after(delayMs, step);

@@ -21,22 +21,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Simulates one fault of a small cluster again and again, once for each order of messages up to a
- * bound. Messages take no time, except for a limited number between members after the fault that
- * arrive late, and with them the later messages of the same sender to the same receiver. If each
- * member gets the same kinds of inputs from the same senders as in an earlier order, the two are
- * equal, and this one is not followed further.
+ * Simulates one fault in a small cluster repeatedly, once for each message interleaving up to a
+ * bound. Messages are delivered instantly, except that a bounded number of messages between members
+ * after the fault are delayed, along with later messages from the same sender to the same receiver.
+ * If every member receives the same sequence of input types and senders as in an earlier
+ * interleaving, the two are equivalent and the new one is not explored further.
  */
 public final class Exploration {
   private static final long START_MS = 1_767_225_600_000L;
 
-  /** Delays of a message, in ms: messages under way overtake it, or the next heartbeats, too. */
+  /**
+   * The possible message delays in ms: long enough to be overtaken by other in-flight messages, or
+   * by the next heartbeats too.
+   */
   private static final List<Long> LATE_MS = List.of(50L, 1_200L);
 
-  /** Period after the fault in which messages may be late, in ms. */
+  /** The period after the fault in which messages may be delayed, in ms. */
   private static final long WINDOW_MS = 5_000;
 
-  /** How long a cut lasts, in ms. */
+  /** How long a network partition lasts, in ms. */
   private static final long CUT_MS = 2_500;
 
   private static final Timing TIMING = new Timing(100, 20, 500, 1_000, 2_000);
@@ -46,17 +49,17 @@ public final class Exploration {
   private final Consumer<String> problems;
   private final Set<Map<String, Integer>> seen = ConcurrentHashMap.newKeySet();
 
-  /** The faults of a member. */
+  /** The faults that can be injected into a member. */
   public enum Fault {
     POWER_LOSS,
     CUT,
     RESTART
   }
 
-  /** A cluster of so many members, and the fault of one of them, counted from 1. */
+  /** A case to explore: a cluster size, a fault, and the affected member, numbered from 1. */
   public record World(int members, Fault fault, int victim) {
 
-    /** Returns all worlds with so many members. */
+    /** Returns all combinations of fault and affected member for the given cluster size. */
     public static List<World> of(int members) {
       List<World> worlds = new ArrayList<>();
       for (Fault fault : Fault.values()) {
@@ -73,11 +76,11 @@ public final class Exploration {
   }
 
   /**
-   * The results of a world.
+   * The results of exploring one case.
    *
-   * @param orders that were tried
-   * @param different those of them that were equal to no earlier one
-   * @param failed those of them with a violation
+   * @param orders the number of interleavings tried
+   * @param different the number of those that were not equivalent to an earlier one
+   * @param failed the number of those with a violation
    */
   public record Result(long orders, long different, long failed) {
     Result plus(Result other) {
@@ -85,7 +88,7 @@ public final class Exploration {
     }
   }
 
-  /** A late message: its number, counted from the fault, and its delay in ms. */
+  /** A delayed message: its sequence number since the fault, and its delay in ms. */
   private record Late(int message, long ms) {}
 
   private Exploration(World world, int bound, Consumer<String> problems) {
@@ -95,10 +98,10 @@ public final class Exploration {
   }
 
   /**
-   * Tries all orders of a world.
+   * Explores all interleavings of one case.
    *
-   * @param bound the highest number of late messages
-   * @param problems takes a line for each failed order; called by several threads
+   * @param bound the maximum number of delayed messages
+   * @param problems receives a line for each failing interleaving; called from several threads
    */
   public static Result run(World world, int bound, Consumer<String> problems) {
     return new Exploration(world, bound, problems).explore(List.of());
@@ -129,7 +132,7 @@ public final class Exploration {
     return more;
   }
 
-  /** One run of the cluster. */
+  /** One simulation run with a fixed set of delayed messages. */
   private final class Life extends RandomChoices.None {
     private final List<Late> late;
     private final Map<String, Integer> inputs = new TreeMap<>();
@@ -183,7 +186,7 @@ public final class Exploration {
           .sum();
     }
 
-    /** Runs the cluster, and returns what was wrong; null if nothing was. */
+    /** Runs the simulation and returns the violation message; null if there was none. */
     String problem() {
       try {
         cluster.all().forEach(cluster::boot);

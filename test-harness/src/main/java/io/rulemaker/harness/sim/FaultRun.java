@@ -6,23 +6,23 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
-/** Simulates many seeds, on all processors. */
+/** Runs the simulation for many seeds in parallel. */
 public final class FaultRun {
   private FaultRun() {}
 
   /**
-   * The results.
+   * The results of a range of seeds.
    *
-   * @param seeds how many were run
-   * @param failed verdicts of those that are not clean, by seed
+   * @param seeds the number of seeds run
+   * @param failed the verdicts of the failed runs, in seed order
    */
   public record Result(long seeds, List<Verdict> failed) {}
 
   /**
-   * Runs seeds.
+   * Runs {@code count} seeds, starting at {@code first}.
    *
-   * @param life runs one seed
-   * @param listener takes every verdict, by seed
+   * @param life runs the simulation for one seed
+   * @param listener receives every verdict, in seed order
    */
   public static Result run(
       long first, long count, LongFunction<Verdict> life, Consumer<Verdict> listener) {

@@ -9,10 +9,10 @@ import java.util.List;
 
 /**
  * An infrastructure fault of one host, which lasts until it is repaired. Hardware faults survive a
- * reboot of the host; a reboot ends a fault of its processes.
+ * reboot of the host; process faults do not.
  */
 final class HostFault {
-  /** What is wrong with the host. */
+  /** The type of fault. */
   enum Kind {
     POWER_LOSS,
     SERVICE_KILLED,
@@ -21,7 +21,7 @@ final class HostFault {
     CRASH_LOOP,
     FULL_DISK,
     SLOW_DISK,
-    /** The host reaches neither other hosts, nor brokers, nor the witness. */
+    /** The host cannot reach other hosts, the brokers or the witness. */
     ISOLATED,
     /** The host alternates between isolated and connected. */
     FLAPPING_LINK,
@@ -71,9 +71,9 @@ final class HostFault {
   }
 
   /**
-   * Returns whether this fault entitles a leader with quorum to fence a node. Nobody can tell which
-   * end of a broken path is at fault, and a leader cannot tell a short outage of its own link from
-   * one of the follower that it lost.
+   * Returns whether this fault justifies a leader with quorum fencing a node. It is impossible to
+   * determine which end of a broken path is at fault, and a leader cannot distinguish a short
+   * outage of its own link from an outage of the follower's.
    */
   boolean justifiesFencing(String target, String fencer) {
     return target.equals(peer) || (kind == Kind.FLAPPING_LINK && fencer.equals(machine.name()));

@@ -29,21 +29,21 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Simulates a cluster whose members get odd inputs: commands, messages of other members,
- * configurations, attributes, results of agents, policies, documents on their disks, and damaged
- * recordings. None may end a service, stop the cluster or divide it, and after the inputs it must
- * settle. The seed determines everything.
+ * Fuzzes a simulated cluster with malformed or unusual inputs: commands, peer messages,
+ * configurations, attributes, agent results, policies, persisted CIBs and corrupted recordings. No
+ * input may crash a service, stall the cluster or split it, and the cluster must converge
+ * afterwards. A run is fully determined by its seed.
  */
 public final class InputTrial {
   private static final long START_MS = 1_767_225_600_000L;
 
-  /** Number of inputs after which the cluster is tested. */
+  /** The number of inputs between checks that the cluster still works. */
   private static final int LOOK_EVERY = 25;
 
-  /** How long it may take until a change is acknowledged, in ms. */
+  /** The maximum time until a change is acknowledged, in ms. */
   private static final long WORKS_WITHIN_MS = 120_000;
 
-  /** How many damaged recordings are replayed. */
+  /** The number of corrupted recordings to replay. */
   private static final int RECORDINGS = 3;
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -85,10 +85,10 @@ public final class InputTrial {
   }
 
   /**
-   * Runs a seed.
+   * Runs the simulation for one seed.
    *
-   * @param inputs the number of odd inputs
-   * @param trace takes the trace, line by line; null for none
+   * @param inputs the number of fuzzed inputs
+   * @param trace receives the trace, line by line; null for none
    */
   public static Verdict run(long seed, int inputs, Consumer<String> trace) {
     InputTrial trial = new InputTrial(seed, inputs, trace);
@@ -143,7 +143,7 @@ public final class InputTrial {
     }
   }
 
-  /** Installs rules of an operator; each refusal has to be one line. */
+  /** Installs a random user policy. If it is rejected, each error must be a single line. */
   private void policy() {
     String text = policies.text();
     try {
@@ -162,7 +162,9 @@ public final class InputTrial {
     }
   }
 
-  /** Starts a member with an undamaged document that no leader would have written. */
+  /**
+   * Restarts a member with a persisted CIB that is readable but that no leader would have written.
+   */
   private void startWithOddDisk(SimulatedMachine machine) {
     if (!machine.votes()) {
       return;
@@ -243,7 +245,7 @@ public final class InputTrial {
     return new Command.ChangeConfiguration(null, damaged, "damage", "somebody");
   }
 
-  /** Changes the results of agents, which may contain anything. */
+  /** Reports a fuzzed agent result for the most recently dispatched operation. */
   private void agentAnswers(SimulatedService service) {
     Optional<Message> last = cluster.network().lastOf(Effect.PerformOperation.class);
     if (last.isPresent() && last.get() instanceof Effect.PerformOperation order) {
@@ -282,7 +284,10 @@ public final class InputTrial {
     machine.service().received(sender, damaged.get());
   }
 
-  /** Returns whether a message says that a member was fenced or may leave, which it has to obey. */
+  /**
+   * Returns whether a message fences a member or lets it leave. Members must obey such messages, so
+   * they are not fuzzed.
+   */
   private static boolean meansToLeave(Message message) {
     return message instanceof MemberMessage.FencedInstance
         || message instanceof MemberMessage.Dismissed
@@ -291,8 +296,8 @@ public final class InputTrial {
   }
 
   /**
-   * Returns whether a damaged order names another leader or another task: a member would have to
-   * obey it, and there would seem to be two leaders.
+   * Returns whether a mutated action names a different leader or operation. A member would have to
+   * execute it, and the checker would then see two leaders.
    */
   private static boolean isForged(Message order, Message damaged) {
     return order instanceof Effect.PerformOperation one
@@ -303,7 +308,10 @@ public final class InputTrial {
             && one.request().agent().equals(other.request().agent()));
   }
 
-  /** Brings all nodes back that were fenced or left; then a change must be acknowledged in time. */
+  /**
+   * Boots all nodes that were fenced or have left, then checks that a change is acknowledged in
+   * time.
+   */
   private void works() {
     for (SimulatedMachine machine : cluster.all()) {
       if (!machine.serves()) {
@@ -318,7 +326,8 @@ public final class InputTrial {
       }
       SimulatedMachine leader = cluster.leader();
       if (leader != null) {
-        // A damaged document may be useless: then an operator replaces it.
+        // If the fuzzed configuration is rejected as invalid, restore the original one, as an
+        // operator would.
         boolean useless =
             last[0] instanceof Reply.Refused refused && refused.kind() == Reply.Kind.INVALID;
         Element now = useless ? before : leader.disk().durable().cib();

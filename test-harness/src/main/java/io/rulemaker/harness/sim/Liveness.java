@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks the liveness guarantees against what really runs, without asking any member: no outage
- * exceeds a bound, and a healthy member is not fenced, reset or drained.
+ * Checks the liveness guarantees against the resources that actually run, without querying any
+ * member: no outage exceeds a bound, and no healthy member is fenced, reset or drained.
  */
 final class Liveness implements Watcher {
   private static final long SAMPLE_MS = 1_000;
@@ -77,7 +77,7 @@ final class Liveness implements Watcher {
     }
   }
 
-  /** Returns whether a client beside one of the healthy members would get an answer from a host. */
+  /** Returns whether a host is reachable by a client located with one of the healthy members. */
   private boolean isReachable(String host) {
     return !cluster.machine(host).isFrozen()
         && core.stream().anyMatch(healthy -> cluster.network().connects(healthy.name(), host));

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Adds, removes and replaces members at random moments, whatever else happens. */
+/** Adds, removes and replaces members at random times, concurrently with other faults. */
 final class MembershipTrial {
   private static final long ASK_AGAIN_MS = 3_000;
   private static final long PATIENCE_MS = 300_000;
@@ -30,7 +30,7 @@ final class MembershipTrial {
   private final RandomChoices chance;
   private final List<String> underWay = new ArrayList<>();
 
-  /** The machine that is to be replaced, until its replacement exists. */
+  /** The machine being replaced, until its replacement exists. */
   private SimulatedMachine broken;
 
   private int names;
@@ -48,7 +48,7 @@ final class MembershipTrial {
     return changes;
   }
 
-  /** Plans a number of changes within a time, in ms. */
+  /** Schedules {@code number} membership changes at random times within {@code withinMs}. */
   void plan(int number, long withinMs) {
     for (int i = 0; i < number; i++) {
       cluster.time().after(chance.between(0, (int) withinMs), this::something);
@@ -56,8 +56,8 @@ final class MembershipTrial {
   }
 
   /**
-   * Waits until all changes are done. If the other members have no quorum without the machine to be
-   * replaced, it is repaired first.
+   * Waits until all changes have completed. If that takes too long, the machine being replaced is
+   * repaired, because the other members may lack quorum without it.
    */
   void finish(Runnable care) {
     long untilMs = cluster.time().nowMs() + PATIENCE_MS;
@@ -99,7 +99,7 @@ final class MembershipTrial {
     boolean alone = cluster.machines().size() == 1;
     boolean many = cluster.machines().size() >= MOST_MEMBERS;
     if (!underWay.isEmpty()) {
-      return; // one after the other, as an operator does it
+      return; // Make one change at a time, as an operator would.
     }
     switch (chance.between(0, 3)) {
       case 0, 1 -> {
@@ -176,9 +176,11 @@ final class MembershipTrial {
         });
   }
 
-  /** Sends a command to random members until it is done. */
+  /** Retries a command on random members until it succeeds. */
   private void insist(String what, Command command, Runnable then) {
-    String numbered = ++begun + ": " + what; // the same command may be needed again later
+    String numbered =
+        ++begun + ": "
+            + what; // Number the request, because the same command may be issued again later.
     underWay.add(numbered);
     ask(numbered, command, then);
   }
@@ -211,7 +213,10 @@ final class MembershipTrial {
     cluster.time().after(ASK_AGAIN_MS, () -> ask(what, command, then));
   }
 
-  /** Returns whether a command is done; a removal is when no member knows the removed one. */
+  /**
+   * Returns whether a reply shows that a command has completed. A removal is complete once it is
+   * rejected because the node is no longer a member.
+   */
   private static boolean isDone(Command command, Reply reply) {
     return command instanceof Command.RemoveMember
         ? reply instanceof Reply.Refused no && no.text().contains("is none of the members")

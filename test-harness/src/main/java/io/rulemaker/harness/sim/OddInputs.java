@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Damages encoded messages: fields are missing, null, of another type, or extreme. Most results are
- * messages that this program would never write.
+ * Corrupts encoded messages by making fields missing, null, of the wrong type, or extreme. Most
+ * results are messages that Rulemaker would never send.
  */
 final class OddInputs {
   private static final List<String> TEXTS =
@@ -79,9 +79,9 @@ final class OddInputs {
   }
 
   /**
-   * Returns a damaged message.
+   * Returns a corrupted version of a message.
    *
-   * @return empty if the receiver refuses to decode it, which is right
+   * @return empty if the decoder rejects it, which is a valid outcome
    */
   Optional<Message> insteadOf(Message message) {
     try {
@@ -101,7 +101,7 @@ final class OddInputs {
     }
   }
 
-  /** Returns an extreme text. */
+  /** Returns a random edge-case string. */
   String text() {
     return chance.pick(TEXTS);
   }

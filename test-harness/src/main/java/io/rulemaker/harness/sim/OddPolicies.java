@@ -3,7 +3,7 @@ package io.rulemaker.harness.sim;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import java.util.List;
 
-/** Writes rules as an operator might: most are valid, and some of these fail later. */
+/** Generates random user policies. Most are valid, but some of those fail at run time. */
 record OddPolicies(RandomChoices chance) {
   private static final List<String> CONDITIONS =
       List.of(
@@ -63,7 +63,7 @@ record OddPolicies(RandomChoices chance) {
 
   private static final String DAMAGE = "(){}[]\";:$,.=<>!&|\\\n\u0000é0 ";
 
-  /** The text of a file. */
+  /** Returns the text of a random policy file. */
   String text() {
     StringBuilder text =
         new StringBuilder(

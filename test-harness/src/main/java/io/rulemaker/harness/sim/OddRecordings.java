@@ -21,12 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records a cluster, damages the recording, and replays it: that must end with a result, or with
- * one line about the file.
+ * Records a cluster, corrupts the recording and replays it. The replay must either complete or fail
+ * with a one-line error about the file.
  */
 record OddRecordings(VirtualCluster cluster, Operator operator, OddInputs odd, RandomChoices chance)
     implements RecordingReplay.Listener {
-  /** Records while the cluster probes all its resources again, and replays damaged copies. */
+  /**
+   * Records the cluster while it re-probes all resources, then replays {@code copies} corrupted
+   * copies of the recording.
+   */
   void replay(int copies) {
     List<Recording> lines = new ArrayList<>();
     Reply.Recorded begun = page(0, 0);

@@ -23,8 +23,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Gives commands to random members, and remembers the acknowledged changes, which must never be
- * lost. Each change leaves a marker in the configuration.
+ * A simulated operator that sends commands to random members and tracks the acknowledged changes,
+ * which must never be lost. Each change leaves a marker in the configuration.
  */
 final class Operator {
   private final VirtualCluster cluster;
@@ -34,14 +34,17 @@ final class Operator {
   private int changes;
 
   /**
-   * A change that one of two members acknowledged without the other.
+   * A change that one member of a two-node cluster acknowledged without the other.
    *
-   * @param run of the service that acknowledged it
-   * @param otherRun of the other service at that time; null if there was none
-   * @param base all changes that its configuration contains
+   * @param run the instance of the service that acknowledged it
+   * @param otherRun the instance of the other service at that time; null if it was not running
+   * @param base the markers of all changes in the acknowledging member's configuration
    */
   private record LoneChange(String run, String otherRun, Set<String> base) {
-    /** Returns whether neither member could know the other's change, and neither was restarted. */
+    /**
+     * Returns whether two changes were concurrent: neither contains the other, and no restart
+     * separates them.
+     */
     boolean isConcurrentWith(String marker, LoneChange other, String otherMarker) {
       return !base.contains(otherMarker)
           && !other.base.contains(marker)
@@ -92,7 +95,7 @@ final class Operator {
             .anyMatch(other -> change.isConcurrentWith(marker, lone.get(other), other));
   }
 
-  /** Gives a random command of those that operators use. */
+  /** Issues a random operator command. */
   void actAtRandom() {
     switch (chance.between(0, 14)) {
       case 0, 1, 2 -> changeNothing();
@@ -108,7 +111,7 @@ final class Operator {
     }
   }
 
-  /** Gives a new cluster its configuration, which replaces all earlier changes. */
+  /** Loads the initial configuration into a new cluster, replacing all earlier changes. */
   void configure(Element configuration) {
     ask(
         "the configuration",
@@ -126,7 +129,7 @@ final class Operator {
     changeNothing(() -> {});
   }
 
-  /** Changes the configuration without any effect on resources. */
+  /** Makes a configuration change that only adds a marker and does not affect resources. */
   void changeNothing(Runnable whenAsked) {
     onState(
         state -> {
@@ -167,7 +170,7 @@ final class Operator {
         state -> {
           List<String> primitives = Configurations.services(state.cib());
           if (primitives.isEmpty()) {
-            return; // the member does not know the configuration yet
+            return; // The member has not received the configuration yet.
           }
           String resource = chance.pick(primitives);
           String value = Integer.toString(chance.between(1, 1_000));
@@ -223,13 +226,13 @@ final class Operator {
     }
   }
 
-  /** Starts all services that do not run, and deletes all history. */
+  /** Starts all stopped services and clears all operation history. */
   void restart() {
     cluster.all().stream().filter(machine -> !machine.serves()).forEach(cluster::boot);
     cleanUp(false);
   }
 
-  /** Deletes failures, or all history. */
+  /** Clears failures, or all operation history. */
   void cleanUp(boolean failuresOnly) {
     happen(new Event.HistoryCleared(null, null, failuresOnly));
   }
@@ -238,7 +241,7 @@ final class Operator {
     shutDown(chance.pick(cluster.all()));
   }
 
-  /** Asks a member to let a node leave. */
+  /** Requests a graceful shutdown of a node. */
   void shutDown(SimulatedMachine machine) {
     happen(new Event.ShutdownRequested(machine.name()));
   }
@@ -253,14 +256,14 @@ final class Operator {
     ask(TraceText.of(event), new Command.Happen(event), reply -> {});
   }
 
-  /** Asks a member for its state. */
+  /** Queries the state of a random member and passes it to {@code then} after a delay. */
   private void onState(Consumer<Reply.State> then) {
     ask(
         "how are things?",
         new Command.Query(),
         reply -> {
           if (reply instanceof Reply.State state && state.cib() != null) {
-            // Operators think before they act; meanwhile the configuration may change.
+            // Simulate the operator's think time, during which the configuration may change.
             cluster.time().after(chance.mostlyShort(0, 2_000), () -> then.accept(state));
           }
         });
@@ -290,7 +293,10 @@ final class Operator {
     }
   }
 
-  /** Remembers a change that one member wrote alone; for an executor a member wrote it. */
+  /**
+   * Records a change if one member committed it alone. If the request went to an executor, finds
+   * the member that committed it.
+   */
   private void rememberIfLone(String marker, SimulatedMachine asked) {
     cluster.machines().stream()
         .filter(machine -> machine == asked || !asked.votes() && has(machine, marker))
@@ -301,7 +307,7 @@ final class Operator {
 
   private void rememberIfAlone(String marker, SimulatedMachine writer) {
     for (SimulatedMachine other : cluster.machines()) {
-      // The answer may come when both members are together again.
+      // The response may arrive after the partition has healed.
       if (other != writer && (!has(other, marker) || !cluster.undivided())) {
         String otherRun = other.serves() ? other.service().instance() : null;
         Set<String> base = Configurations.markers(writer.disk().durable().cib());
@@ -319,7 +325,7 @@ final class Operator {
     ask(what, command, (machine, reply) -> then.accept(reply));
   }
 
-  /** Sends a command to a random member that runs. */
+  /** Sends a command to a random running node. */
   private void ask(String what, Command command, BiConsumer<SimulatedMachine, Reply> then) {
     List<SimulatedMachine> serving =
         cluster.all().stream().filter(SimulatedMachine::serves).toList();

@@ -9,9 +9,9 @@ import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Causes random faults for a while. */
+/** Injects random faults for a period of time. */
 final class RandomFaults {
-  /** The usual longest time of a message to or from the witness, in ms. */
+  /** The normal maximum latency of a message to or from the witness, in ms. */
   private static final long USUAL_WITNESS_MS = 20;
 
   private final VirtualCluster cluster;
@@ -25,7 +25,10 @@ final class RandomFaults {
     this.cluster = cluster;
     this.operator = operator;
     this.chance = chance;
-    this.usualMs = chance.percent(5) ? chance.between(100, 3_000) : 0; // a very large cluster
+    this.usualMs =
+        chance.percent(5)
+            ? chance.between(100, 3_000)
+            : 0; // Slow decisions simulate a very large cluster.
     cluster.decisionsTake(usualMs);
   }
 
@@ -34,7 +37,7 @@ final class RandomFaults {
     return faults;
   }
 
-  /** Plans a number of faults within a time, in ms. */
+  /** Schedules {@code number} faults at random times within {@code withinMs}. */
   void plan(int number, long withinMs) {
     if (chance.percent(60)) {
       cluster.trouble().failures = (int) chance.mostlyShort(0, 60);
@@ -57,7 +60,9 @@ final class RandomFaults {
     }
   }
 
-  /** Starts nodes at different times; some links work late at first, or one way only. */
+  /**
+   * Starts the nodes at different times, with some links initially down in one or both directions.
+   */
   void startOneByOne(RandomChoices start) {
     cluster.network().hearsStrangers(start.percent(50));
     if (start.percent(20)) {
@@ -108,7 +113,10 @@ final class RandomFaults {
     }
   }
 
-  /** Kills or restarts the witness, deletes its disk, delays it, or cuts a member off from it. */
+  /**
+   * Kills and restarts the witness, possibly wiping its disk; or delays its messages; or
+   * disconnects a member from it.
+   */
   private void disturbWitness() {
     SimulatedWitness witness = cluster.witness();
     SimulatedMachine machine = chance.pick(cluster.machines());
@@ -202,7 +210,10 @@ final class RandomFaults {
     cluster.trace().tell("network", () -> "falls into " + some + " and " + rest);
     long forMs = chance.mostlyShort(200, 40_000);
     if (cluster.network().usesBrokers()) {
-      some.forEach(name -> cutFromAll(cluster.machine(name), forMs)); // the rest has the brokers
+      some.forEach(
+          name ->
+              cutFromAll(
+                  cluster.machine(name), forMs)); // Only the other partition can reach the brokers.
     }
     for (String one : some) {
       for (String other : rest) {
@@ -281,7 +292,7 @@ final class RandomFaults {
     later(chance.mostlyShort(500, 20_000), () -> cluster.network().slowestMs(3));
   }
 
-  /** Makes decisions take longer than a leader may be silent. */
+  /** Temporarily slows decisions down, to as much as three times the failure timeout. */
   private void thinkLong() {
     long ms = chance.between(500, 3 * (int) cluster.failureTimeoutMs());
     cluster.trace().tell("world", () -> "decisions take " + ms + " ms");
@@ -289,13 +300,13 @@ final class RandomFaults {
     later(chance.mostlyShort(1_000, 20_000), () -> cluster.decisionsTake(usualMs));
   }
 
-  /** Makes decisions fail for a while, also with the built-in policies alone. */
+  /** Temporarily makes decisions fail or hang, even with only the built-in policies. */
   private void failToDecide() {
     cluster.operatorPolicies().builtIn(chance.percent(50) ? Fate.FAILS : Fate.HANGS);
     later(chance.mostlyShort(500, 20_000), () -> cluster.operatorPolicies().builtIn(Fate.DECIDES));
   }
 
-  /** Switches a machine off while a change of the configuration is on its way to the disks. */
+  /** Powers off random members while a configuration change is being persisted. */
   private void changeAndLosePower() {
     operator.changeNothing(
         () -> {
@@ -308,9 +319,9 @@ final class RandomFaults {
   }
 
   /**
-   * Within seconds: a machine joins while another one is cut off, the leader is killed and
-   * restarts, and the machine that joined is cut off, while the other one is back. The remaining
-   * members may not remember the one that joined.
+   * Injects this sequence within seconds: one machine joins while another is isolated; the leader
+   * is killed and restarted; the machine that joined is isolated while the other reconnects. The
+   * remaining members may then have no record of the join.
    */
   private void joinUnseen() {
     SimulatedMachine joins = chance.pick(cluster.all());
@@ -334,14 +345,17 @@ final class RandomFaults {
         () -> cutFromAll(joins, chance.mostlyShort(1_000, 40_000)));
   }
 
-  /** Kills and restarts the leader, while another node is cut off. */
+  /** Kills and restarts the leader, and isolates another node shortly afterwards. */
   private void restartLeaderAndCut() {
     SimulatedMachine other = chance.pick(cluster.all());
     restartLeader(other);
     later(chance.mostlyShort(0, 3_000), () -> cutFromAll(other, chance.mostlyShort(200, 40_000)));
   }
 
-  /** Restarts all members, so that none remembers anything, while executors run on unseen. */
+  /**
+   * Restarts all members, so that all in-memory state is lost, while executors keep running, some
+   * of them isolated.
+   */
   private void restartMembers() {
     faults++;
     for (SimulatedMachine executor : cluster.executors()) {
@@ -362,9 +376,9 @@ final class RandomFaults {
   }
 
   /**
-   * Breaks a service, and at about that time cuts the leader off from the other members, while
-   * executors stay in touch with all, or lose the leader a moment later. No other member learns
-   * which orders the leader gives to them before it notices.
+   * Fails a resource and, at about the same time, partitions the leader from the other members.
+   * Executors either stay connected to all members or lose the leader shortly afterwards. No other
+   * member learns which actions the leader dispatches to them before it detects the partition.
    */
   private void failAndPartLeader() {
     faults++;
@@ -409,7 +423,10 @@ final class RandomFaults {
     }
   }
 
-  /** Asks a node to leave, and cuts it off at about the moment when it gets the permission. */
+  /**
+   * Requests a graceful shutdown of a node and isolates it at about the time the request is
+   * granted.
+   */
   private void leaveAndCut() {
     SimulatedMachine machine = chance.pick(cluster.all());
     operator.shutDown(machine);
@@ -424,7 +441,7 @@ final class RandomFaults {
     cluster.time().after(delayMs, task);
   }
 
-  /** Ends all faults: repairs all that is broken, and starts all machines. */
+  /** Clears all faults and starts all machines. */
   void end() {
     cluster.trace().tell("world", () -> "all faults end");
     cluster.trouble().failures = 0;
@@ -455,7 +472,7 @@ final class RandomFaults {
     bringBack();
   }
 
-  /** Starts the services that do not run, as an operator would. */
+  /** Starts all stopped machines and services, as an operator would. */
   void bringBack() {
     for (SimulatedMachine machine : cluster.all()) {
       if (!machine.isOn()) {

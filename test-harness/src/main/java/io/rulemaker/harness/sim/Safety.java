@@ -26,16 +26,18 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks at every step that nothing happens that must never happen: two active instances of a
- * singleton, a start before the lost node is fenced, orders of a leader without quorum, two leaders
- * in one epoch, obedience to an old leader.
+ * Checks the safety invariants at every step. Violations include two active instances of a
+ * singleton resource, a start before the failed node is fenced, actions dispatched by a leader
+ * without quorum, two leaders in one epoch, and actions executed for a superseded leader.
  */
 class Safety implements Watcher {
   private static final Set<String> NEEDS_QUORUM =
       Set.of("start", "promote", "migrate_to", "migrate_from");
   private static final List<String> OWN_TASKS = List.of("stop", "demote");
 
-  /** A number that no action of a transition has. */
+  /**
+   * An action number that no transition uses; it marks actions that an executor initiates itself.
+   */
   private static final int OWN_ACTION = 0;
 
   private final ActualState world;
@@ -53,7 +55,7 @@ class Safety implements Watcher {
   private final Counts counts = new Counts();
   private boolean leadersOnly;
 
-  /** Numbers of checked events. */
+  /** Counts of the events checked. */
   static final class Counts {
     int steps;
     int decisions;
@@ -63,11 +65,11 @@ class Safety implements Watcher {
   }
 
   /**
-   * Begins to check.
+   * Creates a checker.
    *
-   * @param fencing whether the cluster fences
-   * @param undivided whether all members have been in touch for a while: a divided cluster without
-   *     fencing runs singletons twice, which cannot be prevented
+   * @param fencing whether fencing is enabled
+   * @param undivided whether all members have been connected for a while; a partitioned cluster
+   *     without fencing inevitably runs singletons on multiple nodes
    */
   Safety(ActualState world, boolean fencing, BooleanSupplier undivided) {
     this.world = world;
@@ -75,7 +77,7 @@ class Safety implements Watcher {
     this.fencing = fencing;
   }
 
-  /** Begins to check a cluster. */
+  /** Creates a checker and attaches it to a cluster. */
   static Safety watch(VirtualCluster cluster) {
     Safety safety = new Safety(cluster.world(), cluster.fences(), cluster::undivided);
     cluster.watch(safety);
@@ -83,21 +85,22 @@ class Safety implements Watcher {
   }
 
   /**
-   * Checks only leaders, epochs and quorum: if the configuration is damaged while resources run, it
-   * is unknown how often each may run.
+   * Restricts the checks to leaders, epochs and quorum. If the configuration is corrupted while
+   * resources run, the permitted number of instances is unknown.
    */
   void ofLeadersOnly() {
     leadersOnly = true;
   }
 
-  /** Forgets the epochs used so far, because all members have returned to a backup. */
+  /** Forgets the epochs used so far, because all members were restored from a backup. */
   void forgetEpochs() {
     controllers.clear();
     newestEpoch.clear();
   }
 
   /**
-   * Forgets what only a lost disk knew: its promises, and epochs that no other member promised.
+   * Forgets the state that existed only on a lost disk: its promises, and epochs that no other
+   * member promised.
    *
    * @param remembered the highest epoch on the disks of the other members
    */
@@ -122,7 +125,10 @@ class Safety implements Watcher {
     }
   }
 
-  /** Checks a message: a leader without quorum may only order stops. */
+  /**
+   * Checks that a leader without quorum does not start, promote or migrate resources, or fence
+   * nodes outside its partition.
+   */
   @Override
   public void sent(SimulatedService service, Message message) {
     if (message instanceof Effect.PerformOperation order
@@ -130,7 +136,7 @@ class Safety implements Watcher {
         && !isFrozenRecovery(service, order.request())) {
       needsQuorum(service, order.request().key() + " on " + order.node());
     } else if (message instanceof Effect.FenceNode order
-        && order.key() != null // otherwise an operator ordered it
+        && order.key() != null // A null key means that an operator requested the fencing.
         && !service.sees(order.request().target())) {
       // Without quorum a leader may fence only nodes of its own partition (F-10).
       needsQuorum(service, "the fencing of " + order.request().target());
@@ -180,7 +186,10 @@ class Safety implements Watcher {
     }
   }
 
-  /** Returns whether an executor stops or demotes a resource by itself, as without a leader. */
+  /**
+   * Returns whether an action is a stop or demote that an executor initiated itself, for example
+   * because it has no leader.
+   */
   private static boolean isOwn(String instance, Effect.PerformOperation order) {
     return order.key() != null
         && order.key().action() == OWN_ACTION
@@ -188,7 +197,7 @@ class Safety implements Watcher {
         && OWN_TASKS.contains(order.request().task());
   }
 
-  /** A member has an order for its fencer. */
+  /** Checks that a fencing action received by a member comes from the only leader of its epoch. */
   @Override
   public void fencing(SimulatedService service, Effect.FenceNode order) {
     oneLeader(order.epoch(), order.key());
@@ -196,7 +205,7 @@ class Safety implements Watcher {
 
   private void oneLeader(long epoch, TransitionKey key) {
     if (key == null) {
-      return; // an operator requested it, and the leader passed it on
+      return; // Requested by an operator; the leader only forwarded it.
     }
     String before = controllers.putIfAbsent(epoch, key.controller());
     if (before == null) {
@@ -207,7 +216,10 @@ class Safety implements Watcher {
     }
   }
 
-  /** Checks a call of an agent: the executor obeys a leader. */
+  /**
+   * Checks that an agent call does not come from a superseded leader and does not start a singleton
+   * before its previous node is fenced.
+   */
   @Override
   public void called(String node, OperationRequest request) {
     counts.operations++;
@@ -233,7 +245,7 @@ class Safety implements Watcher {
     }
   }
 
-  /** An agent ended. */
+  /** Records the result of an agent call and checks the number of promoted instances. */
   @Override
   public void ended(String node, OperationRequest request, OperationResult result) {
     boolean stopped = request.is(Task.STOP) && result.exitCode() == ExitCode.OK;
@@ -263,19 +275,24 @@ class Safety implements Watcher {
         && !request.meta().containsKey("clone_max");
   }
 
-  /** Its replacement has not promised anything yet. */
+  /**
+   * Forgets the newest epoch of a removed node, because its replacement has made no promises yet.
+   */
   @Override
   public void retired(String node) {
     newestEpoch.remove(node);
   }
 
-  /** The resources of a machine without power are gone, but the cluster must not rely on it yet. */
+  /**
+   * Records a power-off. The machine's resources have stopped, but the cluster must not rely on
+   * that until fencing is confirmed.
+   */
   @Override
   public void poweredOff(String node) {
     unconfirmed.add(node);
   }
 
-  /** A device or an operator has confirmed that a machine runs nothing. */
+  /** Records that a fence device or an operator confirmed that a machine runs no resources. */
   @Override
   public void fenced(String node) {
     counts.fencings++;
@@ -288,7 +305,7 @@ class Safety implements Watcher {
     mayRun.values().forEach(nodes -> nodes.remove(node));
   }
 
-  /** A service ended by itself. */
+  /** Checks that a service that reports a graceful shutdown leaves no resources running. */
   @Override
   public void left(String node, MemberOutput.Leave leave) {
     Set<String> running = new TreeSet<>(world.servicesOn(node));
@@ -302,7 +319,7 @@ class Safety implements Watcher {
     return !leadersOnly && (fencing || undivided.getAsBoolean());
   }
 
-  /** Checks the world after a step. */
+  /** Checks the actual resource state for violations after a step. */
   @Override
   public void check() {
     List<String> violations = world.takeViolations();

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Checks whether a cluster came to rest as it should: one leader, one configuration with all
- * acknowledged changes, all resources on valid nodes, and no action due.
+ * Checks that a cluster has converged correctly: one leader, one configuration that contains all
+ * acknowledged changes, all resources on valid nodes, and no pending actions.
  */
 final class Settlement {
   private static final long MAX_SETTLE_MS = 300_000;
@@ -47,11 +47,11 @@ final class Settlement {
   }
 
   /**
-   * Lets time pass until a cluster is at rest.
+   * Advances time until the cluster has converged.
    *
-   * @param when for messages
-   * @param care what an operator does every 20 s until then
-   * @throws Violation if it takes more than 300 s
+   * @param when the phase name for messages
+   * @param care an operator intervention that runs every 20 s until then
+   * @throws Violation if convergence takes more than 300 s
    */
   static Settlement await(VirtualCluster cluster, Operator operator, String when, Runnable care) {
     Settlement settlement = new Settlement(cluster, operator);
@@ -72,7 +72,7 @@ final class Settlement {
     return settlement;
   }
 
-  /** Returns why the cluster is not at rest; null if it is. */
+  /** Returns the reason why the cluster has not converged; null if it has. */
   String obstacle() {
     states.clear();
     for (SimulatedMachine machine : cluster.machines()) {
@@ -132,7 +132,7 @@ final class Settlement {
     return null;
   }
 
-  /** Checks the executors, whose knowledge comes from the leader and may be a little older. */
+  /** Checks the executors, whose state comes from the leader and may lag slightly. */
   private String executors() {
     for (SimulatedMachine executor : cluster.executors()) {
       if (!executor.serves()) {
@@ -156,7 +156,10 @@ final class Settlement {
     }
   }
 
-  /** Compares the copies of all members, which may differ while messages and disks take time. */
+  /**
+   * Compares the CIB replicas of all members, which may differ while messages and disk writes are
+   * in flight.
+   */
   private String copies() {
     Reply.State leading = leading();
     String configuration = Configurations.text(leading.cib());
@@ -186,7 +189,7 @@ final class Settlement {
     return null;
   }
 
-  /** Returns the first line that only one of two texts has at that place. */
+  /** Describes the first line at which two texts differ. */
   private static String difference(String one, String other) {
     List<String> left = one.lines().toList();
     List<String> right = other.lines().toList();
@@ -210,7 +213,10 @@ final class Settlement {
     throw new IllegalStateException("no leader " + states);
   }
 
-  /** Returns a resource whose stop failed without fencing: it stays until an operator cleans up. */
+  /**
+   * Describes any failed stop that was not resolved by fencing and so remains until an operator
+   * cleans it up; null if there is none.
+   */
   private String failedStop() {
     List<String> failed = new ArrayList<>();
     states
@@ -257,7 +263,7 @@ final class Settlement {
     return null;
   }
 
-  /** Returns a deleted resource that still runs. */
+  /** Describes a deleted resource that is still running; null if there is none. */
   private String leftovers() {
     Set<String> configured = new TreeSet<>();
     states
@@ -277,9 +283,9 @@ final class Settlement {
   }
 
   /**
-   * Checks a cluster at rest thoroughly.
+   * Checks a converged cluster for lost changes, violated constraints and pending actions.
    *
-   * @throws Violation if it is not as it should be
+   * @throws Violation if a check fails
    */
   void inspect() {
     Element cib = states.get(0).cib();
@@ -343,11 +349,12 @@ final class Settlement {
   }
 
   /**
-   * Checks that the state requires no further action, except for those that the scheduler itself
-   * leaves for its next decision: if resources prefer one another, the move of one may make that of
-   * another worthwhile, which the first decision cannot see. So the leader's last decision is
-   * carried out in a document, and the state may require no more than that document does. Restarts
-   * are allowed, too: the document keeps the history of deleted resources.
+   * Checks that no actions are pending, except those that the scheduler itself defers to its next
+   * decision: when resources prefer one another, moving one can make moving another worthwhile,
+   * which the first decision cannot foresee. The leader's last decision is therefore simulated on a
+   * copy of the CIB, and the real state must require the same actions as the simulated one. The
+   * simulated state may additionally require restarts, because it keeps the history of deleted
+   * resources.
    */
   private void nothingToDo() {
     Reply.State state = leading();

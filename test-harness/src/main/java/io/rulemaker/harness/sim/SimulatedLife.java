@@ -14,34 +14,34 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Simulates one cluster: it starts, faults begin and end, and it settles. The seed determines
- * everything.
+ * One simulation run: a cluster starts, faults are injected and cleared, and the cluster converges.
+ * A run is fully determined by its seed.
  */
 public final class SimulatedLife {
   private static final long START_MS = 1_767_225_600_000L;
 
-  /** Makes the choice of fencing independent of other random choices. */
+  /** Seed mask that makes the choice of watchdog fencing independent of other random choices. */
   private static final long WATCHDOGS = 0x5eed;
 
-  /** Makes the choice of a witness independent of other random choices. */
+  /** Seed mask that makes the choice of a witness independent of other random choices. */
   private static final long WITNESS = 0x317e55;
 
-  /** Makes failures of decisions independent of other random choices. */
+  /** Seed mask that makes scheduler failures independent of other random choices. */
   private static final long DECISIONS = 0xdec1de;
 
-  /** Makes the order of starts independent of other random choices. */
+  /** Seed mask that makes the startup order independent of other random choices. */
   private static final long START = 0x57a27;
 
-  /** Makes changes of members independent of other random choices. */
+  /** Seed mask that makes membership changes independent of other random choices. */
   private static final long MEMBERS = 0x3e3be5;
 
-  /** Makes ticket changes independent of other random choices. */
+  /** Seed mask that makes ticket changes independent of other random choices. */
   private static final long TICKETS = 0x71c4e7;
 
-  /** Makes the failure timeout independent of other random choices. */
+  /** Seed mask that makes the failure timeout independent of other random choices. */
   private static final long TIMEOUT = 0x1ea5e;
 
-  /** Makes disk losses independent of other random choices. */
+  /** Seed mask that makes disk losses independent of other random choices. */
   private static final long DISKS = 0xd15c;
 
   private final long seed;
@@ -103,7 +103,7 @@ public final class SimulatedLife {
     }
     this.safety = Safety.watch(cluster);
     if (!watchdogs) {
-      attachExecutors(new RandomChoices(~seed)); // executors do not promise a reset
+      attachExecutors(new RandomChoices(~seed)); // Executors do not support watchdog self-fencing.
     }
     this.operator = new Operator(cluster, chance.split());
     this.randomFaults = new RandomFaults(cluster, operator, chance.split());
@@ -112,7 +112,7 @@ public final class SimulatedLife {
         new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISKS));
   }
 
-  /** Adds executors to every third cluster, which changes nothing in the others. */
+  /** Adds executors to about a third of the clusters, leaving the other runs unchanged. */
   private void attachExecutors(RandomChoices chance) {
     if (chance.percent(34)) {
       List<String> names =
@@ -122,18 +122,18 @@ public final class SimulatedLife {
   }
 
   /**
-   * Runs a seed.
+   * Runs the simulation for one seed.
    *
-   * @param trace takes the trace, line by line; null for none
+   * @param trace receives the trace, line by line; null for none
    */
   public static Verdict run(long seed, Consumer<String> trace) {
     return run(seed, false, trace);
   }
 
   /**
-   * Runs a seed with two members and a witness.
+   * Runs the simulation for one seed, with two members and a witness.
    *
-   * @param trace takes the trace, line by line; null for none
+   * @param trace receives the trace, line by line; null for none
    */
   public static Verdict runWithWitness(long seed, Consumer<String> trace) {
     return run(seed, true, trace);
@@ -169,7 +169,9 @@ public final class SimulatedLife {
       settle("after it was configured");
     }
     if (start.percent(10)) {
-      cluster.network().loses(start.between(1, 50)); // until the faults end
+      cluster
+          .network()
+          .loses(start.between(1, 50)); // Message loss continues until all faults are cleared.
     }
     if (start.percent(15)) {
       cluster.network().duplicates(start.between(1, 100));
@@ -205,7 +207,7 @@ public final class SimulatedLife {
     }
   }
 
-  /** Makes decisions fail, hang, or end the service at any time, in every third cluster. */
+  /** Makes decisions randomly fail, hang or crash the service in about a third of the runs. */
   private void spoilDecisions(RandomChoices chance) {
     if (chance.percent(34)) {
       cluster.operatorPolicies().spoil((int) chance.mostlyShort(1, 80), chance);
@@ -216,7 +218,7 @@ public final class SimulatedLife {
     Settlement.await(cluster, operator, when, this::care).inspect();
   }
 
-  /** Does what an operator does while the cluster does not come to rest. */
+  /** Intervenes as an operator would while the cluster fails to converge. */
   private void care() {
     randomFaults.bringBack();
     diskLosses.recoverIfStuck();

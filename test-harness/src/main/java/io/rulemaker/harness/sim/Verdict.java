@@ -3,14 +3,14 @@ package io.rulemaker.harness.sim;
 import java.util.Locale;
 
 /**
- * The result of the simulation of a seed.
+ * The result of simulating one seed.
  *
  * @param seed the seed
  * @param problem the violation, in one line; null if there is none
- * @param atMs when it was found, in ms of virtual time since the beginning
- * @param defect the exception behind the problem; null if there was none
- * @param summary the faults of the simulation, as text
- * @param again the arguments of {@code try} that repeat it
+ * @param atMs when it was found, in ms of virtual time since the start
+ * @param defect the exception that caused the problem; null if there was none
+ * @param summary a description of the run and its faults
+ * @param again the arguments of {@code try} that reproduce the run
  */
 public record Verdict(
     long seed, String problem, long atMs, Throwable defect, String summary, String again) {
@@ -20,7 +20,7 @@ public record Verdict(
     return problem == null;
   }
 
-  /** Returns one line; with a problem, it contains the command that repeats the run. */
+  /** Returns a one-line report. For a failed run it includes the command that reproduces it. */
   public String line() {
     if (clean()) {
       return String.format(Locale.ROOT, "seed %d: clean; %s", seed, summary);

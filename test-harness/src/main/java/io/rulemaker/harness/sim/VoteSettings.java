@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Chooses ways to count votes. */
+/** Chooses random quorum settings. */
 final class VoteSettings {
   private VoteSettings() {}
 
-  /** Returns settings for votes: mostly {@code two_node} for two members, at times unusual ones. */
+  /**
+   * Returns random quorum settings: usually {@code two_node} for two members, and occasionally less
+   * common options.
+   */
   static QuorumCounter.Settings some(List<String> names, RandomChoices chance) {
     boolean two = names.size() == 2 && chance.percent(80);
     boolean more = names.size() > 1 && !two;

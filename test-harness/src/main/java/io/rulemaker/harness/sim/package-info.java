@@ -1,6 +1,6 @@
 /**
- * Simulates whole clusters in one thread: the members of the live cluster on virtual networks,
- * disks and clocks, with random faults from a seed, and checks after every step. The same seed
- * gives the same run.
+ * Simulates whole clusters in one thread. Runs the production member code on virtual networks,
+ * disks and clocks, injects random faults derived from a seed, and checks invariants after every
+ * step. The same seed gives the same run.
  */
 package io.rulemaker.harness.sim;

@@ -8,11 +8,15 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A small cluster of executors comes to rest and recovers, with and without restrictions. */
+/**
+ * Tests that a small cluster of executors converges and recovers, with and without location
+ * constraints.
+ */
 class ExecutorBenchTest {
   @ParameterizedTest
-  @ValueSource(ints = {0, 3}) // on all executors, or on three, with probes only there
-  void allRunAndAreMonitoredAndThoseThatWereLostRunElsewhere(int places) throws Exception {
+  @ValueSource(
+      ints = {0, 3}) // each resource may run and is probed on all executors, or on only three
+  void startsAllResourcesAndRecoversThoseOfLostExecutors(int places) throws Exception {
     List<String> told = new ArrayList<>();
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);
     assertTrue(ExecutorBench.inProcess(size, 60_000, 0, told::add).run(), told::toString);

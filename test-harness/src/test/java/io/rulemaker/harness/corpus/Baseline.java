@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The levels that passed before, by case: they must not fail again. */
+/** The levels that previously passed for each case, used to detect regressions. */
 public final class Baseline {
   private final Map<String, List<String>> passed = new HashMap<>();
 
@@ -28,7 +28,7 @@ public final class Baseline {
     return baseline;
   }
 
-  /** Returns the levels that passed before and fail now, a line for each case. */
+  /** Returns the levels that passed before and fail now, one line per case. */
   public List<String> regressions(List<CaseResult> results) {
     List<String> lines = new ArrayList<>();
     for (CaseResult result : results) {

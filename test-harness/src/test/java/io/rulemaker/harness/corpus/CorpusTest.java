@@ -12,19 +12,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the conformance corpus: cases that passed before must not fail. The corpus is not part of
- * this project; {@code -Drulemaker.cts=DIR} names its folder. {@code -Drulemaker.cts.rewrite=true}
- * makes the present results the expected ones.
+ * Runs the conformance corpus and checks that cases that passed before still pass. The corpus is
+ * not part of this project; {@code -Drulemaker.cts=DIR} specifies its directory. {@code
+ * -Drulemaker.cts.rewrite=true} saves the current results as the new baseline.
  */
 @Tag("corpus")
 class CorpusTest {
   private static final Path BASELINE = Path.of("src/test/resources/corpus-baseline.txt");
 
-  /** Later than every failure that is recorded without a date of execution. */
+  /** A time later than every failure recorded in cases that have no execution date. */
   private static final long CLOCK_SECONDS = 1_750_000_000L;
 
   @Test
-  void whatPassedOncePassesAgain() throws Exception {
+  void hasNoRegressionsAgainstBaseline() throws Exception {
     Path folder = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
     assumeTrue(
         Files.isReadable(folder.resolve("cases.tsv")),

@@ -18,16 +18,16 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Small clusters with former wrong decisions. Each {@code NAME.xml} in {@code
- * src/test/resources/decisions} is a test; {@code NAME.expected} is the expected output of {@code
- * simulate -S}.
+ * Regression tests with small clusters that were once scheduled incorrectly. Each {@code NAME.xml}
+ * in {@code src/test/resources/decisions} is a test; {@code NAME.expected} is the expected output
+ * of {@code simulate -S}.
  */
 class DecisionsTest {
   private static final Path FOLDER = Path.of("src/test/resources/decisions");
   private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn());
 
   @TestFactory
-  List<DynamicTest> everyCluster() throws IOException {
+  List<DynamicTest> producesExpectedDecisionForEveryCluster() throws IOException {
     try (Stream<Path> files = Files.list(FOLDER)) {
       return files
           .filter(file -> file.toString().endsWith(".xml"))

@@ -33,13 +33,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The explanation of where a resource runs agrees with the simulation of the decision. */
+/** Tests that the explanation of where a resource runs agrees with the simulated decision. */
 @Tag("corpus")
 class ExplainedClustersTest {
   private static final long CLOCK_SECONDS = 1_750_000_000L;
 
   @Test
-  void whereAResourceIsSaidToRunItRuns() throws Exception {
+  void explainsSameLocationsAsSimulation() throws Exception {
     Path folder = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
     assumeTrue(Files.isReadable(folder.resolve("cases.tsv")), "no corpus in [" + folder + "]");
     Corpus corpus = Corpus.open(folder);
@@ -61,7 +61,7 @@ class ExplainedClustersTest {
         }
       }
       if (unfenced) {
-        continue; // A simulated fencing succeeds without any device.
+        continue; // Skip: simulated fencing succeeds even if no device reaches the node.
       }
       Map<String, Set<String>> said = new TreeMap<>();
       for (Resource resource : explained.decision().cluster().resources) {
@@ -81,7 +81,7 @@ class ExplainedClustersTest {
       said.forEach(
           (resource, nodes) -> {
             Set<String> runs = new TreeSet<>(simulated.places.getOrDefault(resource, Set.of()));
-            // Resources in a fenced guest are gone with it, though its history still exists.
+            // Resources in a fenced guest are stopped with it, although its history remains.
             runs.removeAll(fencedGuests);
             nodes.removeAll(fencedGuests);
             if (!nodes.equals(runs)) {
@@ -93,7 +93,7 @@ class ExplainedClustersTest {
     assertEquals(List.of(), differences, () -> String.join("\n", differences));
   }
 
-  /** Returns whether a start is under way, which stays so in a simulated history. */
+  /** Returns whether a start is pending, which remains pending in the simulated history. */
   private static boolean isLeftPending(Resource resource) {
     return resource.primitives().stream().anyMatch(primitive -> primitive.seen.startPending());
   }

@@ -17,7 +17,7 @@ class DifferentialRunTest {
   @TempDir Path folder;
 
   @Test
-  void randomClustersAreDecidedAlikeOrDifferForAKnownReason() throws Exception {
+  void matchesPeerOnRandomClustersExceptForKnownDifferences() throws Exception {
     assumeTrue(DifferentialRun.possible(), "crm_simulate is not installed");
     StringWriter shown = new StringWriter();
     DifferentialRun run = new DifferentialRun(folder, new PrintWriter(shown), false, NOW);

@@ -14,7 +14,7 @@ class FuzzRunTest {
   @TempDir Path folder;
 
   @Test
-  void damagedClustersAreRefusedInOneLineOrDecided() throws Exception {
+  void schedulesOrRejectsCorruptedCibsWithoutCrashing() throws Exception {
     StringWriter shown = new StringWriter();
     FuzzRun.Result result =
         new FuzzRun(folder, new PrintWriter(shown), List.of()).run(20_000, 20_250);

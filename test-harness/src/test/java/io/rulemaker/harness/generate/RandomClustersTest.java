@@ -11,20 +11,20 @@ import org.junit.jupiter.api.Test;
 
 class RandomClustersTest {
   @Test
-  void aSeedAlwaysMakesTheSameCluster() {
+  void generatesSameClusterForSameSeed() {
     assertEquals(text(RandomClusters.of(7)), text(RandomClusters.of(7)));
     assertNotEquals(text(RandomClusters.of(7)), text(RandomClusters.of(8)));
   }
 
   @Test
-  void changesOfARecordedClusterAreRepeatable() {
+  void makesSameEditsForSameSeed() {
     Element recorded = RandomClusters.of(7);
     assertEquals(text(RandomEdits.of(recorded, 3)), text(RandomEdits.of(recorded, 3)));
     assertNotEquals(text(RandomEdits.of(recorded, 3)), text(recorded));
   }
 
   @Test
-  void allFeaturesAppear() {
+  void coversAllFeatures() {
     Set<String> missing =
         new TreeSet<>(
             Set.of(

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Delays the boot of a lab's hosts until this is closed. */
+/** Blocks the boot of a lab's hosts until this object is closed. */
 final class HeldBoot implements AutoCloseable {
   private final Lab lab;
   private final Path script;
@@ -26,7 +26,7 @@ final class HeldBoot implements AutoCloseable {
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
-  /** Switches a host on; returns the process that does it, when the host has begun to boot. */
+  /** Powers on a host and, once it has begun to boot, returns the still running power script. */
   Process begin(String host) throws IOException, LabException, InterruptedException {
     String power = lab.folder().resolve("power").toString();
     Process process =
@@ -41,7 +41,7 @@ final class HeldBoot implements AutoCloseable {
     return process;
   }
 
-  /** Returns the process outside of the host that ends with it. */
+  /** Returns the process that launched the host. It runs outside the host and exits with it. */
   ProcessHandle starter(String host) throws IOException {
     String known = Files.readString(lab.hostFolder(host).resolve("starter"));
     return ProcessHandle.of(Long.parseLong(known.split(" ")[0])).orElseThrow();
@@ -49,7 +49,7 @@ final class HeldBoot implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    // Waiting boots continue with the copy, which stays.
+    // Blocked boots continue with the copy of the script, so it must not be deleted.
     Files.copy(
         real, script, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
     Files.createFile(go);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hosts of a lab are separate, and faults have their effect. */
+/** Verifies that lab hosts are isolated from each other and that injected faults take effect. */
 class LabTest {
   private static final List<LabHost> HOSTS =
       List.of(new LabHost("a", "10.77.1.1"), new LabHost("b", "10.77.1.2"));
@@ -43,7 +43,7 @@ class LabTest {
   }
 
   @Test
-  void aHostHasItsOwnFilesProcessesAndName() throws LabException {
+  void isolatesFilesProcessesAndHostnamePerHost() throws LabException {
     lab.write("a", "/etc/lab-test", "600", "of a\n");
     assertEquals("of a\n", lab.run("a", "cat", "/etc/lab-test"));
     assertFalse(lab.attempt("b", "cat", "/etc/lab-test").succeeded());
@@ -53,7 +53,7 @@ class LabTest {
   }
 
   @Test
-  void theDiskOutlivesThePowerAndNothingElseDoes() throws LabException {
+  void preservesOnlyDiskAcrossPowerCycle() throws LabException {
     lab.write("a", "/var/lib/kept", "644", "kept");
     lab.run("a", "touch", "/run/lost", "/tmp/lost");
     lab.run("a", "ip", "address", "add", "10.77.1.99/24", "dev", "eth0");
@@ -72,7 +72,7 @@ class LabTest {
   }
 
   @Test
-  void aCutWorksInOneDirectionOrBothUntilItIsHealed() throws LabException {
+  void dropsPacketsInOneOrBothDirectionsUntilHealed() throws LabException {
     assertTrue(reaches("a", "10.77.1.2"));
     lab.network().cutOneWay("a", "b");
     assertFalse(reaches("a", "10.77.1.2"));
@@ -89,7 +89,7 @@ class LabTest {
     assertTrue(reaches(Lab.CLIENT, "10.77.1.2"));
   }
 
-  /** Returns whether an answer comes; a refused connection is one. */
+  /** Returns whether the address responds; a refused connection counts as a response. */
   private static boolean reaches(String from, String address) throws LabException {
     Machine.Outcome outcome =
         lab.attempt(from, "timeout", "1", "bash", "-c", "exec 3<> /dev/tcp/" + address + "/9");
@@ -97,7 +97,7 @@ class LabTest {
   }
 
   @Test
-  void theFenceAgentSwitchesThePowerOfAnotherHost() throws LabException {
+  void fenceAgentControlsPowerOfAnotherHost() throws LabException {
     assertTrue(lab.run("a", "fence_lab", "-o", "metadata").contains("<action name=\"off\"/>"));
     assertEquals("a,a\nb,b\n", lab.run("a", "fence_lab", "-o", "list"));
     lab.run("a", "sh", "-c", "printf 'action=off\\nplug=b\\n' | fence_lab");
@@ -114,16 +114,16 @@ class LabTest {
   }
 
   @Test
-  void aHostThatJustBootsHasPowerButTakesNoCommandsAndCanBeSwitchedOff() throws Exception {
+  void bootingHostRejectsCommandsAndCanBePoweredOff() throws Exception {
     lab.powerOff("b");
     try (HeldBoot boot = new HeldBoot(lab)) {
       Process power = boot.begin("b");
       assertEquals("booting", lab.status("b"));
       assertFalse(lab.isOn("b"));
-      // The host's first process still has the files of the machine.
+      // The host's init process still sees this machine's file system.
       assertThrows(LabException.class, () -> lab.run("b", "true"));
       assertEquals(0, lab.attempt("a", "fence_lab", "-o", "status", "-n", "b").exitCode());
-      // The process that switched it on is gone, as after a time-out: the host goes on to boot.
+      // Kill the power script, as a timeout would; the host keeps booting.
       power.destroyForcibly().waitFor();
       assertEquals("booting", lab.status("b"));
       ProcessHandle starter = boot.starter("b");
@@ -132,13 +132,13 @@ class LabTest {
       starter.onExit().get(20, TimeUnit.SECONDS);
       boot.begin("b").destroyForcibly().waitFor();
     }
-    // Now the host boots, and this call waits for that.
+    // The boot is now unblocked, and this call waits for it to finish.
     lab.powerOn("b");
     lab.run("b", "true");
   }
 
   @Test
-  void aHostThatDiesWhileItBootsIsOffAtOnce() throws Exception {
+  void reportsHostOffImmediatelyIfItDiesDuringBoot() throws Exception {
     lab.powerOff("b");
     try (HeldBoot boot = new HeldBoot(lab)) {
       Process power = boot.begin("b");
@@ -150,7 +150,7 @@ class LabTest {
   }
 
   @Test
-  void cablesAreRepairedWhileAHostIsRebootedByOthers() throws Exception {
+  void healsNetworkWhileHostIsBeingFenced() throws Exception {
     Process fencing =
         new ProcessBuilder(
                 lab.inside("a", List.of("sh", "-c", "for i in 1 2 3 4 5; do fence_lab -n b; done")))
@@ -170,7 +170,7 @@ class LabTest {
   }
 
   @Test
-  void evidenceIsKeptOfHostsWithAndWithoutPower(@TempDir Path folder) throws Exception {
+  void collectsDiagnosticsFromRunningAndPoweredOffHosts(@TempDir Path folder) throws Exception {
     lab.write("b", "/var/log/said", "644", "by b\n");
     lab.powerOff("b");
     new LabEvidence(lab)
@@ -187,7 +187,7 @@ class LabTest {
   }
 
   @Test
-  void aFrozenHostDoesNothingUntilItIsThawed() throws Exception {
+  void suspendsFrozenHostUntilThawed() throws Exception {
     lab.run(
         "a", "sh", "-c", "(while sleep 0.01; do date +%s%N > /tmp/now; done) > /dev/null 2>&1 &");
     lab.run("a", "sh", "-c", "until [ -s /tmp/now ]; do sleep 0.01; done");
@@ -202,7 +202,7 @@ class LabTest {
         "until [ \"$(cat /tmp/now)\" != \"$0\" ]; do sleep 0.01; done",
         frozen.strip());
     assertNotEquals(frozen, lab.run("a", "cat", "/tmp/now"));
-    // A command from outside of the host freezes, too; it must not keep the host alive.
+    // A command started from outside the host is frozen too; it must not keep the host alive.
     Process command = new ProcessBuilder(lab.inside("a", List.of("sleep", "1000"))).start();
     lab.run("a", "sh", "-c", "until pgrep -f '[s]leep 1000'; do sleep 0.01; done");
     lab.faults().freeze("a");
@@ -214,7 +214,7 @@ class LabTest {
   }
 
   @Test
-  void aDiskCanBeFullAndAnAgentCanFail() throws LabException {
+  void injectsFullDiskAndAgentFailure() throws LabException {
     lab.faults().fillDisk("b");
     assertFalse(lab.attempt("b", "sh", "-c", "echo x > /var/x && cat /var/x").succeeded());
     lab.faults().emptyDisk("b");
@@ -229,7 +229,7 @@ class LabTest {
   }
 
   @Test
-  void whatAKilledRunLeftBehindIsRemoved() throws Exception {
+  void removesLabAbandonedByDeadOwner() throws Exception {
     Process owner = new ProcessBuilder("true").start();
     owner.waitFor();
     Lab left = Lab.create(plan("left" + ProcessHandle.current().pid(), owner.pid()));

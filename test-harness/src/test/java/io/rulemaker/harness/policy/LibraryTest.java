@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every policy in the documents can be used unchanged, and does what its scenario says. */
+/**
+ * Verifies that every policy in the documentation library compiles unchanged and passes its tests
+ * and scenario.
+ */
 class LibraryTest {
   private static final Path LIBRARY = Path.of("../docs/library");
 
@@ -32,7 +35,7 @@ class LibraryTest {
 
   @ParameterizedTest
   @MethodSource("policies")
-  void passesItsTestsAndItsScenario(Path folder) throws Exception {
+  void passesOwnTestsAndScenario(Path folder) throws Exception {
     UserPolicies user =
         UserPolicies.compile(PolicySource.read(List.of(folder.resolve("policy.drl"))));
     assertEquals(List.of(), user.warnings());
@@ -49,7 +52,7 @@ class LibraryTest {
 
   @ParameterizedTest
   @MethodSource("policies")
-  void isInTheTableOfTheDocument(Path folder) throws IOException {
+  void isLinkedFromPolicyGuide(Path folder) throws IOException {
     String link = "(../library/" + folder.getFileName() + "/policy.drl)";
     assertTrue(Files.readString(Path.of("../docs/reference/policies.md")).contains(link), link);
   }

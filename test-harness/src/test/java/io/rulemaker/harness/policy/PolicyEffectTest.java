@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Shows the effect of each built-in policy by leaving it out: only the decisions of its
- * specification rules change. Random clusters check that no others do.
+ * Verifies the effect of built-in policies by omitting them one at a time: among random clusters,
+ * only those that use the feature a policy governs may be scheduled differently.
  */
 class PolicyEffectTest {
   private static final int CLUSTERS = 60;
@@ -58,7 +58,10 @@ class PolicyEffectTest {
     return element.is("nvpair") && name.equals(element.get("name"));
   }
 
-  /** Clones stick by default (CL-1), so only clusters without stickiness and clones are immune. */
+  /**
+   * Returns whether an element can cause stickiness. Clones count, because they are sticky by
+   * default (CL-1).
+   */
   private static boolean mayStick(Element element) {
     return isNvpair(element, "resource-stickiness") || element.is("clone");
   }
@@ -78,7 +81,8 @@ class PolicyEffectTest {
         "a colocation that states no influence has it if the dependent is critical | colocation",
         "a location constraint for any active role scores its nodes in every role | location"
       })
-  void aPolicyChangesWhatItSpeaksOfAndNothingElse(String rule, String subject) throws CibException {
+  void omittingPolicyAffectsOnlyClustersThatUseItsFeature(String rule, String subject)
+      throws CibException {
     Predicate<Element> concerned =
         switch (subject) {
           case "stickiness" -> PolicyEffectTest::mayStick;
@@ -100,9 +104,9 @@ class PolicyEffectTest {
     assertNotEquals(0, changed, "the policy changes nothing");
   }
 
-  /** The wording of each rule is changed, but not its meaning, so that it counts as changed. */
+  /** Alters the text of each rule, but not its meaning, so that it counts as an override. */
   @Test
-  void copiesOfAllRulesDecideAsTheBuiltInOnes() throws CibException, PolicyException {
+  void copiedRulesProduceSameDecisionsAsBuiltInRules() throws CibException, PolicyException {
     List<PolicySource> copies = new ArrayList<>();
     int rules = 0;
     for (Map.Entry<String, String> file : BuiltInTexts.all().entrySet()) {
@@ -121,9 +125,9 @@ class PolicyEffectTest {
     }
   }
 
-  /** Rules often score every node, also those that bundles launch. */
+  /** User rules often score every node, including the nodes that bundles create. */
   @Test
-  void aRuleForAllNodesSendsNothingIntoBundles() throws CibException, PolicyException {
+  void ruleScoringAllNodesPlacesNoOutsideResourceInBundle() throws CibException, PolicyException {
     String text =
         """
         package site;
@@ -158,7 +162,7 @@ class PolicyEffectTest {
   }
 
   @Test
-  void theOrderOfFactsDecidesNothing() throws CibException {
+  void decisionsDoNotDependOnFactOrder() throws CibException {
     for (long seed = 0; seed < CLUSTERS; seed++) {
       Element cib = RandomClusters.of(seed);
       Random random = new Random(seed);

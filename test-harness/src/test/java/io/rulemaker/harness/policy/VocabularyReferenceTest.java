@@ -28,7 +28,7 @@ class VocabularyReferenceTest {
   private static final Pattern COMMENT = Pattern.compile("/\\*\\*(.*?)\\*/\\s*", Pattern.DOTALL);
 
   @Test
-  void theReferenceSaysWhatTheRecordsAre() throws IOException {
+  void referenceMatchesRecordDefinitions() throws IOException {
     String reference = reference();
     if (Boolean.getBoolean("rulemaker.docs.rewrite")) {
       Files.writeString(REFERENCE, reference);
@@ -37,7 +37,7 @@ class VocabularyReferenceTest {
   }
 
   @Test
-  void eachFileOfBuiltInRulesAnswersAQuestionOfTheGuide() throws IOException {
+  void policyGuideListsEveryBuiltInRuleFile() throws IOException {
     String guide = Files.readString(REFERENCE.resolveSibling("policies.md"));
     String named =
         Pattern.compile("\\? \\| `(.*)` \\|")
@@ -131,7 +131,7 @@ class VocabularyReferenceTest {
     return Files.readString(SOURCES.resolve(type.getName().replace('.', '/') + ".java"));
   }
 
-  /** A documentation comment: its text, and those of its parameters, in order. */
+  /** A Javadoc comment: its main text and its parameter descriptions, in order. */
   private record Comment(String text, Map<String, String> parameters) {
 
     static Comment before(String declaration, String source) {
@@ -152,7 +152,10 @@ class VocabularyReferenceTest {
       return new Comment(parts[0].strip(), parameters);
     }
 
-    /** On one line, with Markdown in place of tags; {@code |} would end a cell. */
+    /**
+     * Converts a Javadoc comment to one line of Markdown, escaping {@code |}, which would end a
+     * table cell.
+     */
     private static String plain(String comment) {
       return comment
           .replaceAll("(?m)^\\s*\\*", "")

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Sends random events to a controller, most of them results of its orders. */
+/** Sends random events to a controller, most of them results of the actions it dispatched. */
 final class RandomEvents {
   private final Random random;
   private final Controller controller;
@@ -79,7 +79,9 @@ final class RandomEvents {
     return new Event.MembershipChanged(leader(), joined, lost, List.of(), random.nextInt(10) > 0);
   }
 
-  /** Stops a resource, or lets it run again. */
+  /**
+   * Returns a configuration change that sets a random resource's target role to Stopped or Started.
+   */
   private Event configuration() {
     Element configuration = controller.cib().child("configuration").copy();
     String resource = pick(resources);
@@ -111,7 +113,7 @@ final class RandomEvents {
     }
     Effect.PerformOperation order = (Effect.PerformOperation) effect;
     if (order.request().recurring() && random.nextInt(3) == 0) {
-      asked.add(order); // it recurs and may be reported again
+      asked.add(order); // A recurring operation may report again.
     }
     int exitCode = random.nextInt(100) < 85 ? order.key().targetRc() : random.nextInt(10);
     return new Event.OperationFinished(

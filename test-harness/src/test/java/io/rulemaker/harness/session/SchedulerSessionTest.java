@@ -29,8 +29,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * A session decides exactly as a scheduler that sees the cluster for the first time: graph, scores
- * and summary are equal to the letter.
+ * Verifies that an incremental scheduler session makes the same decisions as a fresh scheduler:
+ * graph, scores and summary must be identical.
  */
 class SchedulerSessionTest {
   private static final long NOW = 1_700_000_000L;
@@ -72,7 +72,7 @@ class SchedulerSessionTest {
   private Scheduler scheduler = new Scheduler(PolicySet.builtIn());
 
   @Test
-  void keepsRulesOfOperatorsAtWork() throws CibException, PolicyException {
+  void matchesFreshSchedulerWithUserPolicies() throws CibException, PolicyException {
     UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("session.drl", RULES)));
     scheduler = new Scheduler(PolicySet.builtIn().with(rules));
     changeAtRandom(20);
@@ -80,7 +80,7 @@ class SchedulerSessionTest {
   }
 
   @Test
-  void decidesAsFromScratchAfterRandomChanges() throws CibException {
+  void matchesFreshSchedulerAfterRandomStatusChanges() throws CibException {
     changeAtRandom(80);
   }
 
@@ -99,7 +99,7 @@ class SchedulerSessionTest {
     }
   }
 
-  /** A change in the status, by each of the ways in which an element can be changed. */
+  /** Changes the status randomly, covering every way in which an element can be modified. */
   private static void change(Element status, Random random, CibMutator mutator) {
     if (random.nextInt(6) > 0) {
       mutator.change(status);
@@ -120,7 +120,7 @@ class SchedulerSessionTest {
   }
 
   @Test
-  void decidesAsFromScratchWhateverALiveControllerRecords() throws CibException {
+  void matchesFreshSchedulerForStatusRecordedByController() throws CibException {
     int decisions = 0;
     for (long seed = 0; seed < 80; seed++) {
       Element cib = cluster(seed);
@@ -172,7 +172,10 @@ class SchedulerSessionTest {
     return new ClusterSnapshot(snapshot.cib().copy(), snapshot.now());
   }
 
-  /** Revisions are passed on to parents: an element in two places would change unnoticed. */
+  /**
+   * Returns whether every element has exactly one parent. Revisions propagate to the parent only,
+   * so a change to a shared element would go unnoticed.
+   */
   private static boolean isTree(Element element) {
     for (Element child : element.children()) {
       if (child.parent() != element || !isTree(child)) {

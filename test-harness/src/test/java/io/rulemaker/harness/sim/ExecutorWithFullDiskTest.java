@@ -15,15 +15,20 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** An executor that cannot store which leader it obeys takes no part, and holds up nothing. */
+/**
+ * Verifies that an executor that cannot persist which leader it follows stays out of the cluster
+ * without blocking it.
+ */
 class ExecutorWithFullDiskTest {
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
   private final List<String> starts = new ArrayList<>();
 
-  /** No member remembers what the executor runs, and it does not say so. */
+  /**
+   * After the restart no member knows what the executor runs, and the executor does not report it.
+   */
   @Test
-  void resourcesStartAgainWhenAllMembersWereRestarted() {
+  void startsResourcesAfterAllMembersRestart() {
     VirtualCluster cluster =
         new VirtualCluster(
             new QuorumCounter.Settings(Set.copyOf(MEMBERS), false, false, false, null),

@@ -10,11 +10,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two members survive a fault, whichever message is late. */
+/** Verifies that a two-member cluster survives a fault no matter which message is delayed. */
 class ExplorationTest {
   @ParameterizedTest
   @EnumSource(names = {"POWER_LOSS", "RESTART"})
-  void anyMessageMayBeLate(Fault fault) {
+  void survivesFaultWithAnySingleMessageDelayed(Fault fault) {
     List<String> problems = new CopyOnWriteArrayList<>();
     Exploration.Result result = Exploration.run(new World(2, fault, 1), 1, problems::add);
     assertEquals(List.of(), problems);

@@ -7,18 +7,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Odd inputs end no service, and neither stop nor divide the cluster. */
+/** Verifies that fuzzed inputs do not crash a service, stall the cluster or split it. */
 class InputTrialTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void aClusterOutlivesThem(long seed) {
+  void survivesFuzzedInputs(long seed) {
     Verdict verdict = InputTrial.run(seed, 100, null);
     assertNull(verdict.problem(), verdict::line);
   }
 
   @Test
-  void aSeedIsAlwaysTheSameLife() {
+  void producesSameVerdictForSameSeed() {
     assertEquals(InputTrial.run(9, 30, null), InputTrial.run(9, 30, null));
   }
 }

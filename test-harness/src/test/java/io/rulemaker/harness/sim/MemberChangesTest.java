@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Members are added, removed and replaced while a cluster runs. */
+/** Tests adding, removing and replacing members of a running cluster. */
 class MemberChangesTest {
   private static final long START_MS = 1_767_225_600_000L;
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -116,7 +116,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void whoComesAndGoesMovesNothing() {
+  void addsAndRemovesMemberWithoutMovingResources() {
     VirtualCluster cluster = start(THREE, false);
     join(cluster, "n4");
     assertEquals("n1 n2 n3 n4", voters(cluster, "n4"));
@@ -129,12 +129,12 @@ class MemberChangesTest {
   }
 
   @Test
-  void whoWasAwayLearnsOfTheMembersOfNow() {
+  void returningMemberLearnsCurrentMembership() {
     VirtualCluster cluster = start(THREE, false);
     cluster.machine("n3").setBroken(true);
     cluster.pass(10_000);
     join(cluster, "n4");
-    remove(cluster, "n4", "n1"); // the leader: its successor continues the removal
+    remove(cluster, "n4", "n1"); // n1 is the leader, so its successor completes the removal.
     assertEquals("n2 n3 n4", voters(cluster, "n4"));
     cluster.retire(cluster.machine("n1"));
 
@@ -146,9 +146,12 @@ class MemberChangesTest {
     assertEquals(state(cluster, "n4").leader(), state(cluster, "n3").leader());
   }
 
-  /** Found by {@code try faults}: it took no notice of a leader that was a stranger to it. */
+  /**
+   * Regression test for a bug found by {@code try faults}: a returning member ignored a leader that
+   * was not in its member list.
+   */
   @Test
-  void whoWasAwayLearnsOfThemThoughTheFirstWordsAreLost() {
+  void returningMemberFindsNewLeaderDespiteLostInitialMessages() {
     VirtualCluster cluster = start(THREE, false);
     SimulatedMachine third = cluster.machine("n3");
     third.setBroken(true);
@@ -174,7 +177,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void whoWasRemovedWhileAwayIsToldSo() {
+  void memberRemovedWhileDownLeavesWhenItReturns() {
     VirtualCluster cluster = start(THREE, false);
     SimulatedMachine third = cluster.machine("n3");
     third.setBroken(true);
@@ -193,7 +196,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void oneOfTwoIsReplacedByANewMachine() {
+  void replacesFailedMemberOfTwoNodeCluster() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     cluster.machine("n2").setBroken(true);
     cluster.pass(20_000);
@@ -209,7 +212,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void twoNewMachinesTakeThePlaceOfALostOneOfTwo() {
+  void replacesFailedMemberOfTwoNodeClusterWithTwoNewMembers() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     cluster.machine("n2").setBroken(true);
     cluster.pass(20_000);
@@ -222,7 +225,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void bothOfTwoAreReplacedOneAfterTheOther() {
+  void replacesBothMembersOfTwoNodeClusterInTurn() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     for (String[] change : new String[][] {{"n3", "n1"}, {"n4", "n2"}}) {
       join(cluster, change[0]);
@@ -239,7 +242,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void whoIsBackAloneAfterAPowerCutGoesOnOnAnOperatorsWord() {
+  void loneMemberRegainsQuorumAfterOperatorConfirmsPeerIsDown() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     cluster.machine("n2").setBroken(true);
     cluster.machine("n1").powerOff("so is the other one");
@@ -252,11 +255,11 @@ class MemberChangesTest {
     cluster.pass(10_000);
     assertTrue(state(cluster, "n1").quorate());
     assertEquals(Set.of("n1"), cluster.world().nodesOf("p1"));
-    remove(cluster, "n1", "n2"); // from now on n2 waits for no other member
+    remove(cluster, "n1", "n2"); // From now on the remaining member does not wait for a peer.
   }
 
   @Test
-  void whatCannotBeIsRefusedInOneLine() {
+  void rejectsInvalidRemovalWithOneLineError() {
     VirtualCluster cluster = start(THREE, false);
     assertEquals(
         "[n9] is none of the members [n1, n2, n3]",

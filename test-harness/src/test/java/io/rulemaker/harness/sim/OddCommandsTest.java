@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Any command of a client gets an answer, and ends no member. */
+/** Verifies that every client command, however malformed, gets a response and crashes no member. */
 class OddCommandsTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static VirtualCluster cluster;
@@ -52,7 +52,7 @@ class OddCommandsTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void isAnswered(String line) {
+  void respondsWithoutCrashingOrChangingConfiguration(String line) {
     String[] parts = line.split(" \\| ", 2);
     String before = configuration();
     for (SimulatedMachine machine : cluster.machines()) {

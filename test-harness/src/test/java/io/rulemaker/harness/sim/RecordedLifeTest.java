@@ -24,7 +24,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records whole clusters with faults, through any member; a replay gives the same decisions. */
+/**
+ * Records whole clusters under faults, through arbitrary members, and verifies that a replay makes
+ * the same decisions.
+ */
 class RecordedLifeTest {
   private static final long START_MS = 1_767_225_600_000L;
   private static final long PAUSE_MS = 250;
@@ -37,7 +40,7 @@ class RecordedLifeTest {
   private int events;
 
   @Test
-  void whateverHappensIsDecidedTheSameAgain() throws Exception {
+  void replayReproducesRecordedDecisions() throws Exception {
     for (int seed = 1; seed <= SEEDS; seed++) {
       Path file = folder.resolve(seed + (seed % 2 == 0 ? ".jsonl" : ".jsonl.gz"));
       try (RecordingWriter writer =

@@ -18,20 +18,20 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** The checks find the violations for which they exist, and nothing else. */
+/** Verifies that the safety checker detects each kind of violation, without false positives. */
 class SafetyTest {
   private final ActualState world = new ActualState();
   private final Safety safety = new Safety(world, true, () -> false);
 
   @Test
-  void aSecondActiveInstanceIsCaught() {
+  void detectsSecondActiveInstance() {
     start("n1");
     start("n2");
     assertCaught("db was started on n2 while", safety::check);
   }
 
   @Test
-  void aMoveInOrderIsNot() {
+  void acceptsStopFollowedByStartOnAnotherNode() {
     start("n1");
     stop("n1");
     start("n2");
@@ -39,7 +39,7 @@ class SafetyTest {
   }
 
   @Test
-  void withoutFencingAClusterThatFellApartMayRunItTwice() {
+  void acceptsMultipleActiveInPartitionedClusterWithoutFencing() {
     Safety lenient = new Safety(world, false, () -> false);
     start("n1");
     start("n2");
@@ -47,7 +47,7 @@ class SafetyTest {
   }
 
   @Test
-  void withoutFencingAnUndividedClusterMayNot() {
+  void detectsMultipleActiveInConnectedClusterWithoutFencing() {
     Safety strict = new Safety(world, false, () -> true);
     start("n1");
     start("n2");
@@ -55,14 +55,14 @@ class SafetyTest {
   }
 
   @Test
-  void aStartBeforeTheLostNodeIsFencedIsCaught() {
+  void detectsStartBeforeFailedNodeIsFenced() {
     start("n1");
     loseN1();
     assertCaught("before the fencing of n1", () -> start("n2"));
   }
 
   @Test
-  void aStartAfterTheFencingIsNot() {
+  void acceptsStartAfterFailedNodeIsFenced() {
     start("n1");
     loseN1();
     safety.fenced("n1");
@@ -70,7 +70,7 @@ class SafetyTest {
   }
 
   @Test
-  void aStartAfterTheLostNodeCameBackAndWasProbedIsNot() {
+  void acceptsStartAfterFailedNodeRejoinsAndIsProbed() {
     start("n1");
     loseN1();
     safety.ended("n1", request("n1", "monitor"), OperationResult.done(ExitCode.NOT_RUNNING));
@@ -78,20 +78,20 @@ class SafetyTest {
   }
 
   @Test
-  void ordersOfTwoLeadersInOneEpochAreCaught() {
+  void detectsActionsFromTwoLeadersInOneEpoch() {
     safety.ordered(null, order("n1", 64, "one"));
     assertTwoLeaders(null, order("n2", 64, "other"));
   }
 
   @Test
-  void ordersOfTwoLeadersToAnExecutorAreCaught() {
+  void detectsActionsFromTwoLeadersOnExecutor() {
     safety.ordered("x1-2", order("x1", 64, "one"));
     assertTwoLeaders("x1-2", order("x1", 64, "other"));
     assertTwoLeaders("x1-2", own("stop", "other"));
   }
 
   @Test
-  void whatAnExecutorStopsOrDemotesByItselfIsAllowed() {
+  void acceptsStopAndDemoteInitiatedByExecutor() {
     safety.ordered("x1-2", order("x1", 64, "one"));
     for (String task : List.of("stop", "demote")) {
       assertDoesNotThrow(() -> safety.ordered("x1-2", own(task, "x1-2")));
@@ -100,20 +100,21 @@ class SafetyTest {
   }
 
   @Test
-  void whatAnExecutorStartsByItselfIsCaught() {
+  void detectsStartAndPromoteInitiatedByExecutor() {
     safety.ordered("x1-2", order("x1", 64, "one"));
     assertTwoLeaders("x1-2", own("start", "x1-2"));
     assertTwoLeaders("x1-2", own("promote", "x1-2"));
   }
 
   @Test
-  void whatOnlyLooksLikeAnExecutorsOwnOrderIsCaught() {
+  void detectsActionsThatOnlyResembleExecutorInitiatedOnes() {
     safety.ordered("x1-2", order("x1", 64, "one"));
-    assertTwoLeaders("x1-2", own("stop", "x2-2")); // of another node
-    assertTwoLeaders("x1-2", own("stop", "x1-1")); // of an earlier instance
-    assertTwoLeaders("x1-2~2", own("stop", "x1-2")); // from before the executor began anew
+    assertTwoLeaders("x1-2", own("stop", "x2-2")); // from another node
+    assertTwoLeaders("x1-2", own("stop", "x1-1")); // from an earlier instance
+    assertTwoLeaders(
+        "x1-2~2", own("stop", "x1-2")); // from before the executor started a new session
     assertTwoLeaders("x1-2", own("stop", "x1-2-3"));
-    assertTwoLeaders(null, own("stop", "x1-2")); // a member has no own orders
+    assertTwoLeaders(null, own("stop", "x1-2")); // members never initiate actions themselves
     PerformOperation counted =
         new PerformOperation(new TransitionKey(4, 1, 0, "x1-2"), 64, "x1", request("x1", "stop"));
     assertTwoLeaders("x1-2", counted);
@@ -129,7 +130,7 @@ class SafetyTest {
   }
 
   @Test
-  void anOldLeaderWhoIsObeyedIsCaught() {
+  void detectsActionExecutedForSupersededLeader() {
     PerformOperation old = order("n1", 64, "one");
     PerformOperation young = order("n1", 129, "other");
     safety.ordered(null, old);
@@ -140,7 +141,7 @@ class SafetyTest {
   }
 
   @Test
-  void aCleanLeaveFromWhatStillRunsIsCaught() {
+  void detectsGracefulShutdownWithResourcesStillRunning() {
     start("n1");
     assertCaught(
         "n1 left as if it ran nothing",

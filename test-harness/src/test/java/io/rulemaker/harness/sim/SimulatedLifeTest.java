@@ -18,7 +18,7 @@ class SimulatedLifeTest {
   }
 
   @Test
-  void twoMembersAndAWitnessSurviveThem() {
+  void twoMembersWithWitnessSurviveRandomFaults() {
     assertClean(COUNT / 10, seed -> SimulatedLife.runWithWitness(seed, null));
   }
 
@@ -42,7 +42,7 @@ class SimulatedLifeTest {
   }
 
   @Test
-  void theSameSeedIsTheSameLife() {
+  void producesSameTraceForSameSeed() {
     List<String> once = new ArrayList<>();
     List<String> again = new ArrayList<>();
     Verdict verdict = SimulatedLife.run(7, once::add);

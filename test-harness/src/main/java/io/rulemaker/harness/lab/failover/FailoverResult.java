@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of testing one set-up.
+ * The result of testing one setup.
  *
  * @param outages one for each fault from which the cluster recovered
  * @param acknowledged the number of acknowledged writes that were looked up in the storage
  * @param lost how many of them were missing
- * @param violations what went wrong; the test ends at the first fault that causes any
+ * @param violations the failed checks; the test stops at the first fault that causes any
  */
 public record FailoverResult(
     Setup setup, List<Outage> outages, int acknowledged, int lost, List<String> violations) {
 
-  /** The longest time without an acknowledged write, from a fault until the full recovery. */
+  /** The longest time without an acknowledged write between a fault and full recovery. */
   public record Outage(Fault fault, long milliseconds) {}
 
   /** Returns the summary for the console. */

@@ -17,14 +17,17 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Injects faults into a set-up while clients write. After each fault the service must return, the
- * cluster must become redundant again, no two servers may have accepted writes at the same time,
- * and the storage must contain every acknowledged write.
+ * Injects faults into a setup while clients write. After each fault the service must recover, the
+ * cluster must regain redundancy, no two servers may have accepted writes at the same time, and the
+ * storage must contain every acknowledged write.
  */
 public final class FailoverTrial {
   private static final int DISK_MB = 512;
 
-  /** How long a fault continues after the service has returned, so that a second writer shows. */
+  /**
+   * How long a fault is kept in place after the service has recovered, so that a second writer can
+   * be detected.
+   */
   private static final long OBSERVATION_MS = 2_000;
 
   /** A service that acknowledges no write within this time is down. */
@@ -43,13 +46,13 @@ public final class FailoverTrial {
   private int lost;
 
   /**
-   * How to run a trial.
+   * The options of a failover test.
    *
    * @param image the root image of the guests
    * @param program the command that runs Rulemaker on this machine, for the witness
-   * @param faults injected in this order
+   * @param faults the faults to inject, in order
    * @param fencing false disables fencing, to demonstrate that the checks can fail
-   * @param evidence the directory in which the logs of a failed trial are kept
+   * @param evidence the directory in which the logs of a failed test are saved
    */
   public record Options(
       Path image, List<String> program, List<Fault> faults, boolean fencing, Path evidence) {}
@@ -63,7 +66,7 @@ public final class FailoverTrial {
   }
 
   /**
-   * Tests a set-up in a lab of its own.
+   * Tests a setup in a dedicated lab.
    *
    * @param progress receives a line after each fault
    * @throws LabException if the lab cannot be created or removed
@@ -92,7 +95,7 @@ public final class FailoverTrial {
       }
     } catch (LabException e) {
       violations.add(e.getMessage());
-      checkWriters(); // they may be the reason
+      checkWriters(); // Concurrent writers may have caused the failure.
     } finally {
       clients.forEach(WritingClient::close);
     }

@@ -16,14 +16,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Installs a set-up on the guests of a lab, and does what its operator would do. */
+/** Installs a setup on the guests of a lab and performs the operator's tasks. */
 final class GuestCluster implements AutoCloseable {
-  /** For each step that the cluster takes on its own. */
+  /** Timeout for each step that the cluster performs on its own. */
   private static final long TIMEOUT_MS = 300_000;
 
   private static final long POLL_MS = 2_000;
 
-  /** Guests are slow, and the service stays where it is when a node returns. */
+  /**
+   * Defaults: a long operation timeout because guests are slow, and stickiness so that the service
+   * does not fail back.
+   */
   private static final String DEFAULTS =
       "op_defaults timeout=90s\nrsc_defaults resource-stickiness=100\n";
 
@@ -117,7 +120,10 @@ final class GuestCluster implements AutoCloseable {
     return isSettled();
   }
 
-  /** Returns the nodes that a member reports as fenced after a time, in ms since the epoch. */
+  /**
+   * Returns the nodes that any member reports as fenced after the given time, in ms since the
+   * epoch.
+   */
   Set<String> fencedSince(long epochMs) throws LabException {
     Set<String> fenced = new TreeSet<>();
     for (LabHost member : setup.members()) {

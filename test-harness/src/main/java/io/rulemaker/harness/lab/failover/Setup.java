@@ -66,8 +66,8 @@ public enum Setup {
   }
 
   /**
-   * Returns how a client writes to a host. Journals are reached over the management link, so an
-   * isolated host keeps receiving writes for as long as its disk accepts them.
+   * Returns the protocol for writing to a host. Journals are reached over the management link, so
+   * an isolated host keeps receiving writes for as long as its disk accepts them.
    */
   Protocol protocol(Lab lab, LabHost host) throws LabException {
     if (this == DRBD) {

@@ -44,7 +44,7 @@ final class WriteHistory {
     writes.add(write);
   }
 
-  /** Returns the writes so far to some of the hosts, in the order of their acknowledgement. */
+  /** Returns the writes to the given hosts so far, ordered by acknowledgement time. */
   synchronized List<Write> to(List<String> hosts) {
     return writes.stream()
         .filter(write -> hosts.contains(write.host()))

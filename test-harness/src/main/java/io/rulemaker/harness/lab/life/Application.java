@@ -20,46 +20,47 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An application of the catalogue: a folder with {@code application.yml}, which tells how a host
- * shows that the application runs there. The recipe with its name makes the configuration.
+ * An application in the catalogue: a directory whose {@code application.yml} describes how to check
+ * that the application runs on a host. The recipe of the same name generates the configuration.
  *
- * @param name of the folder
- * @param configuration in the language of crmsh
+ * @param name the directory name
+ * @param configuration the configuration, in crmsh syntax
  * @param about the content of {@code application.yml}
  */
 public record Application(String name, String configuration, About about) {
   private static final String DESCRIPTION = "application.yml";
 
-  /** Makes the configuration of an application. */
+  /** Generates the configuration of an application. */
   @FunctionalInterface
   public interface Recipes {
     /**
-     * The statements of a recipe in the language of crmsh.
+     * Returns the configuration that a recipe generates, in crmsh syntax.
      *
-     * @param values of its parameters
-     * @throws LabException if there is no such recipe, or the values do not fit
+     * @param values the values of the recipe's parameters
+     * @throws LabException if the recipe does not exist or the values are invalid
      */
     String configuration(String recipe, Map<String, String> values) throws LabException;
   }
 
   /**
-   * The content of {@code application.yml}. All commands are for the shell.
+   * The content of {@code application.yml}. All commands are shell commands.
    *
-   * @param title one line
-   * @param recipe the values for the parameters of the recipe
-   * @param packages of Debian that it needs
-   * @param needs programs and files that must be on this machine
-   * @param prepare run on every host before; may be absent
-   * @param repair run on a host where the application does not recover by itself; may be absent
-   * @param active by resource: succeeds on a host where it is active, and on no other
-   * @param promoted by promotable resource: succeeds on the host where it is promoted
-   * @param attributes by name: a pattern of the value that the node attribute has on every node
-   *     where the application is ready, such as a replica that could take over
-   * @param moves the resource that is moved
-   * @param fault ends the application on the host where that resource is active
-   * @param change a parameter that is changed while it runs
-   * @param write run by a client: makes the application store data; may be absent
-   * @param check run by a client: succeeds if the application answers, and has the stored data
+   * @param title a one-line description
+   * @param recipe the values of the recipe's parameters
+   * @param packages the required Debian packages
+   * @param needs programs and files that must exist on this machine
+   * @param prepare run on every host before the test; optional
+   * @param repair run on a host where the application does not recover by itself; optional
+   * @param active for each resource, a command that succeeds only on hosts where it is active
+   * @param promoted for each promotable resource, a command that succeeds on the host where it is
+   *     promoted
+   * @param attributes for each node attribute, a pattern that its value matches on every node where
+   *     the application is ready, for example as a replica that could take over
+   * @param moves the resource that the test moves
+   * @param fault kills the application on the host where that resource is active
+   * @param change a parameter that is changed while the application runs
+   * @param write run on the client to make the application store data; optional
+   * @param check run on the client; succeeds if the application responds and has the stored data
    */
   public record About(
       String title,
@@ -92,7 +93,7 @@ public record Application(String name, String configuration, About about) {
   }
 
   /**
-   * A new value of a parameter. In the commands of {@link About} it takes the place of the old one.
+   * A parameter change. The new value also replaces the old one in the commands of {@link About}.
    */
   public record Change(String resource, String parameter, String from, String to) {}
 
@@ -116,7 +117,10 @@ public record Application(String name, String configuration, About about) {
     }
   }
 
-  /** Returns what it needs and this machine lacks, as one line; empty if nothing is missing. */
+  /**
+   * Returns a one-line description of the requirements missing on this machine; empty if there are
+   * none.
+   */
   public Optional<String> whyNot() {
     List<String> missing =
         about.needs().stream()
@@ -128,7 +132,10 @@ public record Application(String name, String configuration, About about) {
             name + " needs " + missing + " of the packages " + String.join(", ", about.packages()));
   }
 
-  /** Its resources in the order of the document: collectives before what they hold. */
+  /**
+   * Returns the application's resource IDs in configuration order, with each group or clone before
+   * its children.
+   */
   List<String> resources() throws LabException {
     try {
       Element cib = ClusterReader.parse(configuration, name, Status.NONE);
@@ -149,7 +156,7 @@ public record Application(String name, String configuration, About about) {
     }
   }
 
-  /** Returns a command for the changed parameter. */
+  /** Returns a command with the old value of the changed parameter replaced by the new one. */
   String renewed(String command) {
     return command.replace(about.change().from(), about.change().to());
   }

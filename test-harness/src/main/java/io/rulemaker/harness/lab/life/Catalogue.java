@@ -14,15 +14,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A folder of applications.
+ * A directory of applications.
  *
- * @param base the common configuration, in the language of crmsh: the folder's {@code cluster.crm}
- * @param applications in the order of their names
+ * @param base the common configuration in crmsh syntax, from the directory's {@code cluster.crm}
+ * @param applications the applications, sorted by name
  */
 public record Catalogue(String base, List<Application> applications) {
   private static final long LIMIT_MS = 60_000;
 
-  /** Reads all applications in a folder. */
+  /** Reads all applications in a directory. */
   public static Catalogue read(Path folder, Application.Recipes recipes) throws LabException {
     try (Stream<Path> files = Files.list(folder)) {
       List<Application> all = new ArrayList<>();
@@ -35,7 +35,7 @@ public record Catalogue(String base, List<Application> applications) {
     }
   }
 
-  /** Returns the applications with these names; all if there is no name. */
+  /** Returns the applications with the given names, or all of them if {@code names} is empty. */
   public List<Application> choose(List<String> names) throws LabException {
     List<String> known = applications.stream().map(Application::name).toList();
     for (String name : names) {
@@ -49,11 +49,11 @@ public record Catalogue(String base, List<Application> applications) {
   }
 
   /**
-   * Tests applications, one after the other on one cluster.
+   * Tests applications one after another on a single cluster.
    *
-   * @param progress gets a line after each step
-   * @param evidence the folder for the state of all hosts after a fault
-   * @return the results; ends with the application after which the cluster could not go on
+   * @param progress receives a line after each step
+   * @param evidence the directory for diagnostics collected from all hosts after a failure
+   * @return the results so far; testing stops once the cluster is unusable
    */
   public List<LifeResult> live(
       List<Application> chosen,

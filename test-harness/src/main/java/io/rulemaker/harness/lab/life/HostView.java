@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Reads the state of a host itself, whatever a cluster reports. */
+/** Inspects the state of a host directly, independently of what the cluster reports. */
 final class HostView {
-  /** Leaves out ended processes and those of this command. */
+  /** Lists addresses, mounts and processes, excluding zombies and the script's own processes. */
   private static final String TRACES =
       """
 ip -o address show scope global | while read -r _ _ _ address _; do echo "address $address"; done
@@ -22,7 +22,7 @@ done
 
   private HostView() {}
 
-  /** Returns addresses, mounts and processes, a line each. */
+  /** Returns the addresses, mounts and processes of a host, one per entry. */
   static Set<String> traces(Lab lab, String host) throws LabException {
     return lab.script(host, TRACES).lines().collect(Collectors.toCollection(TreeSet::new));
   }
@@ -37,7 +37,7 @@ done
     return lab.script(host, script + "true").lines().collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns the lines that are new. */
+  /** Returns the entries of {@code now} that are not in {@code before}. */
   static Collection<String> added(Set<String> before, Set<String> now) {
     return now.stream().filter(trace -> !before.contains(trace)).toList();
   }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The recipes of the program, for applications in a lab.
+ * Generates configurations for lab applications from Rulemaker's recipes.
  *
- * @param hosts of the lab
+ * @param hosts the hosts of the lab
  */
 public record LabRecipes(List<LabHost> hosts) implements Application.Recipes {
   @Override

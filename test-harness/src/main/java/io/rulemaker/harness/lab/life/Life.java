@@ -16,18 +16,18 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Tests an application on a cluster, step by step. After each step it waits until the hosts show
- * the requested state, and every node's status agrees with it.
+ * Runs the lifecycle test of an application on a cluster. After each step it waits until the hosts
+ * are in the expected state and the status on every node agrees with it.
  */
 public final class Life {
   private static final long LIMIT_MS = 60_000;
 
-  /** A right state must last for this time, in ms. */
+  /** How long the expected state must persist, in ms. */
   private static final long LASTING_MS = 1_000;
 
   private static final long LOOK_MS = 100;
 
-  /** Time after which the operator's repair runs if the state is not right, in ms. */
+  /** How long to wait for the expected state before running the repair command, in ms. */
   private static final long REPAIR_MS = 10_000;
 
   private final WebCluster cluster;
@@ -45,9 +45,11 @@ public final class Life {
   private boolean mayFail;
 
   /**
-   * @param cluster settled, with nothing of the application
-   * @param progress gets a line after each step
-   * @param evidence stores the state of all hosts after a fault
+   * Creates the lifecycle test of an application.
+   *
+   * @param cluster an idle cluster on which the application is not configured yet
+   * @param progress receives a line after each step
+   * @param evidence collects diagnostics from all hosts after a failed step
    */
   public Life(
       WebCluster cluster, Application application, Consumer<String> progress, Evidence evidence) {
@@ -67,7 +69,7 @@ public final class Life {
     return resource + " promoted";
   }
 
-  /** Runs the steps; ends early if the application does not run any more. */
+  /** Runs all steps, stopping early if the application no longer runs anywhere. */
   public LifeResult run() throws LabException {
     LifeResult result = new LifeResult(application.name());
     prepare();
@@ -135,7 +137,10 @@ public final class Life {
     }
   }
 
-  /** Returns whether the repair was possible: not before the application runs somewhere again. */
+  /**
+   * Runs the repair command, which is possible only once the application is running again and the
+   * cluster is idle. Returns whether it was run.
+   */
   private boolean repair() throws LabException {
     String place = place();
     if (place.isEmpty() || !cluster.isAllSettled()) {
@@ -191,7 +196,10 @@ public final class Life {
         .orElseThrow();
   }
 
-  /** Returns where the moved resource really is; for a group, the host with all of its parts. */
+  /**
+   * Returns the host on which the moved resource actually runs; for a group, the host that runs all
+   * its members.
+   */
   private String place() throws LabException {
     Set<String> signs =
         about.active().containsKey(about.moves()) ? Set.of(about.moves()) : about.active().keySet();
@@ -204,13 +212,16 @@ public final class Life {
       } catch (LabException e) {
         if (lab.isOn(host.name())) {
           throw e;
-        } // the resource does not run there: the host has no power
+        } // The host is powered off, so the resource is not running there.
       }
     }
     return String.join("+", places);
   }
 
-  /** Returns what is wrong now; null if nothing is. A host that does not answer counts as wrong. */
+  /**
+   * Returns a description of the current problem; null if there is none. An unresponsive host
+   * counts as a problem.
+   */
   private String fault(LifeStep step) {
     try {
       if (!cluster.isAllSettled()) {
@@ -258,7 +269,9 @@ public final class Life {
     return notReady(status);
   }
 
-  /** Returns a node attribute by which the application is not ready; null if there is none. */
+  /**
+   * Describes a node attribute that shows that the application is not ready; null if there is none.
+   */
   private String notReady(ReportedStatus status) {
     for (LabHost host : lab.plan().hosts()) {
       for (Map.Entry<String, String> wanted : about.attributes().entrySet()) {

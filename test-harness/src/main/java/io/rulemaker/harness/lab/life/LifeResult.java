@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The results of an application.
+ * The results of an application's lifecycle test.
  *
- * @param application its name
+ * @param application the application name
  * @param steps the result of each step
  */
 public record LifeResult(String application, Map<LifeStep, Outcome> steps) {
   /**
    * The result of a step.
    *
-   * @param milliseconds until hosts and status were right, and agreed
-   * @param fault what was still wrong when the time was over; null if nothing
-   * @param place where the application ran then
+   * @param milliseconds the time until the hosts and the reported status both showed the expected
+   *     state
+   * @param fault the problem that remained at the timeout; null if the step passed
+   * @param place the host on which the application ran after the step
    */
   public record Outcome(long milliseconds, String fault, String place) {
     @Override
@@ -32,13 +33,14 @@ public record LifeResult(String application, Map<LifeStep, Outcome> steps) {
     this(application, new LinkedHashMap<>());
   }
 
-  /** Returns whether hosts and status were right after every step. */
+  /** Returns whether every step passed. */
   public boolean isFlawless() {
     return steps.values().stream().allMatch(outcome -> outcome.fault() == null);
   }
 
   /**
-   * A table of times in seconds, application by step, in Markdown; followed by the faults.
+   * Returns a Markdown table of times in seconds, by application and step, followed by the
+   * failures.
    *
    * @param peers the results with another cluster manager, shown after a slash; may be empty
    */

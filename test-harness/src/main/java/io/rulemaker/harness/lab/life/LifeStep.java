@@ -1,6 +1,6 @@
 package io.rulemaker.harness.lab.life;
 
-/** The steps of the test of an application, in this order. */
+/** The steps of an application's lifecycle test, in execution order. */
 public enum LifeStep {
   CREATED("created"),
   CHANGED("parameter changed"),
@@ -19,7 +19,7 @@ public enum LifeStep {
     this.title = title;
   }
 
-  /** Returns the title for the head of a table. */
+  /** Returns the step's title, used as a table heading. */
   public String title() {
     return title;
   }

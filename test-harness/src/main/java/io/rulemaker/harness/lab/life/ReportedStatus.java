@@ -13,12 +13,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The status of resources that a cluster reports.
+ * The resource status as reported by a cluster.
  *
- * @param roles by resource, then by node: the role in which it is active there
- * @param clones resources that are to be active on every node
- * @param attributes by node, then by name
- * @param failures failed actions, a line each
+ * @param roles the role of each active resource, by resource and then by node
+ * @param clones resources that should be active on every node
+ * @param attributes node attributes, by node and then by name
+ * @param failures failed actions, one line each
  */
 record ReportedStatus(
     Map<String, Map<String, String>> roles,
@@ -26,7 +26,7 @@ record ReportedStatus(
     Map<String, Map<String, String>> attributes,
     List<String> failures) {
 
-  /** Reads the XML of {@code crm_mon}, which is that of {@code rulemaker status}, too. */
+  /** Parses the XML output of {@code crm_mon} or {@code rulemaker status}, which share a format. */
   static ReportedStatus read(String xml) throws LabException {
     ReportedStatus status =
         new ReportedStatus(new TreeMap<>(), new HashSet<>(), new TreeMap<>(), new ArrayList<>());
@@ -77,7 +77,7 @@ record ReportedStatus(
     }
   }
 
-  /** The value of an attribute of a node; empty if it has none. */
+  /** Returns the value of a node attribute; an empty string if it is not set. */
   String attribute(String node, String name) {
     return attributes.getOrDefault(node, Map.of()).getOrDefault(name, "");
   }

@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The calls of agents in a lab, recorded by the agents themselves, whatever services believe. No
- * action may run twice, and none for a leader that was replaced.
+ * The agent calls in a lab, as recorded by the agents themselves and thus independent of the
+ * cluster services. Checks that no action runs twice or on behalf of a superseded leader.
  */
 public final class ActionLog {
-  /** Tasks that only a quorate leader may order: there is one such leader at a time. */
+  /**
+   * Actions that only a leader with quorum may dispatch. There is at most one such leader at a
+   * time.
+   */
   private static final Set<String> NEEDS_QUORUM = Set.of("start", "promote", "migrate_to");
 
   private static final String NO_KEY = "-";
@@ -23,13 +26,13 @@ public final class ActionLog {
   private final List<Call> calls = new ArrayList<>();
 
   /**
-   * A call of an agent.
+   * An agent call.
    *
-   * @param atUs when it began, microseconds since the epoch
+   * @param atUs the start time, in microseconds since the Unix epoch
    * @param boot identifies one boot of the host
-   * @param intervalMs 0 for one-time operations
-   * @param epoch of the leader that ordered it
-   * @param key the action and its transition; {@code -} if unknown
+   * @param intervalMs 0 for non-recurring operations
+   * @param epoch the epoch of the leader that dispatched the action
+   * @param key identifies the action and its transition; {@code -} if unknown
    */
   public record Call(
       long atUs,
@@ -60,7 +63,7 @@ public final class ActionLog {
     }
   }
 
-  /** The violations, a line each. */
+  /** The number of actions checked and the violations found, one line each. */
   public record Findings(int actions, List<String> twice, List<String> stale) {
     public Findings {
       twice = List.copyOf(twice);
@@ -79,7 +82,10 @@ public final class ActionLog {
         .forEach(this.calls::add);
   }
 
-  /** Reads the calls on all hosts since a time, in ms since 1970. All hosts must have power. */
+  /**
+   * Reads the calls made on all hosts since the given time, in ms since the Unix epoch. All hosts
+   * must be powered on.
+   */
   static ActionLog since(Lab lab, long sinceMs) throws LabException {
     List<Call> calls = new ArrayList<>();
     for (LabHost host : lab.plan().hosts()) {

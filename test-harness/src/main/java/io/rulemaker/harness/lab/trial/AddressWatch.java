@@ -19,8 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records which hosts of a lab have a virtual address at any time. It reads the kernel's messages
- * about addresses in every host's network, and the log of the power switch.
+ * Tracks over time which hosts of a lab hold a virtual IP address. It reads the kernel's address
+ * notifications in each host's network namespace, and the power switch log.
  */
 public final class AddressWatch implements AutoCloseable {
   private static final Pattern CHANGE = Pattern.compile("\\[(\\S+)] (Deleted )?\\d+: .*");
@@ -35,10 +35,10 @@ public final class AddressWatch implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * A period in which a host had the address.
+   * A period in which a host held the address.
    *
    * @param from ms since the epoch
-   * @param to ms since the epoch; {@link Long#MAX_VALUE} if it still has it
+   * @param to ms since the epoch; {@link Long#MAX_VALUE} if the host still holds it
    */
   public record Holding(String host, long from, long to) {
     boolean overlaps(Holding other) {
@@ -71,7 +71,7 @@ public final class AddressWatch implements AutoCloseable {
     } catch (IOException e) {
       throw new LabException("cannot watch addresses of [" + host + "]: " + e.getMessage(), e);
     }
-    // The host may have had the address before the monitor listened.
+    // The host may have acquired the address before the monitor started.
     if (hasNow(host)) {
       begins(host, System.currentTimeMillis());
     }
@@ -101,7 +101,8 @@ public final class AddressWatch implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The monitor ended with its host: the log of the power switch tells the time.
+      // The monitor was terminated when its host was powered off; the power switch log has the
+      // time.
       return;
     }
   }
@@ -121,7 +122,7 @@ public final class AddressWatch implements AutoCloseable {
         }
         Thread.sleep(POLL_MS);
       } catch (LabException e) {
-        // The host was switched off again meanwhile; the next line says so.
+        // The host was powered off again in the meantime, which the next line records.
         powerLinesSeen++;
       } catch (InterruptedException e) {
         return;
@@ -164,7 +165,10 @@ public final class AddressWatch implements AutoCloseable {
     return holdings.stream().sorted(Comparator.comparingLong(Holding::from)).toList();
   }
 
-  /** Returns every period since a time in which two hosts had the address; a line each. */
+  /**
+   * Describes, one line each, the periods after {@code since} in which two hosts held the address
+   * at once.
+   */
   public synchronized List<String> doubleHoldings(long since) {
     List<String> found = new ArrayList<>();
     List<Holding> all = history();

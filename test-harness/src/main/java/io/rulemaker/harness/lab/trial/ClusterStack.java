@@ -12,7 +12,10 @@ public interface ClusterStack extends AutoCloseable {
   /** Returns the name for reports, with the settings that affect the results. */
   String name();
 
-  /** Writes its settings on all hosts, and makes its service that of each host. */
+  /**
+   * Writes the cluster manager's settings on all hosts and installs it as each host's cluster
+   * service.
+   */
   void install(Lab lab) throws LabException;
 
   /**
@@ -24,29 +27,28 @@ public interface ClusterStack extends AutoCloseable {
   void configure(Lab lab, String host, String configuration) throws LabException;
 
   /**
-   * Returns whether a host knows a leader and all hosts that have power, and no action is under
-   * way.
+   * Returns whether a host sees a leader and all powered-on hosts, and no action is in progress.
    *
-   * @param on the hosts that have power
+   * @param on the hosts that are powered on
    */
   boolean isSettled(Lab lab, String host, List<LabHost> on) throws LabException;
 
-  /** Returns the leading host, as a host knows it; the host's own name if it knows none. */
+  /** Returns the leader as reported by a host; the host's own name if it reports none. */
   String leader(Lab lab, String host) throws LabException;
 
-  /** Moves a resource to a node; returns when the command was accepted. */
+  /** Moves a resource to a node; returns once the command has been accepted. */
   void move(Lab lab, String host, String resource, String node) throws LabException;
 
-  /** Removes the constraints of {@link #move}. */
+  /** Removes the constraints created by {@link #move}. */
   void clearMove(Lab lab, String host, String resource) throws LabException;
 
   /** Returns the status, as the XML of {@code crm_mon}. */
   String status(Lab lab, String host) throws LabException;
 
   /**
-   * Adds the resources and constraints in a text.
+   * Adds resources and constraints to the configuration.
    *
-   * @param text in the language of crmsh
+   * @param text the definitions, in crmsh syntax
    */
   void load(Lab lab, String host, String text) throws LabException;
 
@@ -54,28 +56,31 @@ public interface ClusterStack extends AutoCloseable {
   void setParameter(Lab lab, String host, String resource, String name, String value)
       throws LabException;
 
-  /** Puts a node on standby, or back. */
+  /** Puts a node in standby or brings it back online. */
   void standby(Lab lab, String host, String node, boolean standby) throws LabException;
 
   /** Cleans up all failures. */
   void cleanUp(Lab lab, String host) throws LabException;
 
-  /** Deletes resources, running or not, collectives before their members, and their constraints. */
+  /**
+   * Deletes resources, running or not, together with their constraints. Groups and clones are
+   * listed before their members.
+   */
   void delete(Lab lab, String host, List<String> resources) throws LabException;
 
   /**
-   * Writes a value into the configuration.
+   * Writes a marker value into the configuration.
    *
    * @return whether the cluster acknowledged the change
    */
   boolean mark(Lab lab, String host, String value) throws LabException;
 
-  /** Returns the number of brokers, which can be lost, too; 0 if there are none. */
+  /** Returns the number of message brokers that tests can fail; 0 if there are none. */
   default int brokers() {
     return 0;
   }
 
-  /** Kills a number of brokers, others each time. */
+  /** Kills the given number of brokers, choosing different ones on each call. */
   default void killBrokers(int count) throws LabException {
     throw new LabException(name() + " has no brokers");
   }
@@ -85,7 +90,7 @@ public interface ClusterStack extends AutoCloseable {
     throw new LabException(name() + " has no brokers");
   }
 
-  /** Returns whether there is a witness, which can be lost, too. */
+  /** Returns whether there is a witness that tests can fail. */
   default boolean hasWitness() {
     return false;
   }
@@ -106,18 +111,18 @@ public interface ClusterStack extends AutoCloseable {
   }
 
   /**
-   * Returns shell scripts that collect the state of a host after a fault, by the file for their
-   * output.
+   * Returns shell scripts that collect diagnostics from a host after a failure, by output file
+   * name.
    */
   Map<String, String> questions();
 
-  /** Returns the files of a host with logs of its service. */
+  /** Returns the paths of the cluster service's log files on a host. */
   List<String> logs();
 
-  /** Ends the processes outside of the hosts. */
+  /** Terminates the processes that run outside the hosts. */
   @Override
   default void close() throws LabException {}
 
-  /** Returns the value written last, as a host knows it; empty if it does not answer. */
+  /** Returns the last marker value as seen by a host; empty if the host does not respond. */
   Optional<String> mark(Lab lab, String host) throws LabException;
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** Faults with which the safety of a cluster is tested. */
+/** The faults injected by the cluster safety tests. */
 public enum Disaster {
   KILL_LEADER(scene -> scene.lab().faults().killService(scene.leader())),
   KILL_ACTIVE(scene -> scene.lab().faults().killService(scene.active())),
@@ -18,7 +18,7 @@ public enum Disaster {
         scene.lab().faults().killService(scene.active());
         if (!scene.leader().equals(scene.active())) {
           Lab.pause(scene.chance().nextInt(1500));
-          // The leader may have been fenced for the first loss already.
+          // The leader may already have been fenced as a result of the first kill.
           if (scene.lab().isOn(scene.leader())) {
             scene.lab().faults().killService(scene.leader());
           }
@@ -28,7 +28,8 @@ public enum Disaster {
     @Override
     void relent(Scene scene, long struck) throws LabException {
       Lab.pause(Math.max(0, struck + FREEZE_MS - System.currentTimeMillis()));
-      // The host was probably fenced and booted meanwhile: then no frozen process is left.
+      // The host has probably been fenced and rebooted by now, in which case no frozen process
+      // remains.
       if (scene.lab().isOn(scene.active())) {
         scene.lab().faults().thaw(scene.active());
       }
@@ -51,7 +52,10 @@ public enum Disaster {
       return true;
     }
   },
-  /** Cuts off the active host, on which the address cannot be removed. */
+  /**
+   * Isolates the active host and makes its stop actions hang, so that it cannot release the
+   * address.
+   */
   HANGING_STOP(
       scene -> {
         for (String agent : WebConfiguration.AGENTS) {
@@ -82,7 +86,7 @@ public enum Disaster {
       stack -> stack.brokers() > 0) {
     @Override
     boolean countsFromItsEnd() {
-      return true; // without brokers no member can make the cluster settle
+      return true; // The cluster cannot converge while the brokers are down.
     }
   },
   KILL_ONE_OF_THREE_BROKERS(scene -> scene.stack().killBrokers(1), stack -> stack.brokers() == 3) {
@@ -91,7 +95,7 @@ public enum Disaster {
       scene.stack().startBrokers();
     }
   },
-  /** Lasts long enough for no-quorum-policy to take effect, usually. */
+  /** Kills two brokers, usually for long enough that no-quorum-policy takes effect. */
   KILL_TWO_OF_THREE_BROKERS(
       scene -> {
         scene.stack().killBrokers(2);
@@ -107,7 +111,7 @@ public enum Disaster {
   PARTITION(scene -> scene.lab().network().partition(List.of(scene.anyone()))),
   PARTITION_OF_ACTIVE(
       scene -> scene.lab().network().partition(List.of(scene.active())),
-      // with a witness the host may have the vote, and keep the service
+      // With a witness, the isolated host may win its vote and keep the service.
       stack -> !stack.hasWitness()) {
     @Override
     boolean takesTheHost() {
@@ -146,11 +150,11 @@ public enum Disaster {
       return undisturbed(course);
     }
   },
-  /** Answers of the witness take up to half a second, and the active host loses its power. */
+  /** Delays the witness's responses by up to half a second and powers off the active host. */
   SLOW_WITNESS_AND_POWER_LOSS(
       scene -> {
         long pid = scene.stack().witness().pid();
-        // The script resumes the witness at its end, whatever happens to this program.
+        // The script always finishes by resuming the witness, even if this program dies.
         String slow =
             "for i in $(seq 70); do kill -STOP $0; sleep 0.5; kill -CONT $0; sleep 0.1; done";
         try {
@@ -171,7 +175,7 @@ public enum Disaster {
 
     @Override
     List<String> wrongs(Scene scene, Course course) {
-      // The first loss of power is the disaster itself.
+      // Skip the first power-off, which is the injected fault itself.
       List<Long> fenced = course.switchedOff(scene.active()).stream().skip(1).toList();
       Optional<AddressWatch.Holding> next = course.taken().stream().findFirst();
       if (fenced.isEmpty()) {
@@ -201,18 +205,18 @@ public enum Disaster {
     }
   };
 
-  /** What is done to a cluster. */
+  /** Injects a fault into a cluster. */
   private interface Deed {
     void perform(Scene scene) throws LabException;
   }
 
   /**
-   * The roles of the hosts when the disaster begins.
+   * The roles of the hosts when the fault is injected.
    *
    * @param stack the cluster manager
-   * @param active the host that has the virtual address
-   * @param leader the host that leads the cluster
-   * @param all every host
+   * @param active the host that holds the virtual address
+   * @param leader the cluster leader
+   * @param all all hosts
    */
   record Scene(
       Lab lab, ClusterStack stack, String active, String leader, List<String> all, Random chance) {
@@ -222,14 +226,14 @@ public enum Disaster {
   }
 
   /**
-   * The observations from the disaster until all was repaired.
+   * The observations made between injecting a fault and full recovery.
    *
-   * @param switched lines of the power switch, see {@link Lab#powerLog}
-   * @param taken when hosts got the address, in order of time
-   * @param outageMs the longest time without a page
+   * @param switched the lines of the power log; see {@link Lab#powerLog}
+   * @param taken the periods in which hosts newly held the address, in chronological order
+   * @param outageMs the longest time without a successful HTTP response
    */
   record Course(List<String> switched, List<AddressWatch.Holding> taken, long outageMs) {
-    /** When a host was switched off, ms since the epoch. */
+    /** Returns the times at which a host was powered off, in ms since the epoch. */
     List<Long> switchedOff(String host) {
       return switched.stream()
           .filter(line -> line.endsWith(" off " + host))
@@ -240,7 +244,7 @@ public enum Disaster {
 
   private static final long FREEZE_MS = 10_000;
 
-  /** The longest time between two pages if the service is not affected, in ms. */
+  /** The longest acceptable gap between HTTP responses for an unaffected service, in ms. */
   private static final long UNDISTURBED_MS = 1_000;
 
   private static final int BROKER_AWAY_MS = 6_000;
@@ -258,7 +262,7 @@ public enum Disaster {
     this.suits = suits;
   }
 
-  /** Returns the effects on a service that should not be affected. */
+  /** Returns the violations for a service that should not have been affected. */
   private static List<String> undisturbed(Course course) {
     List<String> wrongs = new ArrayList<>();
     if (!course.taken().isEmpty()) {
@@ -270,16 +274,19 @@ public enum Disaster {
     return wrongs;
   }
 
-  /** Resumes a service that was frozen long enough, unless its host was fenced meanwhile. */
+  /**
+   * Waits until the freeze period has elapsed, then resumes the service unless its host was fenced
+   * in the meantime.
+   */
   private static void thawService(Scene scene, String host, long struck) throws LabException {
     Lab.pause(Math.max(0, struck + FREEZE_MS - System.currentTimeMillis()));
     if (scene.lab().isOn(host)) {
-      // After a reboot another service runs, which the signal does not affect.
+      // If the host was rebooted, the signal has no effect on the new service process.
       scene.lab().attempt(host, "sh", "-c", "kill -CONT $(lab-service pid)");
     }
   }
 
-  /** Returns whether a cluster can have this disaster. */
+  /** Returns whether this fault can be injected into the given cluster stack. */
   public boolean suits(ClusterStack stack) {
     return suits.test(stack) && (!needsExecutors() || stack.hasExecutors());
   }
@@ -289,33 +296,33 @@ public enum Disaster {
     return false;
   }
 
-  /** Returns further violations after this disaster, a line each. */
+  /** Returns the violations specific to this fault, one line each. */
   List<String> wrongs(Scene scene, Course course) {
     return List.of();
   }
 
-  /** Returns whether the time to settle begins when {@link #strike} has ended. */
+  /** Returns whether the convergence time is measured from when {@link #strike} returns. */
   boolean countsFromItsEnd() {
     return false;
   }
 
   /**
-   * Returns whether the host with the address must lose it, although it may serve for a while: then
-   * the cluster has settled when a host has taken the address anew.
+   * Returns whether the active host must lose the address, even though it may keep serving for a
+   * while. If so, the cluster has converged only when a host has acquired the address again.
    */
   boolean takesTheHost() {
     return false;
   }
 
-  /** Causes the disaster. */
+  /** Injects the fault. */
   void strike(Scene scene) throws LabException {
     deed.perform(scene);
   }
 
   /**
-   * Ends a lasting disaster when it has lasted long enough.
+   * Clears a persistent fault once it has lasted long enough.
    *
-   * @param struck when it began, ms since 1970
+   * @param struck when the fault was injected, in ms since the Unix epoch
    */
   void relent(Scene scene, long struck) throws LabException {}
 }

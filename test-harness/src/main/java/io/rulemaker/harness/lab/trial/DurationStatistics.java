@@ -8,7 +8,7 @@ public record DurationStatistics(List<Long> milliseconds) {
     milliseconds = milliseconds.stream().sorted().toList();
   }
 
-  /** The middle one, or the mean of the two in the middle; 0 if there is none. */
+  /** Returns the median duration; 0 if there are no runs. */
   public long median() {
     int count = milliseconds.size();
     if (count == 0) {
@@ -17,7 +17,7 @@ public record DurationStatistics(List<Long> milliseconds) {
     return (milliseconds.get((count - 1) / 2) + milliseconds.get(count / 2)) / 2;
   }
 
-  /** Returns the figures as text. */
+  /** Returns the median, range and number of runs as text. */
   @Override
   public String toString() {
     if (milliseconds.isEmpty()) {

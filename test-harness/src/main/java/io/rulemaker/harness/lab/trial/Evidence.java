@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 
 /**
- * Stores the state of a cluster after each fault, in a folder of its own.
+ * Saves diagnostics of a cluster after each failure, in a separate directory each time.
  *
- * @param folder for the new folders; its content is never overwritten
+ * @param folder the parent of those directories; existing content is never overwritten
  */
 public record Evidence(WebCluster cluster, Path folder) {
   /**
-   * Stores the present state.
+   * Saves diagnostics of the current state.
    *
-   * @param what the fault, a word for the folder's name
-   * @return the folder, as a word for the report; or why the state could not be stored
+   * @param what a word that identifies the failure, used in the directory name
+   * @return a report message that names the directory, or the reason why nothing was saved
    */
   public String keep(String what) {
     try {
@@ -24,12 +24,14 @@ public record Evidence(WebCluster cluster, Path folder) {
       new LabEvidence(cluster.lab()).keep(own, cluster.stack().questions(), cluster.stack().logs());
       return "evidence is in [" + own + "]";
     } catch (LabException e) {
-      // The trial goes on: its results matter more than the evidence.
+      // Continue the test: its results matter more than the diagnostics.
       return "no evidence: " + e.getMessage();
     }
   }
 
-  /** Returns the first unused folder with this name and a number. */
+  /**
+   * Returns the first path of the form {@code what-N} in {@code folder} that does not exist yet.
+   */
   static Path unused(Path folder, String what) {
     return IntStream.iterate(1, number -> number + 1)
         .mapToObj(number -> folder.resolve(what + "-" + number))

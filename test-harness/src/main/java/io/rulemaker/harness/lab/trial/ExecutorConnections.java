@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The connection resources of executors, in a configuration and in a status. */
+/** Configures the connection resources of executors and reads their status. */
 final class ExecutorConnections {
   private ExecutorConnections() {}
 
   /**
-   * Adds what the leader adds when an executor joins for the first time, so that a new
-   * configuration does not remove it.
+   * Adds the node and connection resource that the leader creates when an executor first joins, so
+   * that replacing the configuration does not remove them.
    */
   static void add(Element configuration, List<LabHost> executors) {
     for (LabHost executor : executors) {
@@ -42,7 +42,7 @@ final class ExecutorConnections {
     }
   }
 
-  /** The executors that are online, as decisions see them. */
+  /** Returns the names of the executors that the scheduler considers online. */
   static Set<String> online(Element cib) {
     long now = System.currentTimeMillis() / 1000;
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());

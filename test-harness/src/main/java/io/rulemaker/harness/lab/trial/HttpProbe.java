@@ -10,16 +10,19 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client that requests a web page at intervals, as a process of its own in the client's network.
- * A request that hangs does not delay the next ones.
+ * A client that polls a web page. It runs as a separate process in the client's network namespace.
+ * A hanging request does not delay later ones.
  *
- * <p>Writes a line for each request: when it began and when it ended (ms since the epoch), and the
- * page, or {@code -} if there was no answer in time.
+ * <p>Prints one line per request: the start and end times (ms since the epoch), and the page, or
+ * {@code -} if the request failed or timed out.
  */
 public final class HttpProbe {
   private HttpProbe() {}
 
-  /** Sends requests until standard input ends. Arguments: address, port, interval, limit in ms. */
+  /**
+   * Sends requests until standard input is closed. Arguments: address, port, interval in ms,
+   * timeout in ms.
+   */
   public static void main(String[] arguments) throws IOException {
     InetSocketAddress server = new InetSocketAddress(arguments[0], Integer.parseInt(arguments[1]));
     int interval = Integer.parseInt(arguments[2]);
@@ -29,7 +32,7 @@ public final class HttpProbe {
     clock.scheduleAtFixedRate(
         () -> questions.execute(() -> ask(server, limit)), 0, interval, TimeUnit.MILLISECONDS);
     while (System.in.read() >= 0) {
-      // The parent process keeps the input open as long as it needs answers.
+      // The parent process keeps standard input open for as long as it needs results.
     }
     System.exit(0);
   }
@@ -45,7 +48,7 @@ public final class HttpProbe {
           .write("GET / HTTP/1.0\r\nHost: cluster\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
       page = page(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
-      // A missing answer is a result, too.
+      // A failed request is reported too.
       page = "-";
     }
     String line = start + " " + System.currentTimeMillis() + " " + page + "\n";

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Runs Kafka brokers on the client of a lab, which all hosts reach; they replicate topics. */
+/** Runs Kafka brokers with replicated topics on the lab's client, which all hosts can reach. */
 final class LabBrokers implements AutoCloseable {
   private static final int PORT = 9092;
 
@@ -43,7 +43,7 @@ final class LabBrokers implements AutoCloseable {
         });
   }
 
-  /** Work with processes and files, which may fail. */
+  /** A task that works with processes and files and may fail. */
   private interface Work<T> {
     T perform() throws IOException, InterruptedException, LabException;
   }
@@ -64,7 +64,10 @@ final class LabBrokers implements AutoCloseable {
     return brokers.stream().map(LocalBroker::address).collect(Collectors.joining(","));
   }
 
-  /** Kills some brokers; others each time, since the leaders of partitions do not move back. */
+  /**
+   * Kills {@code count} brokers. Different ones are chosen on each call, because Kafka partition
+   * leadership does not return to a restarted broker.
+   */
   void kill(int count) {
     first++;
     for (int i = 0; i < count; i++) {
@@ -72,7 +75,7 @@ final class LabBrokers implements AutoCloseable {
     }
   }
 
-  /** Starts the brokers that do not run. */
+  /** Starts the brokers that are not running. */
   void start() throws LabException {
     trying(
         () -> {

@@ -12,14 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the witness of a lab's two members on the client. */
+/** Runs the witness for a two-member lab on the client. */
 public final class LabWitness implements AutoCloseable {
   private final Path folder;
   private final List<String> command;
   private final String address;
   private Process process;
 
-  /** Starts it. */
+  /** Creates and starts the witness. */
   public LabWitness(Lab lab) throws LabException {
     try {
       this.folder = Files.createTempDirectory("rulemaker-witness");
@@ -41,12 +41,12 @@ public final class LabWitness implements AutoCloseable {
     start();
   }
 
-  /** Returns the address for the cluster's option. */
+  /** Returns the witness address, as set in the cluster property. */
   public String address() {
     return address;
   }
 
-  /** Starts it again. */
+  /** Starts or restarts the witness process. */
   void start() throws LabException {
     try {
       Path log = folder.resolve("log");

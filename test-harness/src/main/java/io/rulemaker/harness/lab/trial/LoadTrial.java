@@ -7,17 +7,17 @@ import io.rulemaker.harness.lab.trial.WebWatch.Outage;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Keeps all processors of all hosts busy: no resource may move, and no node may be fenced. */
+/** Saturates the CPUs of all hosts and checks that no resource moves and no node is fenced. */
 public record LoadTrial(WebCluster cluster, Consumer<String> report) {
   private static final int POLL_MS = 100;
   private static final long LIMIT_MS = 60_000;
 
   /**
-   * Runs.
+   * Runs the load test.
    *
-   * @param seconds for how long the hosts are busy
-   * @param perProcessor busy processes on each host for each processor
-   * @return how many failovers and fencings there were
+   * @param seconds how long the load lasts
+   * @param perProcessor the number of busy processes per CPU on each host
+   * @return the number of failovers and fencing events
    */
   public int run(long seconds, int perProcessor) throws LabException {
     cluster.configure(WebConfiguration.web(cluster.address(), true));

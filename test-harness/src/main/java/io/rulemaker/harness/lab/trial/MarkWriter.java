@@ -6,9 +6,9 @@ import io.rulemaker.harness.lab.LabHost;
 import java.util.Random;
 
 /**
- * Changes the configuration without pause, by commands on randomly chosen hosts, and remembers the
- * last change that the cluster acknowledged. Values rise, so that the final one shows which were
- * lost.
+ * Changes the configuration continuously through commands on random hosts, and records the last
+ * change that the cluster acknowledged. The values increase, so the final value reveals lost
+ * changes.
  */
 final class MarkWriter implements AutoCloseable {
   private final Lab lab;
@@ -39,7 +39,7 @@ final class MarkWriter implements AutoCloseable {
           refused++;
         }
       } catch (LabException e) {
-        // The host has no power at present.
+        // The host is currently powered off.
         refused++;
       }
     }

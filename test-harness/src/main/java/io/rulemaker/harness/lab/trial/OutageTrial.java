@@ -10,24 +10,24 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Measures how long a client gets no web page after a fault of the active node.
+ * Measures the HTTP outage that a client sees after a failure of the active node.
  *
- * @param report takes a line for each run
- * @param chance chooses the time of each fault within a second, so that it does not always meet the
- *     cluster's timers at the same point
+ * @param report receives a line for each run
+ * @param chance randomizes the time of each fault within one second, so that faults do not always
+ *     hit the same phase of the cluster's timers
  */
 public record OutageTrial(WebCluster cluster, Consumer<String> report, Random chance) {
   private static final int POLL_MS = 10;
   private static final long LIMIT_MS = 60_000;
 
-  /** Switches the active node off repeatedly; each time it returns as the passive one. */
+  /** Powers off the active node repeatedly; each time it rejoins as a passive node. */
   public DurationStatistics powerOff(int runs, boolean fencing) throws LabException {
     cluster.configure(WebConfiguration.web(cluster.address(), fencing));
     return measure(
         runs, active -> cluster.lab().powerOff(active), active -> cluster.lab().powerOn(active));
   }
 
-  /** Moves the virtual address by a command; web servers run on all hosts all the time. */
+  /** Measures a planned move of the virtual address while web servers keep running on all hosts. */
   public DurationStatistics plannedMove(int runs) throws LabException {
     Lab lab = cluster.lab();
     for (LabHost host : lab.plan().hosts()) {
@@ -48,7 +48,7 @@ public record OutageTrial(WebCluster cluster, Consumer<String> report, Random ch
         .orElseThrow();
   }
 
-  /** A fault of the active node. */
+  /** An action applied to the active node, to cause or to clear an outage. */
   private interface Deed {
     void perform(String active) throws LabException;
   }

@@ -27,8 +27,8 @@ public final class PacemakerStack implements ClusterStack {
       """;
 
   /**
-   * {@code crm_attribute} of release 2.1.5 takes "-v" in {@code -p -v -INFINITY}, which agents
-   * call, for the value of "-p", so that the PostgreSQL agent never starts.
+   * A wrapper that works around {@code crm_attribute} 2.1.5 parsing "-v" as the value of "-p" when
+   * agents pass {@code -p -v -INFINITY}. Without it, the PostgreSQL agent never starts.
    */
   private static final String PROMOTION =
       """
@@ -39,7 +39,7 @@ public final class PacemakerStack implements ClusterStack {
       exec crm_attribute.packaged "$@"
       """;
 
-  /** Returns why this machine cannot run it; empty if it can. */
+  /** Returns the reason why this machine cannot run Corosync and Pacemaker; empty if it can. */
   public static Optional<String> whyNot() {
     return List.of("corosync", "pacemakerd", "crm_resource", "cibadmin").stream()
         .filter(program -> !LabRequirements.has(program))
@@ -183,7 +183,7 @@ public final class PacemakerStack implements ClusterStack {
   public void delete(Lab lab, String host, List<String> resources) throws LabException {
     lab.run(host, "cibadmin", "--replace", "--scope", "constraints", "-X", "<constraints/>");
     for (String resource : resources) {
-      // The members of a deleted collective are gone with it.
+      // Deleting a group or clone also deletes its members.
       String path = "//resources//*[@id='" + resource + "']";
       lab.run(host, "cibadmin", "--delete-all", "--force", "--xpath", path);
     }

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Rulemaker on the hosts of a lab. Asks each host's service over its local socket. */
+/** Runs Rulemaker on the hosts of a lab and queries each host's service over its local socket. */
 public final class RulemakerStack implements ClusterStack {
   private static final String SETTINGS = "/etc/rulemaker/node.yaml";
   private static final int PORT = 7800;
@@ -39,7 +39,10 @@ public final class RulemakerStack implements ClusterStack {
   private static final String MARK = "lab-mark";
   private static final String LOG = "/var/log/rulemaker/service.log";
 
-  /** Makes a service write its threads to its own log; a frozen one does not. */
+  /**
+   * A script that makes the service write a thread dump to its log and prints that dump. It fails
+   * if the service is frozen.
+   */
   private static final String THREADS =
       """
       pid=$(lab-service pid) || { echo "no service runs"; exit 1; }
@@ -62,26 +65,29 @@ public final class RulemakerStack implements ClusterStack {
   private LabBrokers running;
   private LabWitness witness;
 
-  /** Members have direct connections. */
+  /** Creates a stack whose members connect to each other directly. */
   public RulemakerStack() {
     this(null, 0, false, false);
   }
 
-  /** Members have direct connections, and fence only by their own watchdogs. */
+  /** Returns a stack whose members connect directly and use only watchdog self-fencing. */
   public static RulemakerStack withWatchdogs() {
     return new RulemakerStack(null, 0, true, false);
   }
 
-  /** Two members that fence by their own watchdogs only, and a witness on the client. */
+  /**
+   * Returns a stack with two members that use only watchdog self-fencing, and a witness on the
+   * client.
+   */
   public static RulemakerStack withWitness() {
     return new RulemakerStack(null, 0, true, true);
   }
 
   /**
-   * Members are connected through Kafka brokers, which run on the client.
+   * Creates a stack whose members communicate through Kafka brokers that run on the client.
    *
-   * @param brokerClassPath where Kafka's server jars are
-   * @param brokers the number of brokers; each has a copy of everything
+   * @param brokerClassPath the class path of Kafka's server jars
+   * @param brokers the number of brokers, which is also the replication factor
    */
   public RulemakerStack(String brokerClassPath, int brokers) {
     this(brokerClassPath, brokers, false, false);
@@ -200,7 +206,7 @@ public final class RulemakerStack implements ClusterStack {
     return text.toString();
   }
 
-  /** Removes the fence devices, so that only watchdogs are left. */
+  /** Replaces the fence devices with watchdog fencing. */
   private void relyOnWatchdogs(Element configuration) {
     configuration.child("resources").children("primitive").stream()
         .filter(primitive -> "stonith".equals(primitive.get("class")))
@@ -222,7 +228,7 @@ public final class RulemakerStack implements ClusterStack {
         .collect(Collectors.joining(", ", "[", "]"));
   }
 
-  /** Returns the state that a host's service reports; empty if it does not answer in time. */
+  /** Returns the state reported by a host's service; empty if it does not respond in time. */
   public Optional<Reply.State> state(Lab lab, String host) throws LabException {
     return ask(lab, host, new Command.Query(), LOOK_MS)
         .filter(Reply.State.class::isInstance)
@@ -234,7 +240,7 @@ public final class RulemakerStack implements ClusterStack {
     try (LiveClient client = LiveClient.connect(lab.serviceSocket(host))) {
       return Optional.of(client.ask(command, limitMs));
     } catch (IOException e) {
-      // The service may be down, frozen or slow: the result is the same.
+      // A service that is down, frozen or slow is treated the same way.
       return Optional.empty();
     }
   }
@@ -245,7 +251,7 @@ public final class RulemakerStack implements ClusterStack {
     try {
       String cib = "<cib validate-with=\"pacemaker-3.9\">" + configuration + "</cib>";
       Element document = CibReader.parse(cib, "configuration for the lab");
-      // Upgraded as by the commands, which send the newest schema.
+      // Upgrade to the latest schema, as the CLI does before it sends a configuration.
       SchemaUpgrade.upgrade(document, notice -> {});
       element = document.child("configuration");
       element.detach();
@@ -257,8 +263,8 @@ public final class RulemakerStack implements ClusterStack {
       throw new LabException(e.getMessage(), e);
     }
     Command change = new Command.ChangeConfiguration(null, element, "configured", "lab on " + host);
-    // On a busy machine the leader may change just now; sending the same configuration again does
-    // no harm.
+    // Retry, because the leader may change on a busy machine. Replacing the configuration is
+    // idempotent.
     Optional<Reply> reply = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS && !isDone(reply); attempt++) {
       reply = ask(lab, host, change, ANSWER_MS);
@@ -379,7 +385,7 @@ public final class RulemakerStack implements ClusterStack {
     return isDone(ask(lab, host, change, ANSWER_MS));
   }
 
-  /** Returns the nvpair with the mark, which is created if necessary. */
+  /** Returns the nvpair that holds the marker value, creating it if necessary. */
   private static Element nvpair(Element configuration) {
     Element options = configuration.child("crm_config").child("cluster_property_set");
     for (Element pair : options.children()) {

@@ -11,9 +11,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Causes disasters in a cluster with fencing while its configuration changes all the time, and
- * checks: the virtual address is never on two hosts, no action runs twice or for a replaced leader,
- * no acknowledged change is lost, and the service is back and the cluster settled within 10 s.
+ * Injects faults into a cluster with fencing while its configuration changes continuously. Checks
+ * that the virtual address is never on two hosts, that no action runs twice or on behalf of a
+ * superseded leader, that no acknowledged change is lost, and that the service recovers and the
+ * cluster converges within 10 s.
  */
 public final class SafetyTrial {
   private static final int POLL_MS = 20;
@@ -29,18 +30,18 @@ public final class SafetyTrial {
   private long mark = 1;
 
   /**
-   * The results of the repetitions of one disaster.
+   * The aggregated results of all runs of one fault.
    *
-   * @param runs how often it happened
-   * @param doubles times in which two hosts had the address
-   * @param actions actions of agents, without recurring monitors
-   * @param twice actions that were done twice
-   * @param stale actions that were done for a leader after it was replaced
-   * @param wrong repetitions with other violations, such as an unexpected fencing
-   * @param lost acknowledged changes that were missing afterwards
-   * @param late repetitions that took longer than 10 s
-   * @param settling how long each took
-   * @param acknowledged changes of the configuration during all of them
+   * @param runs how often the fault was injected
+   * @param doubles the number of periods in which two hosts held the address
+   * @param actions the number of agent actions, excluding recurring monitors
+   * @param twice the number of actions that ran twice
+   * @param stale the number of actions that ran on behalf of a superseded leader
+   * @param wrong the number of runs with other violations, such as unexpected fencing
+   * @param lost the number of runs that lost an acknowledged change
+   * @param late the number of runs that took longer than 10 s to converge
+   * @param settling the convergence time of each run
+   * @param acknowledged the number of configuration changes acknowledged across all runs
    */
   public record Result(
       Disaster disaster,
@@ -85,7 +86,7 @@ public final class SafetyTrial {
     }
   }
 
-  /** The result of one repetition. */
+  /** The result of one run. */
   private record Finding(long settledMs, boolean lost, int acknowledged, List<String> wrongs) {}
 
   public SafetyTrial(
@@ -96,7 +97,9 @@ public final class SafetyTrial {
     this.evidence = evidence;
   }
 
-  /** Repeats a disaster. The cluster must have been configured by {@link #prepare}. */
+  /**
+   * Injects a fault {@code runs} times. The cluster must have been configured by {@link #prepare}.
+   */
   public Result run(Disaster disaster, int runs) throws LabException {
     List<Long> settling = new ArrayList<>();
     int wrong = 0;
@@ -154,7 +157,10 @@ public final class SafetyTrial {
         acknowledged);
   }
 
-  /** Configures the web server with fencing; if there are executors, only on them. */
+  /**
+   * Configures the web server with fencing enabled. If there are executors, the web server runs
+   * only on them.
+   */
   public void prepare() throws LabException {
     for (LabHost host : cluster.lab().plan().hosts()) {
       for (String agent : WebConfiguration.AGENTS) {
@@ -211,7 +217,7 @@ public final class SafetyTrial {
         settled, isLost(writer.acknowledged()), writer.accepted(), disaster.wrongs(scene, course));
   }
 
-  /** Gives every host power, network and its service again. */
+  /** Restores power, network and the cluster service on every host. */
   private void repair(List<String> all) throws LabException {
     Lab lab = cluster.lab();
     lab.network().heal();
@@ -221,7 +227,10 @@ public final class SafetyTrial {
     }
   }
 
-  /** Starts a host's service; if the host is just being fenced, the service starts at its boot. */
+  /**
+   * Starts a host's service. If the host is being fenced, the service starts at the next boot
+   * instead.
+   */
   private void startService(String host) throws LabException {
     try {
       cluster.lab().run(host, "lab-service", "start");
@@ -230,7 +239,10 @@ public final class SafetyTrial {
     }
   }
 
-  /** Waits until all are members again; switches all off once if they do not find each other. */
+  /**
+   * Waits until all hosts have rejoined the cluster. If that times out, power-cycles all hosts once
+   * and waits again.
+   */
   private void awaitRepaired(List<String> all) throws LabException {
     try {
       cluster.awaitAllSettled(LIMIT_MS);
@@ -246,10 +258,11 @@ public final class SafetyTrial {
   }
 
   /**
-   * Waits until the host with the address serves the page, and continues to do so.
+   * Waits until exactly one host holds the address and serves the page steadily.
    *
-   * @param anew whether a host must have taken the address since then
-   * @return when that began, ms since the epoch; or when the time was over
+   * @param anew whether a host must have acquired the address after {@code struck}
+   * @return the time at which steady service began, or the time of the timeout, in ms since the
+   *     epoch
    */
   private static long awaitService(WebWatch web, AddressWatch addresses, long struck, boolean anew)
       throws LabException {
@@ -262,7 +275,8 @@ public final class SafetyTrial {
               && (!anew || addresses.history().stream().anyMatch(taken -> taken.from() >= struck))
               && web.pageSince(Math.max(struck, now - RECENT_MS)).isPresent();
       since = !served ? 0 : since == 0 ? now : since;
-      // A loss is noticed after a moment: a page from before the disaster is no success yet.
+      // An outage takes a moment to show, so a response that predates the fault must not count as
+      // recovery.
       if (since != 0 && now - since > STEADY_MS) {
         return since;
       }

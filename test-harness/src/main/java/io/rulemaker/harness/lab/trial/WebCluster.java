@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A cluster in the lab that serves a web page at a virtual address: real {@code
- * ocf:heartbeat:IPaddr2}, real {@code ocf:heartbeat:apache}. Each host says {@code hello NAME}.
+ * A lab cluster that serves a web page at a virtual address, using the real {@code
+ * ocf:heartbeat:IPaddr2} and {@code ocf:heartbeat:apache} agents. Each host's page is {@code hello
+ * NAME}.
  */
 public final class WebCluster implements AutoCloseable {
   private static final long POLL_MS = 100;
@@ -27,7 +28,7 @@ public final class WebCluster implements AutoCloseable {
     this.stack = stack;
   }
 
-  /** Returns hosts {@code web1} and so on, with the addresses of the user's first cluster. */
+  /** Returns hosts {@code web1} to {@code webN}, with addresses in 192.168.1.0/24. */
   public static List<LabHost> hosts(int count) {
     List<LabHost> hosts = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
@@ -36,7 +37,7 @@ public final class WebCluster implements AutoCloseable {
     return hosts;
   }
 
-  /** The same with executors. */
+  /** Returns hosts {@code web1} to {@code webN}, followed by the given number of executors. */
   public static List<LabHost> hosts(int count, int executors) {
     List<LabHost> hosts = hosts(count);
     hosts.addAll(LabPlan.executors(executors, hosts));
@@ -44,9 +45,9 @@ public final class WebCluster implements AutoCloseable {
   }
 
   /**
-   * Makes the lab, installs the stack on it and starts it on all hosts, without resources.
+   * Creates the lab, then installs and starts the cluster stack on all hosts, without resources.
    *
-   * @param number the last part of the virtual address, which is in the hosts' network
+   * @param number the last octet of the virtual address, which is in the hosts' network
    */
   public static WebCluster start(LabPlan plan, ClusterStack stack, int number) throws LabException {
     WebCluster cluster = bare(plan, stack, number);
@@ -64,7 +65,7 @@ public final class WebCluster implements AutoCloseable {
     }
   }
 
-  /** Makes the lab, with a web server on each host and without the stack. */
+  /** Creates the lab and installs a web server on each host, but not the cluster stack. */
   static WebCluster bare(LabPlan plan, ClusterStack stack, int number) throws LabException {
     WebCluster cluster = new WebCluster(Lab.create(plan), stack, plan.address(number));
     try {
@@ -78,7 +79,7 @@ public final class WebCluster implements AutoCloseable {
     }
   }
 
-  /** Gives a host a web server and its page; it does not run yet. */
+  /** Installs the web server configuration and page on a host, without starting the server. */
   static void installWebServer(Lab lab, String host) throws LabException {
     try (InputStream text = WebCluster.class.getResourceAsStream("httpd.conf")) {
       String configuration = new String(text.readAllBytes(), StandardCharsets.UTF_8);
@@ -102,12 +103,12 @@ public final class WebCluster implements AutoCloseable {
     return stack;
   }
 
-  /** Replaces the configuration, by a command on the first host that has power. */
+  /** Replaces the configuration through the first powered-on host. */
   public void configure(String configuration) throws LabException {
     stack.configure(lab, anyHost(), configuration);
   }
 
-  /** The first host that has power. */
+  /** Returns the name of the first powered-on host. */
   public String anyHost() throws LabException {
     for (LabHost host : lab.plan().hosts()) {
       if (lab.isOn(host.name())) {
@@ -117,23 +118,26 @@ public final class WebCluster implements AutoCloseable {
     throw new LabException("no host has power");
   }
 
-  /** Waits for members only: connections to executors start when fencing is configured. */
+  /**
+   * Waits until the members have converged. Executors are ignored, because their connections start
+   * only once fencing is configured.
+   */
   private void awaitMembers(long limitMs) throws LabException {
     List<LabHost> members = lab.plan().members();
     await("the members settle", limitMs, () -> isSettled(members));
   }
 
-  /** Waits until every host that has power takes part and the cluster is at rest. */
+  /** Waits until every powered-on host has joined and the cluster is idle. */
   public void awaitSettled(long limitMs) throws LabException {
     await("the cluster settles", limitMs, () -> isSettled(on()));
   }
 
-  /** Waits until every host has power, and all of them make one settled cluster. */
+  /** Waits until all hosts are powered on and form one idle cluster. */
   public void awaitAllSettled(long limitMs) throws LabException {
     await("every host is back and the cluster settles", limitMs, this::isAllSettled);
   }
 
-  /** Whether every host has power, and all of them make one settled cluster. */
+  /** Returns whether all hosts are powered on and form one idle cluster. */
   public boolean isAllSettled() throws LabException {
     return on().size() == lab.plan().hosts().size() && isSettled(on());
   }
@@ -157,14 +161,14 @@ public final class WebCluster implements AutoCloseable {
     return true;
   }
 
-  /** A condition that becomes true. */
+  /** A condition to wait for. */
   public interface Condition {
     boolean holds() throws LabException;
   }
 
   /**
-   * Waits for a condition; fails with its name if it does not become true. An error counts as
-   * false, because a host may just be losing its power.
+   * Waits for a condition; on timeout, throws an exception that includes {@code what}. An error
+   * while checking counts as false, because a host may be powering off.
    */
   public static void await(String what, long limitMs, Condition condition) throws LabException {
     long end = System.currentTimeMillis() + limitMs;

@@ -2,7 +2,7 @@ package io.rulemaker.harness.lab.trial;
 
 import java.util.List;
 
-/** The configurations of clusters for demonstrations and measurements. */
+/** Cluster configurations for demonstrations and benchmarks. */
 public final class WebConfiguration {
   /** The agents of the web server and its address. */
   static final List<String> AGENTS = List.of("ocf:heartbeat:IPaddr2", "ocf:heartbeat:apache");
@@ -10,16 +10,19 @@ public final class WebConfiguration {
   private WebConfiguration() {}
 
   /**
-   * A web server at its virtual address.
+   * Returns a configuration with a web server and its virtual address.
    *
    * @param address the virtual address
-   * @param fencing whether lost nodes are fenced, with the lab's power switch
+   * @param fencing whether failed nodes are fenced through the lab's power switch
    */
   public static String web(String address, boolean fencing) {
     return configuration(fencing, group(address), "");
   }
 
-  /** The same, with fencing, on executors alone. */
+  /**
+   * Returns a configuration with fencing in which the web server and its address run only on
+   * executors.
+   */
   static String webOnExecutors(String address) {
     return configuration(
         true,
@@ -37,7 +40,10 @@ public final class WebConfiguration {
     return "<group id=\"web\">" + vip(address) + server() + "</group>";
   }
 
-  /** Returns a configuration with only the virtual address: the web servers are no resources. */
+  /**
+   * Returns a configuration with only the virtual address; the cluster does not manage the web
+   * servers.
+   */
   public static String addressOnly(String address) {
     return configuration(false, vip(address), "");
   }

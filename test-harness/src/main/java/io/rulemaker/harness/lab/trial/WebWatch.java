@@ -16,11 +16,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Requests a web page from the client of a lab, and records the answers. */
+/** Polls a web page from the client of a lab and records the responses. */
 public final class WebWatch implements AutoCloseable {
   /**
-   * Long enough for a busy machine, and shorter than the second after which TCP retries: an address
-   * that is away for a moment costs pages.
+   * A request timeout that is long enough for a busy machine but shorter than TCP's one-second
+   * retransmission timeout, so that even a brief loss of the address fails requests.
    */
   public static final int PATIENT_MS = 900;
 
@@ -33,18 +33,18 @@ public final class WebWatch implements AutoCloseable {
   /**
    * The result of one request.
    *
-   * @param askedAt ms since the epoch
-   * @param endedAt ms since the epoch
-   * @param page the content; empty if no answer came in time
+   * @param askedAt when the request was sent, in ms since the epoch
+   * @param endedAt when it completed or failed, in ms since the epoch
+   * @param page the response body; empty if the request failed or timed out
    */
   public record Answer(long askedAt, long endedAt, Optional<String> page) {}
 
   /**
    * A period without service.
    *
-   * @param from when the last good answer before it ended, ms since the epoch
-   * @param to when the first good answer after it ended, ms since the epoch
-   * @param page of that answer
+   * @param from when the last successful request before it completed, in ms since the epoch
+   * @param to when the first successful request after it completed, in ms since the epoch
+   * @param page the response body of the latter request
    */
   public record Outage(long from, long to, String page) {
     public long milliseconds() {
@@ -52,15 +52,15 @@ public final class WebWatch implements AutoCloseable {
     }
   }
 
-  /** Starts to send requests every few ms. */
+  /** Starts sending a request every {@code intervalMs}, with the default timeout. */
   public WebWatch(Lab lab, String address, int intervalMs) throws LabException {
     this(lab, address, intervalMs, IMPATIENT_MS);
   }
 
   /**
-   * Starts with another limit.
+   * Starts sending a request every {@code intervalMs}, with the given timeout.
    *
-   * @param limitMs after which a request counts as not answered
+   * @param limitMs the request timeout
    */
   public WebWatch(Lab lab, String address, int intervalMs, int limitMs) throws LabException {
     try {
@@ -100,12 +100,15 @@ public final class WebWatch implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The process was ended: the answers so far count.
+      // The probe process was terminated; keep the results received so far.
       return;
     }
   }
 
-  /** Returns the newest page that was requested after a time; empty if none came. */
+  /**
+   * Returns the most recent page among the requests sent after the given time; empty if none
+   * succeeded.
+   */
   public Optional<String> pageSince(long askedAfter) {
     synchronized (answers) {
       return answers.stream()
@@ -116,7 +119,10 @@ public final class WebWatch implements AutoCloseable {
     }
   }
 
-  /** The longest time without service that ended after a time; empty if there were no answers. */
+  /**
+   * Returns the longest outage that ended after the given time; empty if no two successful requests
+   * delimit one.
+   */
   public Optional<Outage> longestOutage(long since) {
     List<Answer> good;
     synchronized (answers) {
@@ -138,14 +144,14 @@ public final class WebWatch implements AutoCloseable {
     return Optional.ofNullable(longest);
   }
 
-  /** Returns how many requests were sent since a time, and ended. */
+  /** Returns the number of finished requests that were sent since the given time. */
   public long asked(long since) {
     synchronized (answers) {
       return answers.stream().filter(answer -> answer.askedAt() >= since).count();
     }
   }
 
-  /** Returns how many requests since a time got no answer. */
+  /** Returns the number of failed requests that were sent since the given time. */
   public long lost(long since) {
     synchronized (answers) {
       return answers.stream()
@@ -154,7 +160,7 @@ public final class WebWatch implements AutoCloseable {
     }
   }
 
-  /** Returns the different pages since a time. */
+  /** Returns the distinct pages received for requests sent since the given time. */
   public Set<String> pages(long since) {
     synchronized (answers) {
       return answers.stream()

@@ -1,2 +1,2 @@
-/** Measures clusters in the lab: the time that clients are without service, and safety. */
+/** Measures the client-visible downtime and checks the safety of clusters in the lab. */
 package io.rulemaker.harness.lab.trial;

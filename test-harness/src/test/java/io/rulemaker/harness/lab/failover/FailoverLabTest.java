@@ -31,7 +31,7 @@ class FailoverLabTest {
   }
 
   @Test
-  void withoutFencingAPartitionCausesTwoWritersAndLostWrites() throws LabException {
+  void detectsTwoWritersAndLostWritesAfterPartitionWithoutFencing() throws LabException {
     FailoverResult result = run(Setup.DRBD, List.of(Fault.PARTITION), false);
 
     String report = String.join("\n", result.lines());

@@ -17,7 +17,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void aWriteSentAfterTheTakeoverIsASecondWriter() {
+  void reportsWriteSentAfterTakeoverAsSecondWriter() {
     write("a", "first", 0, 10);
     write("b", "first", 100, 110);
     write("a", "first", 150, 160);
@@ -27,7 +27,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void aDelayedAcknowledgementIsNoSecondWriter() {
+  void doesNotReportDelayedAcknowledgementAsSecondWriter() {
     write("a", "first", 0, 10);
     write("a", "first", 20, 500);
     write("b", "first", 100, 110);
@@ -36,7 +36,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void aFailbackToARestartedServerIsNoSecondWriter() {
+  void doesNotReportFailbackToRestartedServerAsSecondWriter() {
     write("a", "first", 0, 10);
     write("b", "first", 100, 110);
     write("a", "second", 150, 160);
@@ -45,7 +45,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void onlyAcknowledgedWritesCanBeLost() {
+  void countsOnlyAcknowledgedWritesAsLost() {
     write("a", "first", 0, 10);
     write("a", "first", 20, 30);
 
@@ -53,7 +53,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void anOutageIsTheLongestGapWithinThePeriod() {
+  void measuresOutageAsLongestGapWithinPeriod() {
     write("a", "first", 0, 10);
     write("a", "first", 990, 1_000);
     write("b", "first", 1_290, 1_300);

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The checks of the safety trials find violations, and nothing else. */
+/**
+ * Verifies that the action checks of the safety tests detect violations without false positives.
+ */
 class ActionLogTest {
   private final List<Call> calls = new ArrayList<>();
   private long now = 1_000_000;
@@ -24,7 +26,7 @@ class ActionLogTest {
   }
 
   @Test
-  void afterALossOfTheLeaderTheNextOneOrdersTheRest() {
+  void acceptsActionsFromNewLeaderAfterLeaderFails() {
     call("web1", "start", 65, "4:1:0:a");
     call("web1", "stop", 65, "3:2:0:a");
     call("web2", "start", 130, "5:1:0:b");
@@ -32,7 +34,7 @@ class ActionLogTest {
   }
 
   @Test
-  void repeatedMonitorsAndWhatNobodyOrderedAreNoDoubles() {
+  void ignoresRecurringMonitorsAndCallsWithoutTransitionKey() {
     calls.add(Call.read("web1", "5 77 vip monitor 10000 65 7:1:0:a"));
     calls.add(Call.read("web1", "6 77 vip monitor 10000 65 7:1:0:a"));
     calls.add(Call.read("web1", "7 77 vip meta-data 0 0 -"));
@@ -41,42 +43,42 @@ class ActionLogTest {
   }
 
   @Test
-  void theSameActionOfTheSameTransitionTwice() {
+  void detectsDuplicateActionInSameTransition() {
     call("web1", "stop", 65, "3:2:0:a");
     call("web1", "stop", 65, "3:2:0:a");
     assertFound(1, 0);
   }
 
   @Test
-  void theSameActionForTwoLeadersIsDoneTwiceToo() {
+  void detectsDuplicateStartDispatchedByTwoLeaders() {
     call("web1", "start", 65, "4:1:0:a");
     call("web1", "start", 130, "9:1:0:b");
     assertFound(1, 0);
   }
 
   @Test
-  void aHostThatBootedStartsAnew() {
+  void acceptsSecondStartAfterHostReboots() {
     call("web1", "start", 65, "4:1:0:a");
     calls.add(Call.read("web1", "2000000 78 vip start 0 130 9:1:0:b"));
     assertFound(0, 0);
   }
 
   @Test
-  void anActionForALeaderThatTheHostKnewToBeReplaced() {
+  void detectsStaleActionOnHostThatHasSeenNewerLeader() {
     call("web1", "monitor", 130, "2:1:7:b");
     call("web1", "stop", 65, "3:2:0:a");
     assertFound(0, 1);
   }
 
   @Test
-  void aStartByAStaleLeaderOnAnotherHost() {
+  void detectsStartByStaleLeaderOnAnotherHost() {
     call("web2", "start", 130, "5:1:0:b");
     call("web1", "start", 65, "4:1:0:a");
     assertFound(0, 1);
   }
 
   @Test
-  void aNodeWithoutQuorumStopsInAnEpochOfItsOwn() {
+  void acceptsStopInOlderEpochByNodeWithoutQuorum() {
     call("web2", "start", 130, "5:1:0:b");
     call("web1", "stop", 66, "3:2:0:c");
     assertFound(0, 0);

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A cluster of the distribution's Pacemaker, under systemd, is taken over and handed back: no
- * process restarts, and a client that sends a request every 10 ms gets every page.
+ * Adopts a cluster that runs the distribution's Pacemaker under systemd, then hands it back. No
+ * process may restart, and every request of a client that polls every 10 ms must succeed.
  */
 @Tag("long")
 class AdoptLabTest {
@@ -44,7 +44,10 @@ class AdoptLabTest {
       property stonith-enabled=true
       """;
 
-  /** Returns the processes of a host, with the address and the role of the promoted resource. */
+  /**
+   * A script that prints a host's service PIDs, the role of the promotable resource, and the host's
+   * addresses.
+   */
   private static final String RUNS =
       """
       cat /var/run/httpd.pid 2> /dev/null || echo no web server
@@ -109,7 +112,7 @@ class AdoptLabTest {
   }
 
   @Test
-  void takenOverAndHandedBackNothingStops() throws LabException {
+  void adoptsAndHandsBackClusterWithoutDowntime() throws LabException {
     Map<String, String> before = whatRuns();
     assertTrue(before.toString().contains("192.168.1.26/24"), before.toString());
     try (WebWatch client = new WebWatch(lab, lab.plan().address(26), 10, WebWatch.PATIENT_MS)) {

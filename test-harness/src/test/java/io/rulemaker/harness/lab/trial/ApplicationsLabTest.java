@@ -16,14 +16,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the quick applications of the catalogue; {@code lab applications} tests all. */
+/** Tests the fast applications of the catalogue; {@code lab applications} tests all of them. */
 class ApplicationsLabTest {
   private static final Path CATALOGUE = Path.of("..", "scenarios", "applications");
   private static final Path EVIDENCE =
       Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
   @Test
-  void hostsShowWhatTheOperatorAskedFor() throws LabException {
+  void hostsReachRequestedStateAfterEachLifecycleStep() throws LabException {
     assumeTrue(LabRequirements.whyNot().isEmpty(), () -> LabRequirements.whyNot().orElseThrow());
     Catalogue catalogue = Catalogue.read(CATALOGUE, new LabRecipes(LabPlan.numbered(2)));
     List<Application> quick = catalogue.choose(List.of("web"));

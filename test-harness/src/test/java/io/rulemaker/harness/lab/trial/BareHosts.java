@@ -20,12 +20,15 @@ final class BareHosts {
 
   private BareHosts() {}
 
-  /** Returns the package that {@code ./package} made last; skips the test if there is none. */
+  /**
+   * Returns the Debian package last built by {@code ./package}; skips the test if no packages were
+   * built.
+   */
   static Path packaged() throws IOException {
     return packaged("rulemaker_.*", "deb");
   }
 
-  /** Returns one of several packages, by a pattern of its name, and its kind. */
+  /** Returns the package file with the given name pattern and file extension. */
   static Path packaged(String name, String kind) throws IOException {
     Path folder = Path.of("..", "target", "packages");
     assumeTrue(Files.isDirectory(folder), "there is no package: run ./package");

@@ -16,9 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * An operator changes and deletes running resources: afterwards nothing of the former ones is left
- * on any host, a member or an executor. Uses real agents, which report a resource that they do not
- * find as stopped.
+ * Verifies that changing or deleting running resources leaves no stale instance on any member or
+ * executor. Uses real agents, which report a resource that they cannot find as stopped.
  */
 class ChangesLabTest {
   private static final List<LabHost> HOSTS =
@@ -46,7 +45,7 @@ class ChangesLabTest {
     }
   }
 
-  /** Returns the last numbers of all virtual addresses on any host. */
+  /** Returns the last octets of the virtual addresses on all hosts. */
   private static Set<String> addresses() throws LabException {
     Set<String> found = new TreeSet<>();
     for (LabHost host : HOSTS) {
@@ -76,7 +75,7 @@ class ChangesLabTest {
   }
 
   @Test
-  void whatIsChangedOrDeletedLeavesNothingBehind() throws LabException {
+  void leavesNoStaleInstanceAfterResourceIsChangedOrDeleted() throws LabException {
     change("configure", "property", "stonith-enabled=false");
     String address = "ocf:heartbeat:IPaddr2";
     create("vip", address, "c2", "ip=192.168.7.101", "cidr_netmask=24", "nic=eth0");
@@ -99,7 +98,7 @@ class ChangesLabTest {
     assertFalse(isMounted("c2", "/srv/one"));
     cluster.settle();
 
-    // The service is down while everything is changed or deleted.
+    // Change and delete resources while the cluster service on c2 is down.
     cluster.lab().faults().killService("c2");
     cluster.await(
         "c1 leads",

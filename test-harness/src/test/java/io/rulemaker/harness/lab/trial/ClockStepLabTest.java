@@ -20,7 +20,10 @@ class ClockStepLabTest {
   private static final List<String> HOSTS = List.of("node1", "node2");
   private static final String STATE = "/run/resource-agents/Dummy-db.state";
 
-  /** Runs a command with the date offset in /shared/offset, and with true monotonic time. */
+  /**
+   * Runs a command with its wall clock shifted by the offset in /shared/offset; the monotonic clock
+   * is not affected.
+   */
   private static final String WITH_OFFSET =
       """
       #!/bin/sh
@@ -34,7 +37,7 @@ class ClockStepLabTest {
   private Lab lab;
 
   @Test
-  void bansLastTheirLifetimeAndLeasesSurviveStepsInBothDirections() throws LabException {
+  void preservesBanLifetimeAndLeaseAcrossClockSteps() throws LabException {
     assumeTrue(Files.exists(Path.of("/usr/bin/faketime")), "faketime is not installed");
     try (LiveCluster started =
         LiveCluster.start(

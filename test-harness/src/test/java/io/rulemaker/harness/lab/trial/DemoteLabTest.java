@@ -11,7 +11,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A promoted instance fails whose monitor has on-fail=demote: it is demoted, and not stopped. */
+/**
+ * Verifies that a promoted instance whose monitor has on-fail=demote is demoted, not stopped, when
+ * that monitor fails.
+ */
 class DemoteLabTest {
   /** The file in which the agent records its calls. */
   private static final String CALLS = "/run/stateful-calls";
@@ -32,7 +35,7 @@ class DemoteLabTest {
     }
   }
 
-  /** The file in which the agent keeps its role. */
+  /** Returns the path of the state file in which the agent stores its role. */
   private static String file(String host) throws LabException {
     return cluster
         .lab()
@@ -46,7 +49,7 @@ class DemoteLabTest {
     return cluster.lab().run(host, "cat", file(host)).strip();
   }
 
-  /** How often the agent was called for an action on a host. */
+  /** Returns how often the agent was called for an action on a host. */
   private static long calls(String host, String action) throws LabException {
     return cluster
         .lab()
@@ -67,7 +70,7 @@ class DemoteLabTest {
   }
 
   @Test
-  void aPromotedInstanceThatFailsIsDemotedAndPromotedAgain() throws LabException {
+  void demotesAndPromotesFailedInstanceWithoutStoppingIt() throws LabException {
     cluster.configure(
         """
         <configuration>
@@ -106,7 +109,8 @@ class DemoteLabTest {
     assertFalse(promoted.equals(unpromoted));
     assertEquals(0, calls("node2", "promote"));
 
-    // The service loses its role without the cluster: the monitor of that role fails.
+    // Change the role outside the cluster's control, so that the monitor of the promoted role
+    // fails.
     cluster.lab().run("node1", "sh", "-c", "echo " + unpromoted + " > " + file("node1"));
     cluster.await("the failure is known", DemoteLabTest::failed);
     cluster.await(

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the commands in a document, such as {@code s1# rulemaker status}. */
+/** Extracts commands such as {@code s1# rulemaker status} from a documentation page. */
 final class DocumentedCommands {
   private DocumentedCommands() {}
 
   /**
-   * A command.
+   * A documented command.
    *
-   * @param host on which it runs
-   * @param text without the comment that a document adds
+   * @param host the host on which it runs
+   * @param text the command line, without any trailing comment
    */
   record Typed(String host, String text) {}
 
@@ -32,12 +32,12 @@ final class DocumentedCommands {
     return lines;
   }
 
-  /** The commands of a document that are typed on a host, in their order. */
+  /** Returns the commands in all code blocks of a documentation page, in order. */
   static List<Typed> of(Path document) throws IOException {
     return of(blocks(document));
   }
 
-  /** The commands of one section of a document. */
+  /** Returns the commands in one section of a documentation page. */
   static List<Typed> of(Path document, String heading) throws IOException {
     List<String> lines = Files.readAllLines(document);
     int begin = lines.indexOf("## " + heading);
@@ -49,7 +49,7 @@ final class DocumentedCommands {
         section.stream().takeWhile(line -> !line.startsWith("## ")).map(String::strip).toList());
   }
 
-  /** The commands among some lines. */
+  /** Returns the commands found in the given lines. */
   static List<Typed> of(List<String> lines) {
     return lines.stream()
         .filter(line -> line.matches("[a-z]\\w*# .*"))

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The unmodified fence handlers of drbd-utils, called as DRBD 9 calls them. Only {@code drbdsetup},
- * which needs the kernel module, is replaced. Guest kernels run the handlers of DRBD 8.4.
+ * Tests the unmodified fence handlers of drbd-utils, called as DRBD 9 calls them. Only {@code
+ * drbdsetup}, which needs the kernel module, is stubbed. The DRBD 8.4 handlers are tested on guest
+ * kernels.
  */
 class DrbdHandlerLabTest {
   private static final String FENCE = "/usr/lib/drbd/crm-fence-peer.9.sh";
@@ -39,7 +40,7 @@ class DrbdHandlerLabTest {
       """;
 
   @Test
-  void bansAPeerThatTheClusterHasFenced() throws LabException {
+  void bansPeerThatClusterHasFenced() throws LabException {
     try (LiveCluster cluster = start()) {
       cluster.lab().powerOff("node2");
       cluster.await("node2 is fenced", () -> cluster.status().path("fencings").size() > 0);
@@ -53,7 +54,7 @@ class DrbdHandlerLabTest {
 
   @Test
   @Tag("long")
-  void bansAReachablePeerUntilItIsUpToDate() throws LabException {
+  void bansReachablePeerUntilItIsUpToDate() throws LabException {
     try (LiveCluster cluster = start()) {
       expect(PEER_IS_OUTDATED, cluster, 0, FENCE, "DUnknown", "0x1");
       String placed = cluster.command("node1", "configure", "show", CONSTRAINT);

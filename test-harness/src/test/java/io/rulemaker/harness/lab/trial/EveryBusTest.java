@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One failure scenario of the user's first cluster, unchanged on every bus: replayed in one
- * process, and with real services, agents and addresses on JGroups and on Kafka.
+ * Runs the same failure scenario of the Apache and virtual IP cluster on every message bus:
+ * replayed in-process, and with real services, agents and addresses over JGroups and over Kafka.
  */
 class EveryBusTest {
   private static final String SCENARIO = "apache-vip/power-off.yaml";
@@ -33,7 +33,7 @@ class EveryBusTest {
 
   @ParameterizedTest
   @EnumSource(Bus.class)
-  void theServiceMovesWhenItsNodeLosesPowerAndStaysWhenThatReturns(Bus bus) throws Exception {
+  void failsOverOnPowerLossAndDoesNotFailBack(Bus bus) throws Exception {
     Scenario scenario = ScenarioReader.read(Path.of("..", "scenarios", SCENARIO));
     if (bus == Bus.IN_PROCESS) {
       assertEquals(List.of(), Replay.run(scenario, new ReplayListener() {}).failures());
@@ -65,7 +65,7 @@ class EveryBusTest {
     }
   }
 
-  /** Checks where a group runs; the page is served there. */
+  /** Asserts that the group runs on the expected node and serves the page from there. */
   private static void expect(Expectation.Running running, LiveCluster cluster) throws LabException {
     String node = running.nodes().iterator().next();
     cluster.await(node + " serves the page", () -> cluster.page(PAGE).equals("hello " + node));

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Earlier evidence is never overwritten. */
+/** Verifies that earlier diagnostics are never overwritten. */
 class EvidenceTest {
   @Test
-  void aFolderIsForOneTimeOnly(@TempDir Path folder) throws Exception {
+  void neverReusesExistingDirectory(@TempDir Path folder) throws Exception {
     Path all = folder.resolve("all");
     assertEquals(all.resolve("stuck-1"), Evidence.unused(all, "stuck"));
     Files.createDirectories(all.resolve("stuck-1"));

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Runs the configurations of {@code fence/cases.txt} under Rulemaker and under the distribution's
- * Pacemaker, and compares the calls that switch something with the recorded ones. {@code
+ * Runs the configurations in {@code fence/cases.txt} under Rulemaker and under the distribution's
+ * Pacemaker, and compares the state-changing fence agent calls with the recorded ones. {@code
  * -Dfence.cases=REGEX} selects cases by name.
  */
 @Tag("long")
@@ -75,7 +75,7 @@ class FenceCallsLabTest {
   }
 
   @Test
-  void aDeviceIsCorrectedWhileThePeerIsDown() throws Exception {
+  void fencesFailedPeerAfterDeviceConfigurationIsCorrected() throws Exception {
     start(new RulemakerStack());
     Lab lab = cluster.lab();
     configure(
@@ -99,7 +99,7 @@ class FenceCallsLabTest {
   }
 
   @Test
-  void aFencedNodeThatStillRunsIsNotUnfencedWhenTheLinkReturns() throws Exception {
+  void doesNotUnfenceRunningFencedNodeWhenLinkRecovers() throws Exception {
     start(new RulemakerStack());
     Lab lab = cluster.lab();
     configure(
@@ -198,7 +198,10 @@ class FenceCallsLabTest {
     cluster.awaitSettled(LIMIT_MS);
   }
 
-  /** Returns the calls since the last look, by target: two nodes are unfenced concurrently. */
+  /**
+   * Returns and clears the recorded calls. They are sorted by target, because two nodes may be
+   * unfenced concurrently.
+   */
   private String takeCalls(String phase) throws LabException {
     return cluster
         .lab()

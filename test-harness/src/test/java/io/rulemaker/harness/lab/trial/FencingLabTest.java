@@ -19,22 +19,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The active node loses its power, and a fence agent that really switches hosts off has to confirm
- * it: its resources start elsewhere after that, and not before. The same holds for an executor.
+ * Powers off the active node and verifies that its resources start elsewhere only after a fence
+ * agent that really controls power has confirmed the fencing. Covers both members and executors.
  */
 class FencingLabTest {
   private static final String STATE = "/run/resource-agents/Dummy-r.state";
 
-  /** An example agent of the distribution, which writes a line for each event. */
+  /** A sample alert agent from the distribution, which logs a line for each event. */
   private static final String SAMPLE = "/usr/share/pacemaker/alerts/alert_file.sh.sample";
 
   private static final String ALERT_AGENT = "/usr/local/bin/alert_file.sh";
   private static final String ALERT_LOG = "/var/log/cluster-alerts.log";
 
   /**
-   * Longest time from the loss of power until the resource runs elsewhere, in ms. An idle machine
-   * needs one to two seconds; this limit shows that the cluster does not wait for a time-out of the
-   * fence agent.
+   * The maximum time from power loss until the resource runs elsewhere, in ms. An idle machine
+   * needs one to two seconds; this limit shows that the cluster does not wait for a fence agent
+   * timeout.
    */
   private static final long SOON_MS = 20_000;
 
@@ -105,18 +105,24 @@ class FencingLabTest {
     cluster.settle();
   }
 
-  /** Returns when the resource was started elsewhere, in ms since 1970; 0 if it was not. */
+  /**
+   * Returns when the resource was started on node2 or node3, in ms since the epoch; 0 if it was
+   * not.
+   */
   private static long startedElsewhere() throws LabException {
     return Math.max(started("node2", STATE), started("node3", STATE));
   }
 
-  /** Returns when a host made a state file, in ms since 1970; 0 if it did not. */
+  /**
+   * Returns the modification time of a state file on a host, in ms since the epoch; 0 if the file
+   * does not exist.
+   */
   private static long started(String host, String state) throws LabException {
     String time = cluster.lab().attempt(host, "stat", "-c", "%.3Y", state).output().strip();
     return time.isEmpty() ? 0 : Math.round(Double.parseDouble(time) * 1000);
   }
 
-  /** The newest fencing of a host. */
+  /** Returns the most recent fencing of a host with the given outcome; null if there is none. */
   private static JsonNode fencing(String host, String outcome) throws LabException {
     JsonNode newest = null;
     for (JsonNode each : cluster.json("node2", "status", "--output-as=json").path("fencings")) {
@@ -129,7 +135,7 @@ class FencingLabTest {
   }
 
   @Test
-  void whatRanOnANodeWithoutPowerStartsElsewhereAfterTheFencing() throws LabException {
+  void startsResourceElsewhereOnlyAfterFailedNodeIsFenced() throws LabException {
     awaitOnNode1();
     long lost = System.currentTimeMillis();
     cluster.lab().powerOff("node1");
@@ -144,7 +150,7 @@ class FencingLabTest {
   }
 
   @Test
-  void alertAgentsOfTheOtherNodesAreTold() throws LabException {
+  void notifiesAlertAgentsOnSurvivingNodes() throws LabException {
     assumeTrue(Files.exists(Path.of(SAMPLE)), "[" + SAMPLE + "] is not installed");
     awaitOnNode1();
     for (String host : new String[] {"node2", "node3"}) {
@@ -171,7 +177,7 @@ class FencingLabTest {
   }
 
   @Test
-  void nothingStartsWhileTheFencingFails() throws LabException {
+  void doesNotStartResourceWhileFencingFails() throws LabException {
     awaitOnNode1();
     for (String host : new String[] {"node2", "node3"}) {
       cluster.lab().faults().fenceAgent(host, "off", "fail");
@@ -188,7 +194,7 @@ class FencingLabTest {
   }
 
   @Test
-  void whatRanOnAnExecutorWithoutPowerStartsOnTheOtherOneAfterTheFencing() throws LabException {
+  void failsOverToOtherExecutorOnlyAfterFailedExecutorIsFenced() throws LabException {
     String state = STATE.replace("-r.", "-e.");
     cluster.await("it runs on x1", () -> cluster.nodesOf("e").equals(Set.of("x1")));
     cluster.settle();

@@ -31,7 +31,7 @@ class FirstClusterLabTest {
 
   private static final long LIMIT_MS = 120_000;
 
-  /** Packages of the distribution that the hosts install. */
+  /** The distribution packages that the hosts install. */
   private static final List<String> PACKAGES =
       List.of(
           "apache2",
@@ -74,7 +74,7 @@ class FirstClusterLabTest {
   }
 
   @Test
-  void fromThePackageByTheDocument() throws LabException, IOException {
+  void buildsClusterFromPackageByFollowingGuide() throws LabException, IOException {
     Path packaged = BareHosts.packaged();
     boot();
     for (LabHost host : HOSTS) {
@@ -88,7 +88,7 @@ class FirstClusterLabTest {
   }
 
   @Test
-  void withPacemakerAndPcs() throws LabException, IOException {
+  void buildsEquivalentClusterWithPacemakerAndPcs() throws LabException, IOException {
     boot();
     measure("Pacemaker and pcs", DocumentedCommands.of(PACEMAKER.lines().toList()));
   }

@@ -15,9 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The user's second cluster with real processes: groups of Apache and of Samba, whose daemons are
- * replaced by two small LSB scripts; and the fourth one, with {@code ocf:pacemaker:Stateful} for
- * DRBD.
+ * Runs the web-samba and mariadb-drbd example clusters with real processes. Two small LSB scripts
+ * replace the Samba daemons, and {@code ocf:pacemaker:Stateful} replaces DRBD.
  */
 @Tag("long")
 class GroupsLabTest {
@@ -51,7 +50,8 @@ class GroupsLabTest {
     for (LabHost host : HOSTS) {
       cluster.lab().write(host.name(), "/etc/init.d/smb", "755", DAEMON);
       cluster.lab().write(host.name(), "/etc/init.d/nmb", "755", DAEMON);
-      // The user's statusurl is the page itself; the agent looks for the end of HTML in it.
+      // The configured statusurl is the page itself, and the agent looks for a closing HTML tag in
+      // it.
       cluster.page(host.name(), "<html>hello " + host.name() + "</html>");
       cluster
           .lab()
@@ -66,7 +66,7 @@ class GroupsLabTest {
     }
   }
 
-  /** The interface is called eth0 here. */
+  /** Renames the network interface in a CIB to eth0, its name in the lab. */
   private static String atHome(String cib) {
     return cib.replace("\"em1\"", "\"eth0\"");
   }
@@ -80,7 +80,7 @@ class GroupsLabTest {
   }
 
   @Test
-  void groupsMoveAloneAndTogether() throws LabException, IOException {
+  void movesGroupsIndividuallyAndTogether() throws LabException, IOException {
     cluster.load("web-samba/cluster.xml", GroupsLabTest::atHome);
     cluster.await("the page", () -> page().startsWith("<html>hello"));
     assertEquals(1, cluster.nodesOf("smb").size());
@@ -114,7 +114,7 @@ class GroupsLabTest {
     cluster.settle();
   }
 
-  /** Replaces DRBD and MariaDB, which this machine lacks, by agents of the same kind. */
+  /** Replaces DRBD and MariaDB, which are not installed on this machine, with stand-in agents. */
   private static String standIns(String cib) {
     return cib.replace(
             "provider=\"linbit\" type=\"drbd\"", "provider=\"pacemaker\" type=\"Stateful\"")
@@ -128,7 +128,7 @@ class GroupsLabTest {
   }
 
   @Test
-  void thePrimaryIsPromotedOnTheOtherNode() throws LabException, IOException {
+  void promotesStandbyWhenPrimaryLosesPower() throws LabException, IOException {
     for (LabHost host : HOSTS) {
       cluster.lab().run(host.name(), "mkdir", "-p", "/var/lib/mysql");
     }
@@ -157,7 +157,7 @@ class GroupsLabTest {
     assertEquals(Set.of(standby), cluster.nodesOf("mysql_svc"));
   }
 
-  /** Returns the node on which the replacement of DRBD is promoted; null if there is none. */
+  /** Returns the node on which the DRBD stand-in is promoted; null if there is none. */
   private static String promoted() throws LabException {
     for (var instance : cluster.resource("ms_drbd_ha").path("children")) {
       if (instance.path("role").asText().equals("Promoted")) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Types the commands of the guides on lab hosts, then unplugs the active host. The service address
+ * Runs the commands from the guides on lab hosts, then unplugs the active host. The service address
  * must move, and must never be on two hosts.
  */
 @Tag("long")
@@ -40,13 +40,14 @@ class GuidesLabTest {
   }
 
   @Test
-  void firstCluster() throws LabException, IOException {
+  void failsOverAfterFollowingFirstClusterGuide() throws LabException, IOException {
     boot("s1", "s2", "w");
     follow(DocumentedCommands.of(FIRST_CLUSTER), "s2");
   }
 
   @Test
-  void trialOfTheFirstClusterAndThenTwoServers() throws LabException, IOException {
+  void failsOverAfterAddingWitnessToFirstClusterPerTwoServersGuide()
+      throws LabException, IOException {
     boot("s1", "s2", "w");
     List<Typed> commands = new ArrayList<>();
     DocumentedCommands.of(FIRST_CLUSTER).stream()
@@ -59,12 +60,15 @@ class GuidesLabTest {
   }
 
   @Test
-  void readme() throws LabException, IOException {
+  void failsOverAfterFollowingReadme() throws LabException, IOException {
     boot("n1", "n2", "n3");
     follow(DocumentedCommands.of(Path.of("..", "README.md"), "Run a cluster"), "n3");
   }
 
-  /** Boots hosts that run this checkout under the package's units. They have a watchdog already. */
+  /**
+   * Boots hosts that run this checkout under the package's systemd units. The hosts already have a
+   * watchdog.
+   */
   private void boot(String... names) throws LabException, IOException {
     assumeTrue(LabRequirements.whyNot().isEmpty(), () -> LabRequirements.whyNot().orElseThrow());
     assumeTrue(Files.exists(Path.of("/usr/sbin/apache2")), "apache2 is not installed");
@@ -108,7 +112,7 @@ class GuidesLabTest {
             && previous.startsWith("rulemaker cluster join")) {
           for (LabHost host : lab.plan().hosts()) {
             awaitRejoined(host.name());
-          } // the guide says to repeat it until then
+          } // The guide instructs the reader to repeat the command until all hosts are online.
         }
         typist.type(command);
         previous = command.text();

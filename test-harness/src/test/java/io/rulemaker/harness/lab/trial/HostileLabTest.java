@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends inputs that once ended, froze or divided a cluster to two real hosts that serve a page.
- * After each of them the same services run, the same leader leads, no host lost power, and the page
- * is served.
+ * Sends inputs that once crashed, hung or split a cluster to two real hosts that serve a page.
+ * After each input, the service processes and the leader must be unchanged, no host may have been
+ * fenced, and the page must still be served.
  */
 @Tag("long")
 class HostileLabTest {
@@ -51,7 +51,10 @@ class HostileLabTest {
 
   private static final String SOCKET = "/run/rulemaker/node.sock";
 
-  /** Programs of a user: one sends requests and prints the answers, the other one only connects. */
+  /**
+   * Perl clients for an unprivileged user: {@code ASK} sends requests and prints the responses;
+   * {@code CONNECT} only opens connections.
+   */
   private static final String ASK =
       "use Socket; socket(S, PF_UNIX, SOCK_STREAM, 0); connect(S, sockaddr_un(\"%s\")) or die;"
               .formatted(SOCKET)
@@ -119,7 +122,10 @@ class HostileLabTest {
     }
   }
 
-  /** Returns what must not change: services, leader and its epoch, power, page. */
+  /**
+   * Returns a summary of the state that must not change: service PIDs, leader and epoch, power log
+   * and page.
+   */
   private static String order() throws LabException {
     StringBuilder text = new StringBuilder();
     for (String host : HOSTS) {
@@ -144,7 +150,7 @@ class HostileLabTest {
     }
   }
 
-  /** Runs a command that must be refused with one line; returns that line. */
+  /** Runs a command that must be rejected and returns its one-line error. */
   private static String refused(String host, String... words) throws LabException {
     try {
       String said = cluster.command(host, words);
@@ -167,7 +173,7 @@ class HostileLabTest {
   }
 
   @Test
-  void theClusterGoesOnWhateverComesIn() throws LabException, IOException {
+  void keepsServingDespiteHostileInput() throws LabException, IOException {
     cluster.load("apache-vip/cluster.xml", UnaryOperator.identity());
     cluster.await("a page", () -> cluster.page(PAGE).startsWith("hello"));
     cluster.command("web1", "configure", "primitive", "any", "ocf:heartbeat:Dummy");
@@ -260,7 +266,10 @@ class HostileLabTest {
     isHarmless("a parameter that is too long for any program");
   }
 
-  /** The user sends changes based on future versions, while root makes changes. */
+  /**
+   * Has a read-only user send changes based on guessed future CIB versions while root makes
+   * changes.
+   */
   private void aUserWhoMayOnlyRead() throws LabException, IOException {
     cluster.command("web1", "configure", "role", "readers", "read", "xpath:/cib");
     cluster.command("web1", "configure", "acl_target", "nobody", "readers");
@@ -291,7 +300,7 @@ class HostileLabTest {
     isHarmless("a user who guesses versions");
   }
 
-  /** Opens connections that send nothing, to the members' port and to the local socket. */
+  /** Opens stalled connections to the cluster port and to the local socket. */
   private void strangers() throws LabException {
     cluster.lab().script("web1", "runuser -u nobody -- perl -e '" + CONNECT + "' &");
     String port = "/dev/tcp/" + cluster.lab().plan().host("web2").address() + "/7800";
@@ -310,7 +319,10 @@ class HostileLabTest {
     isHarmless("handshakes that never end");
   }
 
-  /** The last valid set of policies is on the disk, so the host comes back. */
+  /**
+   * Power-cycles a host that has an invalid policy file. The host rejoins because the last valid
+   * policies are persisted.
+   */
   private void aTypingErrorBeforeAPowerCut() throws LabException {
     String passive = cluster.page(PAGE).equals("hello web1") ? "web2" : "web1";
     String page = cluster.page(PAGE);

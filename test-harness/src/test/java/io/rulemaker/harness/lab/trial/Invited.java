@@ -3,13 +3,13 @@ package io.rulemaker.harness.lab.trial;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 
-/** Makes hosts of a lab join a cluster with the commands that operators use. */
+/** Joins lab hosts to a cluster with the same commands that operators use. */
 final class Invited {
   private static final long LIMIT_MS = 60_000;
 
   private Invited() {}
 
-  /** Joins all other members with the codes that the first one prints. */
+  /** Joins all other members using the invitation codes printed on the first host. */
   static void join(Lab lab, String first) throws LabException {
     lab.script(first, "setsid rulemaker cluster invite > /tmp/invited 2>&1 < /dev/null &");
     WebCluster.await(

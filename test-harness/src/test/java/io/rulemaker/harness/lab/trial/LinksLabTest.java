@@ -11,7 +11,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Hosts in two networks: the loss of one cable is no loss of the host, that of both is. */
+/**
+ * Tests hosts with two network links: a host is considered failed only when both links are down.
+ */
 class LinksLabTest {
   private static LiveCluster cluster;
 
@@ -62,7 +64,7 @@ class LinksLabTest {
     cluster.settle();
   }
 
-  /** Returns whether a host receives from another one on a link. */
+  /** Returns whether a host receives traffic from another host on the given link. */
   private static boolean isUp(String host, String other, int link) throws LabException {
     for (JsonNode each : cluster.json(host, "cluster", "links", "--output-as=json")) {
       if (each.path("node").asText().equals(other) && each.path("link").asInt() == link) {
@@ -81,7 +83,7 @@ class LinksLabTest {
   }
 
   @Test
-  void oneCableIsNoLossAndBothAre() throws LabException {
+  void toleratesOneLinkFailureAndFencesWhenBothLinksFail() throws LabException {
     run();
     String leader = leader();
     int powered = cluster.lab().powerLog().size();
@@ -97,7 +99,7 @@ class LinksLabTest {
     cluster.lab().network().plug("node1", 0);
     cluster.await("it is used again", () -> isUp("node2", "node1", 0) && isUp("node1", "node3", 0));
 
-    // Packets from one host on a link are lost, as with a broken card.
+    // Drop packets in one direction on one link, as a faulty network card would.
     cluster.lab().network().cutOneWay("node1", "node2", 1);
     cluster.await("the deaf side says so", () -> !isUp("node2", "node1", 1));
     cluster.lab().network().heal();

@@ -28,9 +28,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
-/** A cluster of real services in a lab, for tests; skips them if the machine cannot run a lab. */
+/**
+ * A test fixture that runs a cluster of real services in a lab. Skips the test if this machine
+ * cannot run a lab.
+ */
 final class LiveCluster implements AutoCloseable {
-  /** Generous: an idle machine needs a second or two. */
+  /** A generous timeout; an idle machine needs a second or two. */
   static final long LIMIT_MS = 60_000;
 
   private static final int ADDRESS_NUMBER = 26;
@@ -42,20 +45,20 @@ final class LiveCluster implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  /** Starts a cluster; skips the test if the lab or a program is missing. */
+  /** Starts a cluster; skips the test if the lab or a required program is unavailable. */
   static LiveCluster start(String name, List<LabHost> hosts, String... programs)
       throws LabException {
     return start(name, new RulemakerStack(), hosts, programs);
   }
 
-  /** Starts a cluster on another bus. */
+  /** Starts a cluster with the given stack, for example to use another message bus. */
   static LiveCluster start(
       String name, RulemakerStack stack, List<LabHost> hosts, String... programs)
       throws LabException {
     return start(name, stack, hosts, 1, programs);
   }
 
-  /** Starts a cluster in several networks. */
+  /** Starts a cluster whose hosts have the given number of network links. */
   static LiveCluster start(
       String name, RulemakerStack stack, List<LabHost> hosts, int links, String... programs)
       throws LabException {
@@ -63,7 +66,10 @@ final class LiveCluster implements AutoCloseable {
         WebCluster.start(plan(name, hosts, links, programs), stack, ADDRESS_NUMBER));
   }
 
-  /** Makes only the hosts, with a web server each; skips the test likewise. */
+  /**
+   * Creates only the hosts, each with a web server; skips the test if the lab or a required program
+   * is unavailable.
+   */
   static LiveCluster bare(String name, List<LabHost> hosts, String... programs)
       throws LabException {
     LabPlan plan = plan(name, hosts, 1, programs);
@@ -83,7 +89,7 @@ final class LiveCluster implements AutoCloseable {
     return new LabPlan(name + process, hosts, 256, program(), process, links);
   }
 
-  /** The program as it was compiled for this test. */
+  /** Returns the command that runs Rulemaker from the test class path. */
   static List<String> program() {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes =
@@ -107,7 +113,10 @@ final class LiveCluster implements AutoCloseable {
     return cluster.lab();
   }
 
-  /** Loads a cluster of the scenarios, with changes. */
+  /**
+   * Loads the configuration from a CIB file in the scenarios directory, after applying {@code edit}
+   * to it.
+   */
   void load(String scenario, UnaryOperator<String> edit) throws LabException, IOException {
     String cib = edit.apply(Files.readString(SCENARIOS.resolve(scenario)));
     int begin = cib.indexOf("<configuration>");
@@ -121,7 +130,7 @@ final class LiveCluster implements AutoCloseable {
     settle();
   }
 
-  /** Waits until every host that has power is a member and the cluster is at rest. */
+  /** Waits until every powered-on host has joined and the cluster is idle. */
   void settle() throws LabException {
     try {
       cluster.awaitSettled(LIMIT_MS);
@@ -130,7 +139,7 @@ final class LiveCluster implements AutoCloseable {
     }
   }
 
-  /** Gives a page to a host's web server. */
+  /** Sets the page that a host's web server serves. */
   void page(String host, String text) throws LabException {
     lab().write(host, "/var/www/html/index.html", "644", text + "\n");
   }
@@ -149,7 +158,7 @@ final class LiveCluster implements AutoCloseable {
     return cluster.address();
   }
 
-  /** Returns the page that the client gets from an address; empty if there is no answer. */
+  /** Returns the page that the client receives from a URL; empty if there is no response. */
   String page(String url) throws LabException {
     return lab().attempt(Lab.CLIENT, "curl", "-s", "-m", "1", url).output().strip();
   }
@@ -190,12 +199,14 @@ final class LiveCluster implements AutoCloseable {
     return nodes;
   }
 
-  /** Returns the status of a resource; for a clone, of its first instance with that role. */
+  /**
+   * Returns the status entry of the resource with the given ID; a missing node if there is none.
+   */
   JsonNode resource(String id) throws LabException {
     return find(status().path("resources"), id);
   }
 
-  /** Returns the nodes on which a resource is active, as one host knows it. */
+  /** Returns the nodes on which a resource is active, as reported by the given host. */
   Set<String> nodesOn(String host, String resource) throws LabException {
     Set<String> nodes = new TreeSet<>();
     JsonNode status = json(host, "status", "--output-as=json");
@@ -205,7 +216,7 @@ final class LiveCluster implements AutoCloseable {
     return nodes;
   }
 
-  /** The status as JSON, as the first host that has power knows it. */
+  /** Returns the status as JSON, as reported by the first powered-on host. */
   JsonNode status() throws LabException {
     return json(cluster.anyHost(), "status", "--output-as=json");
   }

@@ -51,7 +51,7 @@ class MembersDocumentLabTest {
   }
 
   @Test
-  void nothingMoves() throws LabException, IOException {
+  void changesMembersAndAddressesWithoutMovingService() throws LabException, IOException {
     Path packaged = BareHosts.packaged();
     lab = BareHosts.boot("members", hosts);
     typist = new Typist(lab);
@@ -93,7 +93,7 @@ class MembersDocumentLabTest {
     settle(3);
     lab.powerOff("s2");
     type("Replace a dead host");
-    lab.powerOn("s2"); // and make it a new machine
+    lab.powerOn("s2"); // Boot s2 again and reset it to act as the replacement host.
     WebCluster.await(
         "s2 boots", LIMIT_MS, () -> lab.run("s2", "systemctl", "stop", "rulemaker").isEmpty());
     type("s2# rulemaker cluster destroy --yes");
@@ -130,7 +130,10 @@ class MembersDocumentLabTest {
     assertTrue(links.contains("192.168.7.2"), links);
   }
 
-  /** Runs all commands of a section, or these. */
+  /**
+   * Runs the given command lines or, if the argument is a heading, all commands in that section of
+   * the guide.
+   */
   private void type(String... what) throws LabException, IOException {
     List<Typed> commands = new ArrayList<>(DocumentedCommands.of(List.of(what)));
     if (commands.isEmpty()) {

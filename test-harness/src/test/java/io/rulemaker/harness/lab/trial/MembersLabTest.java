@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class MembersLabTest {
   private static final int EVERY_MS = 20;
 
-  /** Longest delay of a page on a busy machine, in ms. */
+  /** The longest acceptable gap between responses on a busy machine, in ms. */
   private static final int NO_OUTAGE_MS = 1_000;
 
   private static final String KEPT =
@@ -79,7 +79,7 @@ class MembersLabTest {
   }
 
   @Test
-  void bothOfTwoServersAreReplacedAndThenADeadOne() throws LabException {
+  void replacesBothOriginalMembersAndThenFailedMember() throws LabException {
     String[] programs = {"apache2", "curl", "/usr/lib/ocf/resource.d/heartbeat/IPaddr2"};
     try (LiveCluster hosts = LiveCluster.bare("members", LabPlan.numbered(4), programs)) {
       cluster = hosts;
@@ -109,7 +109,7 @@ class MembersLabTest {
     add("node3", "node4");
     assertUndisturbed(first, begunMs);
 
-    remove("node4", first); // now the service has to move, once
+    remove("node4", first); // The service now has to move, once.
     String second = server();
     String dead = second.equals("node3") ? "node4" : "node3";
     begunMs = System.currentTimeMillis();
@@ -118,7 +118,7 @@ class MembersLabTest {
     remove(second, dead, "--replace");
     cluster.lab().powerOn(dead);
     cluster.lab().run(dead, "lab-service", "stop");
-    // its replacement is a new machine
+    // Reset the host to act as a new replacement machine.
     cluster.lab().run(dead, "rulemaker", "cluster", "destroy", "--yes");
     add(second, dead);
     assertUndisturbed(second, begunMs);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The reactions to failures of a real agent, for every value of on-fail. */
+/** Tests the response to failures of a real agent for each value of on-fail. */
 @Tag("long")
 class OnFailLabTest {
   private static final String AGENT = "ocf:heartbeat:Dummy";
@@ -64,7 +64,7 @@ class OnFailLabTest {
         .formatted(resources);
   }
 
-  /** A resource that prefers node1; the operation is monitored each second. */
+  /** Starts a resource that prefers node1 and has the given operations. */
   private static void run(String operations) throws LabException {
     cluster.configure(
         configuration(
@@ -85,7 +85,7 @@ class OnFailLabTest {
     return "<op id=\"r-m\" name=\"monitor\" interval=\"1s\" on-fail=\"" + onFail + "\"/>";
   }
 
-  /** Ends the service without the cluster; its monitor will notice. */
+  /** Stops the service outside the cluster's control, so that its monitor fails. */
   private static void serviceDies() throws LabException {
     cluster.lab().run("node1", "rm", STATE);
   }
@@ -167,7 +167,7 @@ class OnFailLabTest {
   }
 
   @Test
-  void aFailedStartMovesIt() throws LabException {
+  void movesResourceAfterFailedStart() throws LabException {
     cluster.lab().faults().agent("node1", AGENT, "start", "fail");
     cluster.configure(
         configuration("<primitive id=\"r\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>")
@@ -183,7 +183,7 @@ class OnFailLabTest {
   }
 
   @Test
-  void aFailedStopWithoutFencingOfItBlocks() throws LabException {
+  void blocksResourceAfterFailedStopWithOnFailBlock() throws LabException {
     run("<op id=\"r-s\" name=\"stop\" interval=\"0\" on-fail=\"block\"/>");
     cluster.lab().faults().agent("node1", AGENT, "stop", "fail");
     cluster.command("node1", "resource", "move", "r", "node2");
@@ -197,7 +197,7 @@ class OnFailLabTest {
   }
 
   @Test
-  void aStopThatHangsIsFencedAwayAfterItsTimeout() throws LabException {
+  void fencesNodeAfterStopTimesOut() throws LabException {
     run("<op id=\"r-s\" name=\"stop\" interval=\"0\" timeout=\"1s\"/>");
     int before = cluster.lab().powerLog().size();
     cluster.lab().faults().agent("node1", AGENT, "stop", "hang");

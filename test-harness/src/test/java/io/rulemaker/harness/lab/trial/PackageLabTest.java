@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the package that {@code ./package} made, on hosts with systemd, but without Java and this
- * checkout. The environment variable {@code PACKAGE_BEFORE} names the package that is upgraded; by
- * default it is the same one.
+ * Tests the package built by {@code ./package} on hosts that have systemd but neither Java nor this
+ * checkout. The environment variable {@code PACKAGE_BEFORE} names the package to upgrade from; it
+ * defaults to the same package.
  */
 @Tag("long")
 class PackageLabTest {
@@ -33,7 +33,7 @@ class PackageLabTest {
       group web vip httpd
       """;
 
-  /** Name patterns of files that belong to the package, or that it wrote. */
+  /** A command that lists the files installed or created by the package, found by name. */
   private static final String TRACES =
       "find /etc /run /usr /var/lib /var/log /var/cache/rulemaker -name '*rulemaker*'"
           + " ! -path '/var/lib/containers/*' 2> /dev/null | sort";
@@ -56,7 +56,7 @@ class PackageLabTest {
   }
 
   @Test
-  void removedItLeavesNoTrace() throws LabException, IOException {
+  void leavesNoFilesAfterPurge() throws LabException, IOException {
     bareHosts(1);
     String host = lab.plan().hosts().get(0).name();
     String before = lab.script(host, TRACES);
@@ -87,9 +87,12 @@ class PackageLabTest {
     assertEquals("", lab.script(host, "pgrep -a java || true"));
   }
 
-  /** The lab's hosts are Debian's: the package's dependencies exist, but rpm does not know them. */
+  /**
+   * Installs with {@code --nodeps}: the lab hosts run Debian, so the dependencies are present but
+   * not in the rpm database.
+   */
   @Test
-  void theRpmInstallsUpgradesAndRemoves() throws LabException, IOException {
+  void installsUpgradesAndRemovesRpm() throws LabException, IOException {
     assumeTrue(LabRequirements.has("rpm"), "[rpm] is not installed");
     bareHosts(1);
     String host = lab.plan().hosts().get(0).name();
@@ -113,7 +116,7 @@ class PackageLabTest {
   }
 
   @Test
-  void upgradedHostByHostNoPageIsLost() throws LabException, IOException {
+  void servesEveryRequestDuringRollingUpgrade() throws LabException, IOException {
     bareHosts(3);
     List<LabHost> hosts = lab.plan().hosts();
     String first = hosts.get(0).name();

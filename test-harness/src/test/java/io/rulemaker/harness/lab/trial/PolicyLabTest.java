@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Policies on real hosts: all leaders decide with the same ones. */
+/** Verifies on real hosts that every leader schedules with the same policies. */
 @Tag("long")
 class PolicyLabTest {
   private static final List<LabHost> HOSTS =
@@ -78,7 +78,7 @@ class PolicyLabTest {
   }
 
   @Test
-  void whoeverLeadsDecidesByTheSamePolicies() throws Exception {
+  void usesSamePoliciesAfterLeaderChange() throws Exception {
     String leader = cluster.status().path("leader").asText();
     List<String> others =
         HOSTS.stream().map(LabHost::name).filter(name -> !name.equals(leader)).toList();
@@ -99,7 +99,10 @@ class PolicyLabTest {
     aMemberThatCannotUseThemIsNamed(leader, one, two);
   }
 
-  /** The member behaves like one of another version: its own file conflicts with the policies. */
+  /**
+   * Verifies that a member that rejects the policies is reported. A conflicting local policy file
+   * makes it behave like a member of a different version.
+   */
   private void aMemberThatCannotUseThemIsNamed(String odd, String one, String two)
       throws LabException, IOException {
     String config =
@@ -126,7 +129,7 @@ class PolicyLabTest {
   }
 
   @Test
-  void whatPoliciesWouldDoIsSeenBeforeTheyAreInForce() throws Exception {
+  void showsEffectOfShadowPoliciesBeforeActivation() throws Exception {
     double busy = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     assumeTrue(
         busy < 2 * Runtime.getRuntime().availableProcessors(),

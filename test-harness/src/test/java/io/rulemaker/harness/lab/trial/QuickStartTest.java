@@ -9,13 +9,13 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The quick start contains the same commands in all languages. */
+/** Verifies that the quick start contains the same commands in all languages. */
 class QuickStartTest {
   private static final Path DOCUMENTS = Path.of("..", "docs", "tutorials");
 
   @ParameterizedTest
   @ValueSource(strings = {"zh", "ja"})
-  void hasTheCommandsOfTheEnglishOne(String language) throws IOException {
+  void translationHasSameCommandsAsEnglishVersion(String language) throws IOException {
     List<DocumentedCommands.Typed> english =
         DocumentedCommands.of(DOCUMENTS.resolve("first-cluster.md"));
     assertFalse(english.isEmpty());

@@ -10,7 +10,9 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code cluster backup}, {@code cluster restore} and {@code cluster recover} on lab hosts. */
+/**
+ * Tests {@code cluster backup}, {@code cluster restore} and {@code cluster recover} on lab hosts.
+ */
 @Tag("long")
 class RestoreLabTest {
   private static final String AGENT = "/usr/lib/ocf/resource.d/heartbeat/Dummy";
@@ -34,7 +36,7 @@ class RestoreLabTest {
       """;
 
   @Test
-  void failoverWithAWitnessWorksAfterBothServersWereRestored() throws LabException {
+  void failsOverWithWitnessAfterBothMembersAreRestored() throws LabException {
     try (LiveCluster cluster =
         LiveCluster.start("restore", RulemakerStack.withWitness(), LabPlan.numbered(2), AGENT)) {
       Lab lab = cluster.lab();
@@ -73,7 +75,7 @@ class RestoreLabTest {
   }
 
   @Test
-  void aRestoredAndAnOutdatedMemberDoNotEraseAnAcknowledgedChange() throws LabException {
+  void keepsAcknowledgedChangeDespiteRestoredAndOutdatedMembers() throws LabException {
     try (LiveCluster cluster = LiveCluster.start("restore", LabPlan.numbered(3), AGENT)) {
       Lab lab = cluster.lab();
       cluster.configure(CONFIGURATION);

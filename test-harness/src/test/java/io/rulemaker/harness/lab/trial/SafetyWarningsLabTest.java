@@ -10,7 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Real read-only and full file systems become visible on all members of an idle cluster. */
+/**
+ * Verifies that all members of an idle cluster report a data directory on a real read-only or full
+ * file system.
+ */
 @Tag("long")
 class SafetyWarningsLabTest {
   private static final List<String> HOSTS = List.of("node1", "node2", "node3");

@@ -49,7 +49,7 @@ class SbdLabTest {
   }
 
   @Test
-  void poisonPillDoesNotCountForANodeWithoutDaemon() throws LabException {
+  void failsPoisonPillFencingOfNodeWithoutSbdDaemon() throws LabException {
     startCluster();
     startDaemon("node2");
     startDaemon("node3");
@@ -69,7 +69,7 @@ class SbdLabTest {
   }
 
   @Test
-  void startsResourcesOnlyWithDaemonAndResetsWithoutIt() throws LabException {
+  void startsResourcesOnlyWithSbdDaemonAndResetsNodeWithoutIt() throws LabException {
     startCluster();
     cluster.command("node2", "resource", "stop", "db");
     cluster.await("db stops", () -> !runsDatabase("node1"));
@@ -101,7 +101,7 @@ class SbdLabTest {
   }
 
   @Test
-  void poisonPillResetsAnIsolatedNodeBeforeFailover() throws LabException {
+  void poisonPillResetsIsolatedNodeBeforeFailover() throws LabException {
     startCluster();
     for (String host : HOSTS) {
       startDaemon(host);
@@ -152,7 +152,7 @@ class SbdLabTest {
     lab.script("node1", "sed -i '$d' /etc/rulemaker/node.yaml; systemctl start rulemaker");
     cluster.await("sbd is verified", () -> exists("node1", "/run/rulemaker/node.sock.sbd"));
     lab.attempt("node1", "sh", "-c", "pkill -STOP -x java; kill $(cat /run/rulemaker-sbd.pid)");
-    Lab.pause(10_000); // msgwait
+    Lab.pause(10_000); // Wait for the sbd msgwait timeout.
     assertFalse(exists("node1", "/run/first-boot"));
   }
 
@@ -170,7 +170,10 @@ class SbdLabTest {
     lab.run("node1", "sbd", "-d", disk, "-1", "5", "-4", "10", "create");
   }
 
-  /** The lab's watchdog has a fixed timeout of 5 s, hence {@code -T}. */
+  /**
+   * Starts the sbd daemon on a host. Passes {@code -T} because the lab's watchdog has a fixed
+   * timeout of 5 s.
+   */
   private void startDaemon(String host) throws LabException {
     lab.script(
         host,

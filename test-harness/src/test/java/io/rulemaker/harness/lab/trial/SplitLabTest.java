@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A split cluster of two ends in a replay as on two real hosts. */
+/**
+ * Verifies that a partition of a two-node cluster has the same outcome on real hosts as in a
+ * replay.
+ */
 @Tag("long")
 class SplitLabTest {
   private static final String AGENT = "/usr/lib/ocf/resource.d/heartbeat/Dummy";
@@ -42,7 +45,7 @@ class SplitLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"without-fencing", "with-fencing"})
-  void endsAsTheReplayDoes(String name) throws Exception {
+  void matchesOutcomeOfReplay(String name) throws Exception {
     Scenario scenario = ScenarioReader.read(Path.of("..", "scenarios", "split", name + ".yaml"));
     assertEquals(List.of(), Replay.run(scenario, new ReplayListener() {}).failures());
     Path configured = Path.of(scenario.clusterName());
@@ -70,7 +73,7 @@ class SplitLabTest {
     }
   }
 
-  /** Returns where a resource really runs, whatever the hosts believe. */
+  /** Returns the hosts on which a resource actually runs, regardless of the reported status. */
   private static Set<String> nodesOf(String resource) throws LabException {
     Set<String> nodes = new TreeSet<>();
     for (String host : List.of("node1", "node2")) {

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * Compares the predictions of {@code rulemaker survive} with real hosts and a real web server: a
- * client misses the page for half to twice the predicted time, and for good if so predicted. This
- * needs an idle machine.
+ * Compares the predictions of {@code rulemaker survive} with real hosts and a real web server. The
+ * measured outage must be between half and twice the predicted time, or permanent if that was
+ * predicted. Requires an idle machine.
  */
 @Tag("long")
 class SurviveLabTest {
@@ -28,14 +28,14 @@ class SurviveLabTest {
   private static final long STEADY_MS = 2_000;
   private static final int ASK_EVERY_MS = 10;
 
-  /** The report has whole seconds. */
+  /** Tolerance for rounding: the report gives whole seconds. */
   private static final double ROUNDED = 0.5;
 
   private static LiveCluster cluster;
   private static WebWatch client;
   private final List<String> wrong = new ArrayList<>();
 
-  /** A fault of the cluster. */
+  /** A fault to inject into the cluster. */
   private interface Event {
     void happen() throws LabException;
   }
@@ -49,7 +49,7 @@ class SurviveLabTest {
             "apache2",
             "curl",
             "/usr/lib/ocf/resource.d/heartbeat/IPaddr2");
-    // A short interval makes the time until a failure is noticed less random.
+    // A short monitor interval reduces the variance of the failure detection time.
     cluster.configure(
         WebConfiguration.web(cluster.address(), true).replace("\"10s\"", "\"500ms\""));
     client = new WebWatch(cluster.lab(), cluster.address(), ASK_EVERY_MS);
@@ -75,7 +75,7 @@ class SurviveLabTest {
     return others;
   }
 
-  /** Returns the running cluster's forecast for a loss. */
+  /** Returns the running cluster's prediction for the given failure. */
   private static JsonNode forecast(String loss) throws LabException {
     String pairs = loss.contains(", and node") ? "--pairs" : "--all";
     String[] command = {"rulemaker", "survive", "--live", "--json", pairs};
@@ -129,11 +129,11 @@ class SurviveLabTest {
   }
 
   @Test
-  void whatItSaysHappens(TestReporter reporter) throws LabException {
+  void predictedOutagesMatchMeasuredOutages(TestReporter reporter) throws LabException {
     List<String> followers = others();
     followers.remove(cluster.status().path("leader").asText());
     String idle = followers.get(0);
-    // gives the cluster a measured time for a fencing
+    // Fence once so that the cluster has a measured fencing duration.
     cluster.command(active(), "fence", "node", idle);
     cluster.lab().powerOn(idle);
     cluster.settle();

@@ -6,21 +6,27 @@ import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.trial.DocumentedCommands.Typed;
 
-/** Runs the commands of a document on the hosts of a lab, copies codes, and confirms questions. */
+/**
+ * Runs documented commands on the hosts of a lab, filling in invitation codes and confirming
+ * prompts.
+ */
 final class Typist {
   private static final long LIMIT_MS = 120_000;
   private static final String JOIN = "rulemaker cluster join ";
 
   private final Lab lab;
 
-  /** The output of the last command that invites hosts. */
+  /** The output of the most recent command that issued invitations. */
   private String invitation = "";
 
   Typist(Lab lab) {
     this.lab = lab;
   }
 
-  /** Runs a command, which must succeed; one that waits for other hosts continues meanwhile. */
+  /**
+   * Runs a command, which must succeed. A command that waits for other hosts is left running in the
+   * background.
+   */
   void type(Typed command) throws LabException {
     String text = command.text();
     if (text.matches("rulemaker cluster (invite|add|init .*--now).*")) {
@@ -48,8 +54,8 @@ final class Typist {
   }
 
   /**
-   * Replaces the code in a command by the printed one, and adds the confirmation for questions that
-   * need a terminal.
+   * Returns the command line to run: substitutes the printed invitation code, and adds {@code
+   * --yes} where the prompt would need a terminal.
    */
   private String asPrinted(Typed command) {
     if (command.text().startsWith("rulemaker recipe apply")) {

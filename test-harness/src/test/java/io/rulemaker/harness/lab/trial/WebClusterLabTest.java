@@ -11,8 +11,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The user's first cluster with real processes: Apache behind a virtual address on two hosts,
- * tested from a third one.
+ * Runs the apache-vip example cluster with real processes: Apache behind a virtual address on two
+ * hosts, tested from a third.
  */
 class WebClusterLabTest {
   private static final String PAGE = "http://192.168.1.26/";
@@ -37,8 +37,7 @@ class WebClusterLabTest {
   }
 
   @Test
-  void theOtherNodeServesThePageWhenOneLosesPowerAndKeepsItWhenItReturns()
-      throws LabException, IOException {
+  void failsOverOnPowerLossAndDoesNotFailBack() throws LabException, IOException {
     cluster.load("apache-vip/cluster.xml", UnaryOperator.identity());
     cluster.await("a page", () -> cluster.page(PAGE).startsWith("hello"));
     String first = cluster.page(PAGE).substring("hello ".length());
@@ -54,7 +53,7 @@ class WebClusterLabTest {
   }
 
   @Test
-  void withPreferencesTheServiceReturnsToThePreferredNode() throws LabException, IOException {
+  void failsBackToPreferredNode() throws LabException, IOException {
     cluster.load("apache-vip/cluster-preferences.xml", UnaryOperator.identity());
     cluster.await("web1 serves", () -> cluster.page(PAGE).equals("hello web1"));
     cluster.lab().powerOff("web1");

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two hosts with watchdogs, a witness and no fence device. {@code lab bench safety --stack
- * rulemaker-witness} runs many more disasters.
+ * Tests two hosts with watchdogs, a witness and no fence device. {@code lab bench safety --stack
+ * rulemaker-witness} covers many more faults.
  */
 @Tag("long")
 class WitnessLabTest {
   private static final String STATE = "/run/r.state";
 
-  /** Returns the hosts on which the resource really runs. */
+  /** Returns the hosts on which the resource actually runs. */
   private static List<String> owners(LiveCluster cluster) throws LabException {
     List<String> owners = new ArrayList<>();
     for (String host : List.of("node1", "node2")) {
@@ -31,7 +31,7 @@ class WitnessLabTest {
   }
 
   @Test
-  void aHostThatIsCutOffLosesItsServiceBeforeTheOtherOneStartsIt() throws LabException {
+  void stopsResourceOnIsolatedHostBeforePeerStartsIt() throws LabException {
     try (LiveCluster cluster =
         LiveCluster.start(
             "witness",
