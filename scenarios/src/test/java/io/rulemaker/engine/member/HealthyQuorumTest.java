@@ -3,6 +3,7 @@ package io.rulemaker.engine.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.admin.ConfigurationEdit;
@@ -33,8 +34,11 @@ class HealthyQuorumTest {
   private static final String WATCHDOGS = "property stonith-watchdog-timeout=10s\n";
   private static final String DB_ON_N2 = "primitive db Dummy\nlocation home db 100: n2\n";
 
+  private static final Timing TIMING = new Timing(1_000, 100, 3_000, 500, -1);
+
   private VirtualCluster cluster;
   private boolean brokers;
+  private List<String> executors = List.of();
 
   @Test
   void doesNotFenceFirstLostFollowerWhenLeaderLinkFails() throws Exception {
@@ -220,6 +224,40 @@ class HealthyQuorumTest {
     assertFalse(cluster.machine("n3").isOn(), "the watchdog was disarmed");
   }
 
+  @Test
+  void frequentViewChangesDoNotPostponeTheElection() throws Exception {
+    start(
+        5, DEVICE + "property loss-detection=10s\nprimitive db Dummy\nlocation home db 100: n2\n");
+    List.of("n1", "n3", "n4", "n5").forEach(other -> cluster.network().cut(other, "n2"));
+    SimulatedMachine crashing = cluster.machine("n1");
+    for (int i = 0; i < 10; i++) {
+      crashing.kill();
+      cluster.pass(1_500);
+      crashing.start();
+      cluster.pass(1_500);
+    }
+
+    assertNotNull(cluster.machine("n3").state().leader());
+  }
+
+  @Test
+  void lateConfirmationDoesNotCountForARebootedExecutor() throws Exception {
+    executors = List.of("x1");
+    start(3, DEVICE + DB_ON_N2 + "primitive app Dummy\nlocation edge app 100: x1\n");
+    cluster.fencer().confirmAfter(20_000);
+    cluster.machine("x1").kill();
+    cluster.pass(10_000);
+    cluster.boot(cluster.machine("x1"));
+    cluster.pass(40_000);
+    assertEquals(Set.of("x1"), cluster.world().nodesOf("app"));
+
+    cluster.fencer().confirmAfter(0);
+    cluster.network().isolate("x1");
+    cluster.pass(20_000);
+
+    assertEquals(List.of(), cluster.world().takeViolations());
+  }
+
   private void setBatchLimit(String value) {
     ConfigurationEdit edit = new ConfigurationEdit(cluster.leader().state().cib());
     edit.property("batch-limit", value);
@@ -244,8 +282,9 @@ class HealthyQuorumTest {
             PolicySet.builtIn(),
             cib,
             1_767_225_600_000L,
-            new RandomChoices.None(new Timing(1_000, 100, 3_000, 500, -1)),
+            new RandomChoices.None(TIMING),
             null);
+    cluster.addExecutors(executors, 60_000, new RandomChoices.None(TIMING));
     if (brokers) {
       cluster.network().useBrokers();
     }

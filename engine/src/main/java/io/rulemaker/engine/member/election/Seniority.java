@@ -16,6 +16,9 @@ public final class Seniority {
   private boolean foundOnce;
   private String lost;
 
+  /** When this member campaigns, in ms. View changes may advance this time but not postpone it. */
+  private long dueMs = Long.MAX_VALUE;
+
   public Seniority(Core core) {
     this.core = core;
   }
@@ -24,6 +27,12 @@ public final class Seniority {
   public void foundLeader() {
     foundOnce = true;
     lost = null;
+    restart();
+  }
+
+  /** Starts a new wait, because this member has campaigned or voted. */
+  public void restart() {
+    dueMs = Long.MAX_VALUE;
   }
 
   /** Records that the leader was lost, so that this member does not wait for it to campaign. */
@@ -51,7 +60,8 @@ public final class Seniority {
     if (!foundOnce && !core.view().containsAll(core.votes.established())) {
       waitMs += core.deadtimeLeftMs();
     }
-    return waitMs;
+    dueMs = Math.min(dueMs, core.nowMs() + waitMs);
+    return Math.max(0, dueMs - core.nowMs());
   }
 
   /**

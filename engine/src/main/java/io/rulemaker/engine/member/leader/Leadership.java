@@ -257,7 +257,9 @@ public final class Leadership implements WritingLeader {
   private List<Event> completed(List<Event> news) {
     List<Event> events = executors.completed(news);
     for (Event event : events) {
-      if (event instanceof Event.FencingFinished fencing && fencing.makesDown()) {
+      if (event instanceof Event.FencingFinished fencing
+          && fencing.makesDown()
+          && !attending.has(fencing.request().target())) { // otherwise it has rebooted since
         registry.executorIsDown(fencing.request().target());
       }
     }

@@ -265,6 +265,7 @@ final class Role {
     }
     resign(sender + " leads");
     candidacy.abandon();
+    seniority.restart();
     follower.grant(sender);
     commands.leaderLost();
     core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
@@ -291,6 +292,7 @@ final class Role {
    * suspended.
    */
   void claim() {
+    seniority.restart();
     if (candidacy.lasts() || follower.following() != null || !core.view().contains(core.node())) {
       return;
     }
@@ -299,7 +301,7 @@ final class Role {
     }
     if (core.cutOff() && seniority.ignoresQuorum()) {
       return; // as leader it would start resources that other members run; its own keep running
-              // without a leader
+      // without a leader
     }
     boolean leadsQuorum = leading != null && leading.term().surelyQuorate();
     ifLeading(lead -> lead.term().guard().freeze());
@@ -347,8 +349,8 @@ final class Role {
     if (leavesAsRemoved()) {
       return;
     }
-    if (!asked.containsAll(core.view())) {
-      claim(); // the newest member list includes members that got no vote request
+    if (!asked.containsAll(core.view()) || !core.view().containsAll(won.grants().keySet())) {
+      claim(); // the newest member list adds members that were not asked, or removes voters
       return;
     }
     if (leading != null) {
