@@ -258,6 +258,18 @@ class HealthyQuorumTest {
     assertEquals(List.of(), cluster.world().takeViolations());
   }
 
+  @Test
+  void leaderThatCannotCommitIsReplacedByAQuorumThatCan() throws Exception {
+    start(3, DEVICE + DB_ON_N2);
+    cluster.machine("n1").disk().setFull(true);
+    cut("n1", "n2");
+    cluster.pass(10_000);
+    cluster.boot(cluster.machine("n2"));
+    cluster.pass(60_000);
+
+    assertEquals("n3", cluster.machine("n2").state().leader());
+  }
+
   private void setBatchLimit(String value) {
     ConfigurationEdit edit = new ConfigurationEdit(cluster.leader().state().cib());
     edit.property("batch-limit", value);

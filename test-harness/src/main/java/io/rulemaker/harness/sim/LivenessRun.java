@@ -128,7 +128,7 @@ public final class LivenessRun {
     }
     int withinMs = 20 * (int) timeout.ms();
     for (SimulatedMachine machine : faulty) {
-      Kind kind = chance.pick(permanentFaults());
+      Kind kind = chance.pick(permanentFaults(slowCore));
       history.add(machine.name() + " " + kind);
       cluster
           .time()
@@ -168,12 +168,14 @@ public final class LivenessRun {
    * Of two members without a witness, each has quorum when the network fails, so neither is the
    * core. With a witness, the same holds for a fault that leaves both connected to the witness.
    */
-  private List<Kind> permanentFaults() {
+  private List<Kind> permanentFaults(boolean slowCore) {
     boolean two = cluster.machines().size() == 2;
     Set<Kind> decidedByWitness =
         cluster.witness() == null ? Set.of() : Set.of(Kind.ISOLATED, Kind.FLAPPING_LINK);
     return Stream.of(Kind.values())
         .filter(kind -> !two || !kind.affectsNetwork() || decidedByWitness.contains(kind))
+        // Each restart can interrupt an election before a slow disk has stored its vote.
+        .filter(kind -> !slowCore || kind != Kind.CRASH_LOOP)
         .toList();
   }
 

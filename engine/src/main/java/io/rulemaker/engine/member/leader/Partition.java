@@ -30,6 +30,9 @@ public record Partition(
     if (term.count()) {
       fencings.quorumLost();
       registry.barrier().quorumLost();
+      if (witnessCouldRestoreQuorum()) {
+        claimAgain.run(); // an election waits for its vote, and nothing is stopped meanwhile
+      }
     }
   }
 
@@ -138,11 +141,7 @@ public record Partition(
     left.removeAll(lost);
     nodes.forEach(term.followers()::remove);
     nodes.forEach(registry::forget);
-    boolean wasQuorate = term.quorate();
     count();
-    if (wasQuorate && !term.quorate() && witnessCouldRestoreQuorum()) {
-      claimAgain.run(); // an election waits for its vote, and nothing is stopped meanwhile
-    }
     List<Event> events = new ArrayList<>();
     events.add(new MembershipChanged(core.node(), List.of(), lost, left, term.quorate()));
     for (String node : nodes) {

@@ -14,7 +14,7 @@ import io.rulemaker.engine.member.election.Candidacy;
 import io.rulemaker.engine.member.election.Election;
 import io.rulemaker.engine.member.election.Following;
 import io.rulemaker.engine.member.election.Seniority;
-import io.rulemaker.engine.member.election.StalledMinority;
+import io.rulemaker.engine.member.election.StalledLeader;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.election.Vote;
 import io.rulemaker.engine.member.leader.Commands;
@@ -42,7 +42,7 @@ final class Role {
   private final Follower follower;
   private final Candidacy candidacy;
   private final Recovery recovery;
-  private final StalledMinority minority;
+  private final StalledLeader stalledLeader;
   private Leadership leading;
   private boolean gone;
 
@@ -62,7 +62,7 @@ final class Role {
     this.vote = new Vote(core);
     this.follower = new Follower(core);
     this.recovery = new Recovery(core, this::seek);
-    this.minority = new StalledMinority(core);
+    this.stalledLeader = new StalledLeader(core);
     this.candidacy =
         new Candidacy(core, this::lead, () -> resign("not all members are ready to follow"));
   }
@@ -235,7 +235,7 @@ final class Role {
     }
     follower.answer(leader, beat);
     regrouped &= !beat.quorate();
-    if (minority.shouldCampaign(beat) && !follower.departing()) {
+    if (stalledLeader.shouldCampaign(leader, beat) && !follower.departing()) {
       loseLeader();
       claim();
     }
