@@ -1,8 +1,15 @@
 package io.rulemaker.cli.adopt;
 
+import io.rulemaker.engine.ClusterSnapshot;
+import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.admin.AgentUse;
+import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.cib.SchemaUpgrade;
+import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.rules.PolicySet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -52,6 +59,22 @@ final class AdoptionBlockers {
       }
     }
     configuration.walk(blockers::checkElement);
+  }
+
+  /** Reports nodes that Pacemaker fences by running the devices of a level on different members. */
+  static void findSplitLevels(Element cib, Findings findings) {
+    Element upgraded = cib.copy();
+    try {
+      SchemaUpgrade.upgrade(upgraded, notice -> {});
+    } catch (CibException e) {
+      findings.block(e.getMessage());
+      return;
+    }
+    Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(upgraded, 0));
+    DeviceReach reach = new DeviceReach(cluster);
+    cluster.nodes.stream()
+        .filter(node -> cluster.options().fencingEnabled && reach.needsSeveralFencers(node))
+        .forEach(node -> findings.block(node.name + " cannot be fenced: " + reach.remedy(node)));
   }
 
   private void checkAgent(String subject, AgentId agent, Predicate<AgentId> isMissing) {

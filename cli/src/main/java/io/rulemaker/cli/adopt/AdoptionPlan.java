@@ -50,6 +50,7 @@ public final class AdoptionPlan {
       watchdog.put("watchdog", former.watchdog());
     }
     AdoptionBlockers.find(configuration, isMissing, findings);
+    AdoptionBlockers.findSplitLevels(cib, findings);
     TimeoutCheck.errors(cib, FailureTimeout.MIN_MS).forEach(findings::block);
     adoptSbd(cib, sbd);
   }

@@ -37,7 +37,9 @@ class AdoptCommandTest {
   private final StringWriter output = new StringWriter();
   private Path membership;
   private String properties = "";
+  private String nodes = "<node id='1' uname='web'/>";
   private String resources = "";
+  private String constraints = "<constraints/>";
   private String sbd = "";
 
   /** Writes corosync.conf; semicolons separate the lines of the two sections. */
@@ -64,10 +66,10 @@ class AdoptCommandTest {
         """
         <cib validate-with='pacemaker-3.9'><configuration>
           <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config>
-          <nodes><node id='1' uname='web'/></nodes><resources>%s</resources><constraints/>
+          <nodes>%s</nodes><resources>%s</resources>%s
         </configuration><status/></cib>
         """
-            .formatted(properties, resources);
+            .formatted(properties, nodes, resources, constraints);
     List<String> words = new ArrayList<>(List.of("cluster", "adopt", "--node=web"));
     words.add("--membership=" + membership);
     words.add("--cib=" + Files.writeString(directory.resolve("cib.xml"), cib));
@@ -255,6 +257,28 @@ class AdoptCommandTest {
     corosync(2, "", "two_node: 1");
     property("stonith-watchdog-timeout", "10s");
     assertRefused("watchdogs cannot fence with two_node");
+  }
+
+  @Test
+  void rejectsFencingLevelThatNoSingleMemberMayRun() throws Exception {
+    corosync(3, "", "");
+    nodes += "<node id='2' uname='db'/><node id='3' uname='app'/>";
+    resources =
+        """
+        <primitive id='a' class='stonith' type='fence_dummy'/>
+        <primitive id='b' class='stonith' type='fence_dummy'/>
+        """;
+    constraints =
+        """
+        <constraints>
+          <rsc_location id='not-a' rsc='a' node='web' score='-INFINITY'/>
+          <rsc_location id='not-b' rsc='b' node='db' score='-INFINITY'/>
+        </constraints>
+        <fencing-topology>
+          <fencing-level id='both' target='app' index='1' devices='a,b'/>
+        </fencing-topology>
+        """;
+    assertRefused("app cannot be fenced");
   }
 
   @Test

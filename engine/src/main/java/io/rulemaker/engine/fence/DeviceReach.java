@@ -4,6 +4,7 @@ import io.rulemaker.engine.config.WrittenParameter;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
+import io.rulemaker.engine.value.Durations;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,9 @@ public final class DeviceReach {
   private static final Set<String> HARMLESS_ACTIONS =
       Set.of("on", "status", "monitor", "list", "metadata", "validate-all");
 
+  /** The least time that an agent needs to start and to reach its device, in ms. */
+  private static final long MIN_AGENT_MS = 1_000;
+
   private final Cluster cluster;
   private List<Primitive> devices;
   private FencingTopology topology;
@@ -49,6 +53,20 @@ public final class DeviceReach {
     return levels.isEmpty()
         ? devices().stream().allMatch(device -> obstacle(List.of(device), node).isPresent())
         : levels.stream().allMatch(level -> obstacle(level, node).isPresent());
+  }
+
+  /** Returns whether a node is out of reach only because no single member may run a whole level. */
+  public boolean needsSeveralFencers(Node node) {
+    return isOutOfReach(node)
+        && levels(node).stream()
+            .anyMatch(level -> level.devices().stream().allMatch(id -> canFenceAlone(id, node)));
+  }
+
+  private boolean canFenceAlone(String id, Node node) {
+    return devices().stream()
+        .anyMatch(
+            device ->
+                DeviceResources.id(device).equals(id) && obstacle(List.of(device), node).isEmpty());
   }
 
   /** Returns the remedy for a node that no device can fence. */
@@ -141,17 +159,9 @@ public final class DeviceReach {
     if (!DeviceResources.isEnabled(device)) {
       return Optional.of("set target-role of its device [" + id + "] to Started");
     }
-    String setting = "pcmk_" + cluster.options().fencingAction + "_action";
-    String action = WrittenParameter.of(cluster, device, setting);
-    if (HARMLESS_ACTIONS.contains(action)) {
-      return Optional.of(
-          "remove "
-              + setting
-              + "="
-              + action
-              + " from device ["
-              + id
-              + "]: it switches nothing off");
+    Optional<String> unusable = harmlessAction(device).or(() -> tooShortTimeout(device));
+    if (unusable.isPresent()) {
+      return unusable;
     }
     try {
       hostMap(device);
@@ -159,6 +169,35 @@ public final class DeviceReach {
     } catch (IllegalArgumentException e) {
       return Optional.of("fix device [" + id + "]: " + e.getMessage());
     }
+  }
+
+  /** A reboot falls back to {@code off} in a level, or if the agent lacks the action. */
+  private Optional<String> harmlessAction(Primitive device) {
+    for (String requested : List.of(cluster.options().fencingAction, "off")) {
+      String setting = "pcmk_" + requested + "_action";
+      String action = WrittenParameter.of(cluster, device, setting);
+      if (HARMLESS_ACTIONS.contains(action)) {
+        return Optional.of(
+            "remove %s=%s from device [%s]: it switches nothing off"
+                .formatted(setting, action, DeviceResources.id(device)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The agent's own {@code delay}, unlike {@code pcmk_delay_base}, counts against its timeout. */
+  private Optional<String> tooShortTimeout(Primitive device) {
+    String setting = "pcmk_" + cluster.options().fencingAction + "_timeout";
+    long timeoutMs =
+        Durations.interval(WrittenParameter.of(cluster, device, setting))
+            .orElse(Durations.intervalMs(cluster.options().fencingTimeout));
+    long neededMs =
+        Durations.intervalMs(WrittenParameter.of(cluster, device, "delay")) + MIN_AGENT_MS;
+    return timeoutMs >= neededMs
+        ? Optional.empty()
+        : Optional.of(
+            "increase %s of device [%s]: its agent needs at least %d ms, but is killed after %d ms"
+                .formatted(setting, DeviceResources.id(device), neededMs, timeoutMs));
   }
 
   private List<String> usersOf(Primitive device) {
