@@ -79,9 +79,15 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     return new TicketRecord(changed, holders);
   }
 
-  /** Returns the record with these instances, by node name, added to the holders. */
-  public TicketRecord heldBy(Map<String, String> instances) {
+  /**
+   * Returns the record with more holders, and without those on nodes that are known to be down.
+   *
+   * @param instances the new holders, by node name
+   * @param mayBeUp the nodes that have neither been fenced nor shut down
+   */
+  public TicketRecord heldBy(Map<String, String> instances, Collection<String> mayBeUp) {
     Map<String, String> all = new TreeMap<>(holders);
+    all.keySet().retainAll(mayBeUp);
     all.putAll(instances);
     return new TicketRecord(tickets, all);
   }

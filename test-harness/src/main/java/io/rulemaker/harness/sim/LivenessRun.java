@@ -174,8 +174,8 @@ public final class LivenessRun {
         cluster.witness() == null ? Set.of() : Set.of(Kind.ISOLATED, Kind.FLAPPING_LINK);
     return Stream.of(Kind.values())
         .filter(kind -> !two || !kind.affectsNetwork() || decidedByWitness.contains(kind))
-        // Each restart can interrupt an election before a slow disk has stored its vote.
-        .filter(kind -> !slowCore || kind != Kind.CRASH_LOOP)
+        // Each return of the member can interrupt an election before slow disks store its votes.
+        .filter(kind -> !slowCore || (kind != Kind.CRASH_LOOP && kind != Kind.FLAPPING_LINK))
         .toList();
   }
 

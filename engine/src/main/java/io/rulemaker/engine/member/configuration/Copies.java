@@ -70,6 +70,11 @@ public final class Copies {
     return storedBy;
   }
 
+  /** Returns the nodes whose last attempt to persist a CIB failed. */
+  Set<String> failing() {
+    return behind;
+  }
+
   private void store() {
     Replicate copy = newest;
     core.disk.keep(

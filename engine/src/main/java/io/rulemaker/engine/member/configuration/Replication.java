@@ -102,6 +102,13 @@ public final class Replication {
     return underWay == null && waiting.isEmpty();
   }
 
+  /** Returns whether the change in progress cannot be committed until a failing disk is fixed. */
+  public boolean isBlockedByDisks() {
+    return underWay != null
+        && !copies.failing().isEmpty()
+        && !quorum.isPossibleWithout(copies.failing());
+  }
+
   /** Returns the version of the committed configuration. */
   public DocumentOrder order() {
     return DocumentOrder.of(inForce);
@@ -153,7 +160,7 @@ public final class Replication {
 
   private TicketRecord ticketsAfter(Event.TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, core.wallMs() / 1000);
-    return after.heldBy(followers.instances());
+    return after.heldBy(followers.instances(), leader.nodesToName());
   }
 
   private void request(ConfigurationChange change) {

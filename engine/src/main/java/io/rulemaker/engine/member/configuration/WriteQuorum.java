@@ -61,6 +61,12 @@ record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers follow
     return core.votes.enough(votesOf(followers.names()), core.voters(cib));
   }
 
+  /** Returns whether a change can be committed although some followers cannot persist it. */
+  boolean isPossibleWithout(Set<String> failing) {
+    return !core.votes.oneOfTwo()
+        && core.enough(followers.names().stream().filter(node -> !failing.contains(node)).toList());
+  }
+
   /** Returns the given members, plus the witness if this leader holds its vote. */
   private Set<String> votesOf(Collection<String> members) {
     return core.witness.with(members, epoch);

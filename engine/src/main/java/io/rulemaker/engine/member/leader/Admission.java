@@ -107,6 +107,7 @@ public final class Admission {
    */
   private void introduce(String node) {
     term.followers().introduce(node);
+    WatchdogPromises.collectSoon(core);
     sendStatus(node);
   }
 

@@ -113,13 +113,11 @@ public final class ControlLoop {
     return publisher.begin(cib(), before, settled());
   }
 
-  /**
-   * Returns whether nothing is in progress. A write without quorum cannot progress and is ignored.
-   */
+  /** Returns whether nothing is in progress. A write that cannot reach a quorum is ignored. */
   boolean settled() {
     return controller.idle()
         && !controller.owesDecision()
-        && (replication.idle() || !term.quorate())
+        && (replication.idle() || !term.quorate() || replication.isBlockedByDisks())
         && term.guard().nothingWaits();
   }
 

@@ -162,6 +162,7 @@ public final class Leadership implements WritingLeader {
     executors.await(start.patienceMs());
     StatusCopy all = control.beginToPublish(start.before());
     term.followers().names().forEach(term.followers()::introduce);
+    WatchdogPromises.collectSoon(core);
     core.out.sendAll(term.followers().others(), new MemberMessage.StatusFull(all));
     core.reports.taken(core.status.taken());
     effects.all().forEach(orders::carryOut);

@@ -4,6 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.MemberMessage.Alive;
+import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.lease.Term;
 import java.util.ArrayList;
@@ -39,9 +40,7 @@ final class WatchdogPromises {
     this.control = control;
   }
 
-  /**
-   * Returns the events that restore the stored promises of absent members to a new leader's status.
-   */
+  /** Returns the events that restore the stored promises to a new leader's status. */
   List<Event> restore() {
     List<Event> events = new ArrayList<>();
     latest.forEach(
@@ -53,10 +52,7 @@ final class WatchdogPromises {
                   .watchdogPromise(node)
                   .filter(known -> known.waitMs() >= promise.waitMs())
                   .isPresent();
-          if (!covered
-              && !term.followers().has(node)
-              && core.votes(node)
-              && !core.watchdogs.bothAreQuorate()) {
+          if (!covered && core.votes(node) && !core.watchdogs.bothAreQuorate()) {
             events.add(
                 new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, promise.value(), true));
           }
@@ -76,7 +72,7 @@ final class WatchdogPromises {
   /** Handles the promise in a follower's heartbeat response. */
   void answered(String node, Alive answer) {
     // A response to an older heartbeat does not show that the follower uses the current lease.
-    if (answer.sentMs() > core.lease.changedMs()) {
+    if (answer.sentMs() > core.lease.changedMs() || answer.watchdogMs() == 0) {
       promised(node, answer.watchdogMs());
     }
   }
@@ -90,7 +86,12 @@ final class WatchdogPromises {
     latest.replaceAll((node, promise) -> promise.covering(core.leaseMs()));
     if (control.hasBegun() && !term.guard().waits()) {
       for (String node : core.votes.members().names()) {
-        update(node, recorded -> recorded.map(promise -> promise.covering(core.leaseMs())));
+        update(
+            node,
+            recorded ->
+                recorded
+                    .or(() -> lastKnown(node))
+                    .map(promise -> promise.covering(core.leaseMs())));
       }
     }
   }
@@ -105,6 +106,18 @@ final class WatchdogPromises {
     boolean released = committed && control.hasBegun() && control.controller().ignoresWatchdogs();
     core.watchdogs.released(released);
     return term.followers().releaseWatchdogs(released);
+  }
+
+  /** A member may fail after it has rejoined and before it has repeated its promise. */
+  private Optional<WatchdogPromise> lastKnown(String node) {
+    return Optional.ofNullable(core.watchdogs.bothAreQuorate() ? null : latest.get(node));
+  }
+
+  /** Collects the promises of new followers now, before their first resources start. */
+  static void collectSoon(Core core) {
+    if (core.watchdogs.reliedUpon()) {
+      core.out.timer(Timers.HEARTBEAT, 1);
+    }
   }
 
   private void promised(String node, long deviceMs) {
