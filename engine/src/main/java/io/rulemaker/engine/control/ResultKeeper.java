@@ -91,7 +91,9 @@ final class ResultKeeper {
     OperationRequest request = event.request();
     boolean trace = !request.is(Task.CANCEL) && !request.is(Task.DELETE);
     boolean wanted = event.result().status() == ExecutionStatus.CANCELLED;
-    if (!controller.working().isMember(event.node()) || !trace || wanted) {
+    // An action on a remote node stays pending even if the holder of its connection is lost.
+boolean rejectedRemote = wasRefused(event.result()) && !request.node().equals(event.node());
+if (!(controller.working().isMember(event.node()) || rejectedRemote) || !trace || wanted) {
       return;
     }
     if (wasRefused(event.result())) {
