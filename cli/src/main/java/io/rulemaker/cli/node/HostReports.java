@@ -1,5 +1,7 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.engine.member.core.ForwardIds;
+
 import io.rulemaker.engine.member.Command.Collect;
 import io.rulemaker.engine.member.MemberMessage.Answered;
 import io.rulemaker.engine.member.MemberMessage.Forward;
@@ -29,7 +31,7 @@ final class HostReports {
   private static final int PART_BYTES = 256 << 10;
 
   /** The base for request IDs; higher than any ID that a member assigns to its own requests. */
-  private static final long FIRST_NUMBER = 1L << 60;
+  private static final long FIRST_NUMBER = ForwardIds.LIMIT;
 
   private static final long PATIENCE_MS = 45_000;
 

@@ -8,6 +8,9 @@ package io.rulemaker.engine.member.core;
  * @param instance the identity of this process
  */
 public record ForwardIds(String instance) {
+/** All ids are below this one; the service uses the higher ones for requests of its own. */
+public static final long LIMIT = 1L << 60;
+
   /** Returns the id under which a request is forwarded to the leader. */
   public long idOf(long request) {
     return offset() + request;
@@ -19,6 +22,6 @@ public record ForwardIds(String instance) {
   }
 
   private long offset() {
-    return (long) (instance.hashCode() & Integer.MAX_VALUE) << 31;
+    return (long) (instance.hashCode() & Integer.MAX_VALUE) << 28;
   }
 }
