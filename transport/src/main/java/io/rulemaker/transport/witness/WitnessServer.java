@@ -134,7 +134,7 @@ public final class WitnessServer implements AutoCloseable {
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     Witness witness = witnesses.get(cluster);
     if (witness == null) {
-      witness = new Witness(files.read(cluster), nowMs);
+      try { witness = new Witness(files.read(cluster), nowMs); } catch (IOException e) { LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getMessage()); throw e; }
       witnesses.put(cluster, witness);
     }
     String before = witness.ballot().holder();

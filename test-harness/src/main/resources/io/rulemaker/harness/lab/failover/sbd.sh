@@ -5,6 +5,7 @@ prepare() {
 }
 
 format() {
-  sbd -d /dev/ubdd -1 5 -4 10 create
+  # A guest that is starting the service can stall for longer than the default of 5 s.
+  sbd -d /dev/ubdd -1 10 -4 20 create
   mkfs.ext4 -q /dev/ubdc
 }
