@@ -2,7 +2,7 @@ package io.rulemaker.agents;
 
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.AgentTraits;
+import io.rulemaker.engine.port.AgentParameterTraits;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.port.Executor;
 import io.rulemaker.engine.port.ExitCode;
@@ -23,7 +23,7 @@ public final class AgentExecutor implements Executor {
   private final LsbExecutor lsb;
   private final SystemdExecutor systemd;
   private final Map<String, Executor> byStandard;
-  private final TraitsSource traits;
+  private final AgentTraitsCache traits;
 
   /**
    * Creates an executor for all supported agent classes.
@@ -35,7 +35,7 @@ public final class AgentExecutor implements Executor {
     this.lsb = new LsbExecutor(settings, processes);
     this.systemd = new SystemdExecutor(settings, processes, timers);
     OcfExecutor ocf = new OcfExecutor(settings, processes);
-    this.traits = new TraitsSource(new AgentMetadataSource(ocf));
+    this.traits = new AgentTraitsCache(new AgentMetadataSource(ocf));
     this.byStandard =
         Map.of(
             "ocf",
@@ -73,7 +73,7 @@ public final class AgentExecutor implements Executor {
       ocf.perform(request, whenDone);
       return;
     }
-    CompletableFuture<AgentTraits> known = traits.of(request.agent());
+    CompletableFuture<AgentParameterTraits> known = traits.of(request.agent());
     ocf.perform(
         request, result -> known.thenAccept(found -> whenDone.accept(result.withTraits(found))));
   }

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Reads the meta-data of agents. */
 public final class AgentMetadataSource {
-  private static final List<String> WITHOUT_METADATA = List.of("lsb", "systemd", "service");
+  private static final List<String> CLASSES_WITHOUT_METADATA = List.of("lsb", "systemd", "service");
 
   private final Executor agents;
   private final long timeoutMs;
@@ -33,7 +33,7 @@ public final class AgentMetadataSource {
    *
    * @param timeoutMs the agent timeout in milliseconds
    */
-  public static AgentMetadataSource ofScripts(
+  public static AgentMetadataSource forOcfAgents(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {
     return new AgentMetadataSource(new OcfExecutor(settings, processes), timeoutMs);
   }
@@ -47,7 +47,7 @@ public final class AgentMetadataSource {
    */
   public CompletableFuture<AgentMetadata> of(AgentId agent) {
     CompletableFuture<AgentMetadata> answer = new CompletableFuture<>();
-    if (WITHOUT_METADATA.contains(agent.standard())) {
+    if (CLASSES_WITHOUT_METADATA.contains(agent.standard())) {
       answer.complete(plain(agent));
       return answer;
     }

@@ -42,7 +42,7 @@ public final class LocalExecutor {
   /**
    * The epoch of operations that this executor initiates itself; higher than any leader's epoch.
    */
-  private static final long OWN = Long.MAX_VALUE;
+  private static final long LOCAL_OPERATION_EPOCH = Long.MAX_VALUE;
 
   private final Executor agents;
   private final StartedResources started;
@@ -70,20 +70,20 @@ public final class LocalExecutor {
    * @param reports receives results; a recurring operation is reported when its result changes
    */
   public LocalExecutor(Executor agents, TaskTimer timers, Consumer<OperationFinished> reports) {
-    this(agents, StartedStore.NONE, PerformOperation::request, timers, reports);
+    this(agents, StartedResourceStore.NONE, PerformOperation::request, timers, reports);
   }
 
   /**
    * Creates an executor.
    *
    * @param store persists how resources were started across service restarts
-   * @param call transforms the request passed to the agent, for example {@link OrderMarks}; reports
-   *     contain the original request
+   * @param call transforms the request passed to the agent, for example {@link
+   *     ActionIdentityVariables}; reports contain the original request
    * @param reports receives results; a recurring operation is reported when its result changes
    */
   public LocalExecutor(
       Executor agents,
-      StartedStore store,
+      StartedResourceStore store,
       Function<PerformOperation, OperationRequest> call,
       TaskTimer timers,
       Consumer<OperationFinished> reports) {
@@ -110,13 +110,14 @@ public final class LocalExecutor {
    * @param instance the instance ID of this node's service, used in the transition keys of the
    *     reports
    */
-  public void lookForStarted(String instance) {
+  public void probeStartedResources(String instance) {
     locked(
         () -> {
           for (OperationRequest each : started.all()) {
             OperationRequest look = each.withTask("monitor");
             TransitionKey key = new TransitionKey(0, 0, ExitCode.NOT_RUNNING, instance);
-            queue(each.resource()).add(new PerformOperation(key, OWN, each.node(), look));
+            queue(each.resource())
+                .add(new PerformOperation(key, LOCAL_OPERATION_EPOCH, each.node(), look));
           }
         });
   }
@@ -149,7 +150,7 @@ public final class LocalExecutor {
   }
 
   private void accept(PerformOperation order) {
-    if (refusedAsStale(order)) {
+    if (rejectIfStale(order)) {
       return;
     }
     if (order.epoch() > newestEpoch) {
@@ -183,7 +184,7 @@ public final class LocalExecutor {
   }
 
   /** Rejects an action if its leader has been superseded, and returns whether it was rejected. */
-  boolean refusedAsStale(PerformOperation order) {
+  boolean rejectIfStale(PerformOperation order) {
     boolean stale = order.epoch() < newestEpoch;
     if (stale) {
       refuse(order, "a newer leader gave orders: epoch [" + newestEpoch + "]");
@@ -205,11 +206,11 @@ public final class LocalExecutor {
 
   /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation order, OperationResult result) {
-    if (order.epoch() == OWN && StartedResources.isAbsent(result)) {
+    if (order.epoch() == LOCAL_OPERATION_EPOCH && StartedResources.isAbsent(result)) {
       return; // the leader already assumes this result
     }
     TransitionKey key =
-        order.epoch() == OWN && StartedResources.isActive(result)
+        order.epoch() == LOCAL_OPERATION_EPOCH && StartedResources.isActive(result)
             ? new TransitionKey(0, 0, result.exitCode(), order.key().controller())
             : order.key();
     outbox.add(
@@ -227,10 +228,10 @@ public final class LocalExecutor {
     OperationRequest asked = order.request();
     boolean starts = asked.is(Task.START);
     if (!(starts || asked.probes()) || !started.otherwise(asked)) {
-      callAgent(order, started.toPerform(asked), whenDone);
+      callAgent(order, started.effectiveRequest(asked), whenDone);
       return;
     }
-    OperationRequest first = started.asStarted(starts ? asked.withTask("stop") : asked);
+    OperationRequest first = started.withStartParameters(starts ? asked.withTask("stop") : asked);
     callAgent(
         order,
         first,
@@ -261,7 +262,7 @@ public final class LocalExecutor {
             locked(
                 () -> {
                   started.ended(request, result);
-                  whenDone.accept(performed, started.judged(request, result));
+                  whenDone.accept(performed, started.effectiveResult(request, result));
                 });
           }
         };

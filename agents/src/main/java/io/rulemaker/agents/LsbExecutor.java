@@ -50,7 +50,7 @@ final class LsbExecutor implements Executor {
     String type = request.agent().type();
     if (!has(type)) {
       whenDone.accept(
-          Outcomes.notInstalled(
+          ProcessOutcomeMapper.notInstalled(
               "init script [" + type + "] is not installed on this node: no " + script(type)));
       return;
     }
@@ -66,15 +66,17 @@ final class LsbExecutor implements Executor {
   private static OperationResult read(
       OperationRequest request, String verb, ProcessOutcome outcome) {
     int exitCode =
-        verb.equals("status") ? ofStatus(outcome.exitCode()) : ofAction(outcome.exitCode());
+        verb.equals("status")
+            ? mapStatusExitCode(outcome.exitCode())
+            : mapActionExitCode(outcome.exitCode());
     String reason =
         exitCode == ExitCode.OK || exitCode == ExitCode.NOT_RUNNING
             ? ""
-            : Explanation.of(outcome.errors(), true);
-    return Outcomes.result(request, outcome, exitCode, reason);
+            : ExitReasonExtractor.of(outcome.errors(), true);
+    return ProcessOutcomeMapper.result(request, outcome, exitCode, reason);
   }
 
-  static int ofStatus(int exitCode) {
+  static int mapStatusExitCode(int exitCode) {
     return switch (exitCode) {
       case 0 -> ExitCode.OK;
       case 1, 2, 3 -> ExitCode.NOT_RUNNING; // dead with pid file, dead with lock file, stopped
@@ -84,7 +86,7 @@ final class LsbExecutor implements Executor {
     };
   }
 
-  static int ofAction(int exitCode) {
+  static int mapActionExitCode(int exitCode) {
     return exitCode >= 0 && exitCode <= 7 ? exitCode : ExitCode.ERROR;
   }
 }

@@ -27,7 +27,7 @@ final class OcfExecutor implements Executor {
     Path script = settings.script(request.agent());
     if (!settings.has(request.agent())) {
       whenDone.accept(
-          Outcomes.notInstalled(
+          ProcessOutcomeMapper.notInstalled(
               "agent ["
                   + request.agent()
                   + "] is not installed on this node"
@@ -49,14 +49,14 @@ final class OcfExecutor implements Executor {
         exitCode == ExitCode.OK
             || request.is(Task.MONITOR)
                 && (exitCode == ExitCode.NOT_RUNNING || exitCode == ExitCode.PROMOTED);
-    String reason = Explanation.of(outcome.errors(), !expected);
+    String reason = ExitReasonExtractor.of(outcome.errors(), !expected);
     if (!isOcf(exitCode)) {
       if (reason.isEmpty()) {
         reason = "the agent returned [" + exitCode + "], which is no OCF return code";
       }
       exitCode = ExitCode.ERROR;
     }
-    return Outcomes.result(request, outcome, exitCode, reason);
+    return ProcessOutcomeMapper.result(request, outcome, exitCode, reason);
   }
 
   private static boolean isOcf(int exitCode) {

@@ -24,7 +24,7 @@ final class ResourceQueue {
 
   private final LocalExecutor owner;
   private final Queue<Entry> waiting = new ArrayDeque<>();
-  private final Map<String, Recurring> recurring = new LinkedHashMap<>();
+  private final Map<String, RecurringTask> recurring = new LinkedHashMap<>();
   private boolean busy;
 
   ResourceQueue(LocalExecutor owner) {
@@ -34,10 +34,10 @@ final class ResourceQueue {
   /** Queues an action, after its start delay if it has one. */
   void add(PerformOperation order) {
     OperationRequest request = order.request();
-    Recurring series = null;
+    RecurringTask series = null;
     if (request.recurring()) {
       cancel(request.key()); // a second request replaces the first one's parameters
-      series = new Recurring(order);
+      series = new RecurringTask(order);
       recurring.put(request.key(), series);
     }
     Entry entry = new Entry(order, series);
@@ -50,7 +50,7 @@ final class ResourceQueue {
 
   /** Cancels a recurring operation; the result of a run in progress is ignored. */
   void cancel(String key) {
-    Recurring series = recurring.remove(key);
+    RecurringTask series = recurring.remove(key);
     if (series != null) {
       series.cancelled = true;
       if (series.timer != null) {
@@ -80,7 +80,7 @@ final class ResourceQueue {
       if (entry.series != null && entry.series.cancelled) {
         continue;
       }
-      if (!entry.repeats() && owner.refusedAsStale(entry.order)) {
+      if (!entry.isRepeatRun() && owner.rejectIfStale(entry.order)) {
         if (entry.series != null) {
           recurring.remove(entry.order.request().key(), entry.series);
         }
@@ -105,13 +105,13 @@ final class ResourceQueue {
   }
 
   /** A queued action; {@code series} is null for one-time operations. */
-  private record Entry(PerformOperation order, Recurring series) {
+  private record Entry(PerformOperation order, RecurringTask series) {
 
     /**
      * Returns whether this is a repeat run of a recurring operation, which continues across leader
      * changes.
      */
-    boolean repeats() {
+    boolean isRepeatRun() {
       return series != null && series.last != null;
     }
   }
@@ -120,13 +120,13 @@ final class ResourceQueue {
    * A recurring operation. Its first result is reported. Later results are reported if they differ
    * from the previous one (L-20), or if they are failures and the leader requested every failure.
    */
-  private final class Recurring {
+  private final class RecurringTask {
     private final PerformOperation order;
     private OperationResult last;
     private TaskTimer.Timer timer;
     private boolean cancelled;
 
-    Recurring(PerformOperation order) {
+    RecurringTask(PerformOperation order) {
       this.order = order;
     }
 
@@ -134,8 +134,8 @@ final class ResourceQueue {
       if (last == null
           || last.exitCode() != result.exitCode()
           || last.status() != result.status()
-          || order.request().meta().containsKey(OperationRequest.REPORT_FAILURES)
-              && order.request().failsWith(result.exitCode())) {
+          || order.request().meta().containsKey(OperationRequest.REPORT_ALL_FAILURES)
+              && order.request().isUnexpectedExitCode(result.exitCode())) {
         owner.report(order, result);
       }
       last = result;

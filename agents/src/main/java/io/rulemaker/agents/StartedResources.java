@@ -22,14 +22,15 @@ import java.util.Set;
  */
 final class StartedResources {
   /** Operations that use the parameters of the start, regardless of the current configuration. */
-  private static final Set<Task> OF_WHAT_RUNS =
+  private static final Set<Task> TASKS_USING_START_PARAMETERS =
       Set.of(Task.STOP, Task.DEMOTE, Task.NOTIFY, Task.MIGRATE_TO);
 
   /** Parameters of an operation, not of the resource. */
-  private static final Set<String> OF_OPERATION = Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
+  private static final Set<String> OPERATION_PARAMETERS =
+      Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
 
   /** Meta attributes that agents use to detect that they are running a clone instance. */
-  private static final Set<String> OF_CLONE =
+  private static final Set<String> CLONE_META_ATTRIBUTES =
       Set.of(
           "clone",
           "clone_max",
@@ -48,14 +49,14 @@ final class StartedResources {
           ExitCode.DEGRADED,
           ExitCode.DEGRADED_PROMOTED);
 
-  private final StartedStore store;
+  private final StartedResourceStore store;
   private final Map<String, OperationRequest> started = new LinkedHashMap<>();
 
   /** Resources that are being started and were not previously known to be active. */
   private final Set<String> fresh = new HashSet<>();
 
   /** Loads the resources that a previous run of the service left running. */
-  StartedResources(StartedStore store) {
+  StartedResources(StartedResourceStore store) {
     this.store = store;
     store.load().forEach(each -> started.put(each.resource(), each));
   }
@@ -84,7 +85,7 @@ final class StartedResources {
 
   private static Map<String, String> own(OperationRequest request) {
     Map<String, String> parameters = new HashMap<>(request.parameters());
-    parameters.keySet().removeAll(OF_OPERATION);
+    parameters.keySet().removeAll(OPERATION_PARAMETERS);
     return parameters;
   }
 
@@ -92,27 +93,27 @@ final class StartedResources {
    * Returns the request to execute; operations that act on the running instance get the parameters
    * of its start.
    */
-  OperationRequest toPerform(OperationRequest asked) {
-    return OF_WHAT_RUNS.contains(asked.type()) ? asStarted(asked) : asked;
+  OperationRequest effectiveRequest(OperationRequest asked) {
+    return TASKS_USING_START_PARAMETERS.contains(asked.type()) ? withStartParameters(asked) : asked;
   }
 
   /**
    * Returns a copy of the request with the agent and parameters that the resource was started with.
    */
-  OperationRequest asStarted(OperationRequest asked) {
+  OperationRequest withStartParameters(OperationRequest asked) {
     OperationRequest known = started.get(asked.resource());
     if (known == null) {
       return asked;
     }
     Map<String, String> parameters = new HashMap<>(asked.parameters());
-    parameters.keySet().retainAll(OF_OPERATION);
+    parameters.keySet().retainAll(OPERATION_PARAMETERS);
     parameters.putAll(own(known));
     Map<String, String> meta = new HashMap<>(asked.meta());
     known
         .meta()
         .forEach(
             (name, value) -> {
-              if (OF_CLONE.contains(name)) {
+              if (CLONE_META_ATTRIBUTES.contains(name)) {
                 meta.putIfAbsent(name, value);
               }
             });
@@ -136,7 +137,7 @@ final class StartedResources {
    * stop or demote is reported as successful: a failed stop would needlessly get this node fenced,
    * and then the next one.
    */
-  OperationResult judged(OperationRequest request, OperationResult result) {
+  OperationResult effectiveResult(OperationRequest request, OperationResult result) {
     boolean ends = request.is(Task.STOP) || request.is(Task.DEMOTE);
     return ends && neverRan(result) && !started.containsKey(request.resource())
         ? OperationResult.done(ExitCode.OK)

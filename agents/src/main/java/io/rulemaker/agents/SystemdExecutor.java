@@ -52,26 +52,26 @@ final class SystemdExecutor implements Executor {
         request,
         List.of(request.task(), unit(request)),
         request.timeoutMs(),
-        outcome -> whenDone.accept(ofChange(request, outcome)));
+        outcome -> whenDone.accept(startStopResult(request, outcome)));
   }
 
   /**
    * Returns whether systemd is not running, as in most containers. In that case no unit is active
    * and none can be started.
    */
-  private static boolean isWithoutSystemd(ProcessOutcome outcome) {
+  private static boolean isSystemdUnavailable(ProcessOutcome outcome) {
     return outcome.errors().contains("has not been booted with systemd");
   }
 
-  private static OperationResult ofChange(OperationRequest request, ProcessOutcome outcome) {
-    boolean missing = outcome.exitCode() == NO_SUCH_UNIT || isWithoutSystemd(outcome);
+  private static OperationResult startStopResult(OperationRequest request, ProcessOutcome outcome) {
+    boolean missing = outcome.exitCode() == NO_SUCH_UNIT || isSystemdUnavailable(outcome);
     if (missing && request.is(Task.STOP)) {
-      return Outcomes.result(
+      return ProcessOutcomeMapper.result(
           request, outcome, ExitCode.OK, ""); // an unknown unit counts as stopped
     }
     int exitCode =
         missing ? ExitCode.NOT_INSTALLED : outcome.exitCode() == 0 ? ExitCode.OK : ExitCode.ERROR;
-    return Outcomes.result(request, outcome, exitCode, firstLine(outcome));
+    return ProcessOutcomeMapper.result(request, outcome, exitCode, firstLine(outcome));
   }
 
   private void monitor(OperationRequest request, long leftMs, Consumer<OperationResult> whenDone) {
@@ -84,7 +84,7 @@ final class SystemdExecutor implements Executor {
           if (undecided(outcome) && rest > 0) {
             timers.after(POLL_MS, () -> monitor(request, rest, whenDone));
           } else {
-            whenDone.accept(ofMonitor(request, outcome));
+            whenDone.accept(monitorResult(request, outcome));
           }
         });
   }
@@ -94,18 +94,19 @@ final class SystemdExecutor implements Executor {
     return state.equals("activating") || state.equals("reloading");
   }
 
-  private static OperationResult ofMonitor(OperationRequest request, ProcessOutcome outcome) {
-    if (isWithoutSystemd(outcome)) {
-      return Outcomes.notInstalled(
+  private static OperationResult monitorResult(OperationRequest request, ProcessOutcome outcome) {
+    if (isSystemdUnavailable(outcome)) {
+      return ProcessOutcomeMapper.notInstalled(
           "this node runs without systemd, which unit [" + unit(request) + "] needs");
     }
     if (outcome.exitCode() != 0) {
-      return Outcomes.result(request, outcome, ExitCode.ERROR, firstLine(outcome));
+      return ProcessOutcomeMapper.result(request, outcome, ExitCode.ERROR, firstLine(outcome));
     }
     String load = property(outcome, "LoadState");
     String active = property(outcome, "ActiveState");
     if (load.equals("not-found")) {
-      return Outcomes.notInstalled("unit [" + unit(request) + "] is not installed on this node");
+      return ProcessOutcomeMapper.notInstalled(
+          "unit [" + unit(request) + "] is not installed on this node");
     }
     if (undecided(outcome)) {
       return OperationResult.failed(
@@ -114,7 +115,8 @@ final class SystemdExecutor implements Executor {
           "unit [" + unit(request) + "] was " + active + " for too long");
     }
     int exitCode = active.equals("active") ? ExitCode.OK : ExitCode.NOT_RUNNING;
-    return Outcomes.result(request, outcome, exitCode, active.equals("failed") ? "failed" : "");
+    return ProcessOutcomeMapper.result(
+        request, outcome, exitCode, active.equals("failed") ? "failed" : "");
   }
 
   private void run(

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.AgentTraits;
+import io.rulemaker.engine.port.AgentParameterTraits;
 import io.rulemaker.engine.port.ExecutionStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class InstalledAgentsTest {
     String agent = "ocf:pacemaker:Dummy";
     Map<String, String> parameters = Map.of("state", directory.resolve("state").toString());
     try (AgentFixture agents = AgentFixture.installed(agent)) {
-      AgentTraits traits = agents.run(agent, "monitor", parameters).traits();
+      AgentParameterTraits traits = agents.run(agent, "monitor", parameters).traits();
       assertTrue(traits.restarting().contains("state"), traits.toString());
       assertFalse(traits.restarting().contains("fake"), traits.toString());
       assertEquals(traits, agents.run(agent, "start", parameters).traits());

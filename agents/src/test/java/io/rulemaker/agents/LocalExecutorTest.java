@@ -96,8 +96,8 @@ class LocalExecutorTest {
               seen.add(request);
               whenDone.accept(OperationResult.done(0));
             },
-            StartedStore.NONE,
-            OrderMarks::marked,
+            StartedResourceStore.NONE,
+            ActionIdentityVariables::marked,
             this::later,
             reports::add);
     OperationRequest request =
@@ -116,7 +116,7 @@ class LocalExecutorTest {
             (request, whenDone) -> {
               throw new IllegalStateException("no such thing");
             },
-            StartedStore.NONE,
+            StartedResourceStore.NONE,
             PerformOperation::request,
             this::later,
             reports::add);
@@ -161,7 +161,7 @@ class LocalExecutorTest {
 
   @Test
   void reportsEveryFailureWhenRequested() {
-    order("web", "monitor", 10_000, Map.of(OperationRequest.REPORT_FAILURES, "true"));
+    order("web", "monitor", 10_000, Map.of(OperationRequest.REPORT_ALL_FAILURES, "true"));
     answer(0);
     for (int exitCode : new int[] {0, 7, 7, 0, 0}) {
       advance(10_000);

@@ -33,8 +33,8 @@ class StartedResourcesTest {
   private final Map<String, Integer> failing = new HashMap<>();
   private final List<OperationFinished> reports = new ArrayList<>();
   private final Map<String, OperationRequest> kept = new HashMap<>();
-  private final StartedStore store =
-      new StartedStore() {
+  private final StartedResourceStore store =
+      new StartedResourceStore() {
         @Override
         public List<OperationRequest> load() {
           return List.copyOf(kept.values());
@@ -193,14 +193,14 @@ class StartedResourcesTest {
     order("start", ADDRESS, ip(1));
     reports.clear();
     executor = service();
-    executor.lookForStarted("second");
+    executor.probeStartedResources("second");
     assertEquals(1, reports.size());
     assertEquals(ip(1), reports.get(0).request().parameters());
     assertEquals(0, reports.get(0).key().targetRc(), "it is no failure that it runs");
     reports.clear();
     up.clear();
     executor = service();
-    executor.lookForStarted("third");
+    executor.probeStartedResources("third");
     assertEquals(List.of(), reports, "what runs no more is no news");
     assertEquals(Map.of(), kept);
   }
@@ -208,7 +208,8 @@ class StartedResourcesTest {
   @Test
   void stopWithMissingAgentSucceedsOnlyIfNeverStarted() {
     Executor absent =
-        (request, whenDone) -> whenDone.accept(Outcomes.notInstalled("it cannot be run"));
+        (request, whenDone) ->
+            whenDone.accept(ProcessOutcomeMapper.notInstalled("it cannot be run"));
     executor =
         new LocalExecutor(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);

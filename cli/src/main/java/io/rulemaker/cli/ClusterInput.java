@@ -4,8 +4,8 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.EffectivePolicies;
+import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.LiveSession;
-import io.rulemaker.cli.live.LiveSource;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
@@ -57,7 +57,7 @@ final class ClusterInput {
   private RuntimeFacts surroundings = RuntimeFacts.UNKNOWN;
 
   /** Called by the CLI's command factory. */
-  ClusterInput(Console console, LiveSource source) {
+  ClusterInput(Console console, LiveConnector source) {
     this.session = new LiveSession(console, source);
   }
 

@@ -3,7 +3,7 @@ package io.rulemaker.cli;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.PolicyTrial;
+import io.rulemaker.cli.live.PolicyComparison;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
@@ -76,7 +76,7 @@ final class CompareCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCodes.NO_SUCH_THING, "there is no input in " + inputs);
     }
     console.line(different + " of " + decisions + " decisions differ");
-    return different == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return different == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private static boolean pause() {
@@ -94,7 +94,7 @@ final class CompareCommand implements Callable<Integer> {
     List<Path> files = new ArrayList<>();
     for (Path input : inputs) {
       try {
-        files.addAll(Files.isDirectory(input) ? PolicyTrial.inputs(input) : List.of(input));
+        files.addAll(Files.isDirectory(input) ? PolicyComparison.inputs(input) : List.of(input));
       } catch (IOException e) {
         throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + input + "]: " + e, e);
       }
@@ -125,7 +125,7 @@ final class CompareCommand implements Callable<Integer> {
   private static List<String> ours(Path file) throws CibException {
     Element cib = ClusterReader.read(file, ClusterReader.Status.NONE);
     SchemaUpgrade.upgrade(cib, notice -> {});
-    long now = PolicyTrial.decidedAt(cib, file);
+    long now = PolicyComparison.decidedAt(cib, file);
     return new Scheduler(PolicySet.builtIn())
         .schedule(new ClusterSnapshot(cib, now)).summary().lines().stream()
             .map(String::strip)

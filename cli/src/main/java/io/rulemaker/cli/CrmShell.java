@@ -1,12 +1,12 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.cli.KnownWords.NoSuchCommand;
+import io.rulemaker.cli.CommandTranslator.UnsupportedCommandException;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.Draft;
-import io.rulemaker.cli.live.LiveSource;
+import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -47,7 +47,7 @@ final class CrmShell {
       Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|'([^']*)'|([^\\s\"']+)");
 
   private final Console console;
-  private final LiveSource running;
+  private final LiveConnector running;
   private final boolean prompts;
   private String level = "";
   private Draft draft;
@@ -58,14 +58,14 @@ final class CrmShell {
   private String shadowName = "live";
 
   /** The cluster that commands operate on: the running cluster or the shadow CIB. */
-  private LiveSource live;
+  private LiveConnector live;
 
   /**
    * Creates a shell.
    *
    * @param prompts whether the session is interactive
    */
-  CrmShell(Console console, LiveSource live, boolean prompts) {
+  CrmShell(Console console, LiveConnector live, boolean prompts) {
     this.console = console;
     this.running = live;
     this.live = live;
@@ -76,7 +76,7 @@ final class CrmShell {
    * Returns whether the command line starts a shell: it names a script, or has no command other
    * than a level name.
    */
-  static boolean isFor(CommandWords typed) {
+  static boolean isFor(TranslatedCommandLine typed) {
     List<String> words = typed.words();
     return typed.script() != null
         || words.equals(List.of("configure"))
@@ -89,7 +89,7 @@ final class CrmShell {
   }
 
   /** Reads commands from a file or standard input and executes them. */
-  static int run(CommandWords typed, Console console, LiveSource live) {
+  static int run(TranslatedCommandLine typed, Console console, LiveConnector live) {
     boolean person = typed.script() == null && System.console() != null;
     String level = typed.words().isEmpty() ? "" : typed.words().get(0);
     try (BufferedReader input =
@@ -121,9 +121,9 @@ final class CrmShell {
         if (next == null) {
           break;
         }
-        boolean continues = next.endsWith("\\");
-        line.append(continues ? next.substring(0, next.length() - 1) : next).append(' ');
-        if (continues) {
+        boolean isLineContinuation = next.endsWith("\\");
+        line.append(isLineContinuation ? next.substring(0, next.length() - 1) : next).append(' ');
+        if (isLineContinuation) {
           continue;
         }
         List<String> words = words(line.toString());
@@ -210,7 +210,7 @@ final class CrmShell {
   }
 
   private int carryOut(List<String> typed) {
-    List<String> words = CrmNames.complete(level, typed);
+    List<String> words = CrmCommandNames.complete(level, typed);
     String first = words.get(0);
     if (Set.of("up", "back", "end", "cd", "..").contains(first)) {
       if (draft != null && draft.changed()) {
@@ -226,7 +226,7 @@ final class CrmShell {
       }
       return enter(words.size() > 1 && LEVELS.contains(words.get(1)) ? words.get(1) : "");
     }
-    boolean below = !level.isEmpty() && !CrmNames.leaves(level, first);
+    boolean below = !level.isEmpty() && !CrmCommandNames.leaves(level, first);
     if (!below && words.size() == 1 && LEVELS.contains(first) && draft == null) {
       return enter(first);
     }
@@ -288,10 +288,10 @@ final class CrmShell {
     return ExitCodes.OK;
   }
 
-  private int run(List<String> words, LiveSource source) {
+  private int run(List<String> words, LiveConnector source) {
     try {
-      return Main.execute(KnownWords.translate(words, "crm"), console, source, Map.of());
-    } catch (NoSuchCommand e) {
+      return Main.execute(CommandTranslator.translate(words, "crm"), console, source, Map.of());
+    } catch (UnsupportedCommandException e) {
       console.error(Program.name() + ": " + e.getMessage());
       return ExitCodes.USAGE;
     }

@@ -4,7 +4,7 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.PolicyAdvice;
-import io.rulemaker.cli.report.Explained;
+import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.Decision;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.explain.ActionExplanation;
@@ -69,7 +69,7 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     Element cib = input.read(console);
-    Explained explained = Explained.of(cib, input.policies(), input.now(cib));
+    ExplainedDecision explained = ExplainedDecision.of(cib, input.policies(), input.now(cib));
     Decision decision = explained.decision();
     new PolicyAdvice(console).tell(decision.cluster());
     Explainer explainer = explained.explainer();

@@ -1,11 +1,11 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.Execution;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.CommandFactory;
-import io.rulemaker.cli.live.LiveSource;
+import io.rulemaker.cli.live.LiveConnector;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -31,11 +31,11 @@ public final class Main {
 
   /** Runs a command and returns its exit code. */
   public static int run(String[] args, Console console) {
-    return run(args, console, LiveSources.standard());
+    return run(args, console, ClusterLocator.standard());
   }
 
   /** Runs a command for a given cluster and returns its exit code. */
-  public static int run(String[] args, Console console, LiveSource live) {
+  public static int run(String[] args, Console console, LiveConnector live) {
     return run(args, console, live, Map.of());
   }
 
@@ -47,11 +47,11 @@ public final class Main {
    * @return the exit code
    */
   public static int run(String[] args, Console console, Map<String, Class<?>> more) {
-    return run(args, console, LiveSources.standard(), more);
+    return run(args, console, ClusterLocator.standard(), more);
   }
 
   private static int run(
-      String[] args, Console console, LiveSource live, Map<String, Class<?>> more) {
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
     int exitCode;
     try {
       exitCode =
@@ -75,14 +75,14 @@ public final class Main {
    * known tool.
    */
   private static int typed(
-      String[] args, Console console, LiveSource live, Map<String, Class<?>> more) {
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
     try {
-      CommandWords typed = CommandWords.of(args);
-      LiveSource source = typed.source(live);
+      TranslatedCommandLine typed = TranslatedCommandLine.of(args);
+      LiveConnector source = typed.source(live);
       return CrmShell.isFor(typed)
           ? CrmShell.run(typed, console, source)
           : execute(typed.words(), console, source, more);
-    } catch (KnownWords.NoSuchCommand e) {
+    } catch (CommandTranslator.UnsupportedCommandException e) {
       console.error(Program.name() + ": " + e.getMessage());
       return ExitCodes.USAGE;
     }
@@ -93,11 +93,11 @@ public final class Main {
    * more}.
    */
   static int execute(
-      List<String> words, Console console, LiveSource live, Map<String, Class<?>> more) {
+      List<String> words, Console console, LiveConnector live, Map<String, Class<?>> more) {
     String[] args = words.toArray(new String[0]);
     CommandFactory factory = new CommandFactory(console, live);
     CommandLine commandLine = new CommandLine(new Main(), factory);
-    CommandTable.addTo(commandLine, args, more, factory);
-    return Execution.prepare(commandLine, console).execute(args);
+    CommandRegistry.addTo(commandLine, args, more, factory);
+    return CommandErrorHandling.prepare(commandLine, console).execute(args);
   }
 }

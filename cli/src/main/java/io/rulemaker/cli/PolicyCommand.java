@@ -214,7 +214,7 @@ final class PolicyCommand {
         .sorted()
         .forEach(console::error);
     console.line(passed + " passed, " + failed + " failed");
-    return failed == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return failed == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private static List<Path> testFiles(Path folder) throws CommandFailure {

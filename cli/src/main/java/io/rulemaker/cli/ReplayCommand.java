@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
           + " or recording is invalid, 78 if a policy is invalid."
     })
 final class ReplayCommand implements Callable<Integer> {
-  private static final long PROGRESS_NS = 2_000_000_000L;
+  private static final long PROGRESS_INTERVAL_NANOS = 2_000_000_000L;
 
   private final Console console;
 
@@ -102,7 +102,7 @@ final class ReplayCommand implements Callable<Integer> {
       console.line("");
       console.line(passed + " of " + files.size() + " scenarios passed");
     }
-    return passed == files.size() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return passed == files.size() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private boolean run(Path file, int number, int of, ReplayJson document) throws CommandFailure {
@@ -110,8 +110,8 @@ final class ReplayCommand implements Callable<Integer> {
       if (html != null) {
         return page(file);
       }
-      RecordingShow show =
-          new RecordingShow(console, quiet, json ? document.add() : null, !policies.isEmpty());
+      RecordingPrinter show =
+          new RecordingPrinter(console, quiet, json ? document.add() : null, !policies.isEmpty());
       return show.run(file, EffectivePolicies.of(List.of(), policies));
     }
     if (!policies.isEmpty()) {
@@ -189,7 +189,7 @@ final class ReplayCommand implements Callable<Integer> {
   private final class Progress implements ReplayListener {
     private final int number;
     private final int of;
-    private long nextNs = System.nanoTime() + PROGRESS_NS;
+    private long nextNs = System.nanoTime() + PROGRESS_INTERVAL_NANOS;
 
     Progress(int number, int of) {
       this.number = number;
@@ -199,7 +199,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public void step(long timeMs, int step, String title) {
       if (System.console() != null && System.nanoTime() >= nextNs) {
-        nextNs = System.nanoTime() + PROGRESS_NS;
+        nextNs = System.nanoTime() + PROGRESS_INTERVAL_NANOS;
         console.error("... scenario " + number + " of " + of + ", step " + step);
       }
     }

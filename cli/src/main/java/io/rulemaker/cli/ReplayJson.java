@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.explain.ExplainedEffect;
 import io.rulemaker.scenarios.Scenario;
-import io.rulemaker.scenarios.replay.DoneAction;
+import io.rulemaker.scenarios.replay.CompletedAction;
 import io.rulemaker.scenarios.replay.ReplayListener;
 import io.rulemaker.scenarios.replay.ReplayResult;
 import io.rulemaker.scenarios.replay.ResourceLocation;
@@ -62,7 +62,7 @@ final class ReplayJson implements ReplayListener {
   }
 
   @Override
-  public void acted(long timeMs, DoneAction action) {
+  public void acted(long timeMs, CompletedAction action) {
     ObjectNode entry = entry(timeMs, "action");
     entry.put("task", action.task());
     if (!action.resource().isEmpty()) {

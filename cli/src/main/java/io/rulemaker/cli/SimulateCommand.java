@@ -5,8 +5,8 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.EffectivePolicies;
+import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.LiveSession;
-import io.rulemaker.cli.live.LiveSource;
 import io.rulemaker.cli.live.PolicyAdvice;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
@@ -18,9 +18,9 @@ import io.rulemaker.engine.simulate.Injections;
 import io.rulemaker.engine.simulate.ListenerChain;
 import io.rulemaker.engine.simulate.Simulation;
 import io.rulemaker.engine.simulate.SimulationListener;
+import io.rulemaker.engine.simulate.SimulationPrinter;
 import io.rulemaker.engine.simulate.SimulationRequest;
 import io.rulemaker.engine.simulate.SimulationRequest.Stage;
-import io.rulemaker.engine.simulate.SimulationText;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.engine.text.ClusterReader.Status;
 import io.rulemaker.rules.PolicySource;
@@ -69,10 +69,10 @@ final class SimulateCommand implements Callable<Integer> {
   private SimulateOptions.Input input = new SimulateOptions.Input();
 
   @ArgGroup(validate = false, heading = "%nWhat to do (without any: show the status):%n")
-  private SimulateOptions.Stages stages = new SimulateOptions.Stages();
+  private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
 
   @ArgGroup(validate = false, heading = "%nWhat to show:%n")
-  private SimulateOptions.Shown shown = new SimulateOptions.Shown();
+  private SimulateOptions.DisplayOptions shown = new SimulateOptions.DisplayOptions();
 
   @ArgGroup(validate = false, heading = "%nChanges before the decision:%n")
   private SimulateOptions.Changes changes = new SimulateOptions.Changes();
@@ -84,7 +84,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private List<PolicySource> inForce = List.of();
 
-  SimulateCommand(Console console, LiveSource source) {
+  SimulateCommand(Console console, LiveConnector source) {
     this.console = console;
     this.session = new LiveSession(console, source);
   }
@@ -92,10 +92,10 @@ final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure, CibException {
     if (shown.verbose.length > 1) {
-      Program.beVerbose();
+      Program.enableStackTraces();
     }
     if (stages.profile != null) {
-      return new Profile(console, stages.profile, stages.repeat).run();
+      return new SchedulerProfiler(console, stages.profile, stages.repeat).run();
     }
     if (stages.inPlace && source() == null) {
       throw new CommandFailure(
@@ -106,7 +106,7 @@ final class SimulateCommand implements Callable<Integer> {
     try {
       Simulation.Result result = simulate(cib, outputs);
       outputs.finished(result.cib(), stages.inPlace ? source() : null);
-      return result.valid() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+      return result.valid() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     } catch (CibException e) {
       throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
     } catch (UncheckedIOException e) {
@@ -122,7 +122,7 @@ final class SimulateCommand implements Callable<Integer> {
         inForce = state.policies();
         return state.cib();
       }
-      Status unsaid = Program.standsFor("crm_simulate") ? Status.NONE : Status.NODES_UP;
+      Status unsaid = Program.isEmulating("crm_simulate") ? Status.NONE : Status.NODES_UP;
       Element cib =
           source != null
               ? ClusterReader.read(source, unsaid)
@@ -131,7 +131,7 @@ final class SimulateCommand implements Callable<Integer> {
       return cib;
     } catch (CibException e) {
       String message =
-          Program.standsFor("crm_simulate")
+          Program.isEmulating("crm_simulate")
               ? "Could not read input XML: Bad input value provided"
               : e.getMessage();
       throw new CommandFailure(ExitCodes.BAD_INPUT, message, e);
@@ -160,9 +160,9 @@ final class SimulateCommand implements Callable<Integer> {
       console.line(json.text());
       return result;
     }
-    SimulationText.Options options =
-        new SimulationText.Options(shown.quiet, shown.scores, shown.utilization, sections());
-    return run(cib, outputs, new SimulationText(console::line, console::error, options));
+    SimulationPrinter.Options options =
+        new SimulationPrinter.Options(shown.quiet, shown.scores, shown.utilization, sections());
+    return run(cib, outputs, new SimulationPrinter(console::line, console::error, options));
   }
 
   private Simulation.Result run(Element cib, OutputFiles outputs, SimulationListener listener)

@@ -48,7 +48,7 @@ final class SimulateOptions {
   }
 
   /** Options that select the simulation stages to run. */
-  static final class Stages {
+  static final class StageOptions {
     @Option(
         names = {"-R", "--run"},
         description = "Run the scheduler and show the planned actions.")
@@ -79,7 +79,7 @@ final class SimulateOptions {
   }
 
   /** Options that control the output. */
-  static final class Shown {
+  static final class DisplayOptions {
     @Option(
         names = {"-s", "--show-scores"},
         description = "Show placement scores.")

@@ -6,8 +6,8 @@ import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.survive.FailureForecast;
 import io.rulemaker.engine.survive.FailureReport;
-import io.rulemaker.engine.survive.Forecast;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -56,7 +56,7 @@ final class SurviveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     Element cib = input.read(console);
-    List<Forecast> forecasts;
+    List<FailureForecast> forecasts;
     try {
       FailureReport report =
           new FailureReport(cib, input.now(cib), input.policies(), input.surroundings());
@@ -77,16 +77,16 @@ final class SurviveCommand implements Callable<Integer> {
               + losses
               + ": "
               + (harmful == 0 ? "yes" : "no, " + harmful + " of " + forecasts.size() + " do harm"));
-      forecasts.stream().filter(each -> all || isWorthTelling(each)).forEach(this::tell);
+      forecasts.stream().filter(each -> all || shouldReport(each)).forEach(this::tell);
     }
-    return harmful == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return harmful == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private static boolean isWorthTelling(Forecast forecast) {
+  private static boolean shouldReport(FailureForecast forecast) {
     return !forecast.survived() || forecast.remedy() != null;
   }
 
-  private void tell(Forecast forecast) {
+  private void tell(FailureForecast forecast) {
     console.line("");
     console.line(forecast.loss());
     tell("stops", forecast.stops());

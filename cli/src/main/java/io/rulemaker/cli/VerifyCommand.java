@@ -10,7 +10,7 @@ import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.model.Problem.Severity;
 import io.rulemaker.engine.report.OutOfService;
 import io.rulemaker.engine.text.ClusterReader.Status;
-import io.rulemaker.engine.verify.Verification;
+import io.rulemaker.engine.verify.ConfigurationVerifier;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ final class VerifyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     Element cib = input.read(console, Status.NONE);
-    List<Problem> problems = new ArrayList<>(Verification.review(cib));
+    List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
     if (input.isLive()) {
       ClusterSnapshot now = new ClusterSnapshot(cib.copy(), input.now(cib));
       OutOfService.of(new Scheduler(PolicySet.builtIn()).observe(now))
@@ -90,6 +90,6 @@ final class VerifyCommand implements Callable<Integer> {
                   + warnings
                   + (warnings == 1 ? " warning" : " warnings"));
     }
-    return errors > 0 || strict && warnings > 0 ? ExitCodes.NOT_IN_ORDER : ExitCodes.OK;
+    return errors > 0 || strict && warnings > 0 ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 }

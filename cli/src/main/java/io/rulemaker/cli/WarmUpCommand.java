@@ -2,7 +2,7 @@ package io.rulemaker.cli;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.LiveSource;
+import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
@@ -59,7 +59,7 @@ final class WarmUpCommand implements Callable<Integer> {
         new Reply.State("one", "one", 1, true, members, true, cib, List.of(), List.of());
     WireFormat wire = new WireFormat();
     wire.read(wire.write(new Envelope("client", 1, state)));
-    LiveSource live =
+    LiveConnector live =
         socket -> command -> command instanceof Query ? state : new Reply.Done("changed");
     Main.run(new String[] {"status"}, nowhere, live);
     Main.run(new String[] {"resource", "where", "ip", "--here"}, nowhere, live);

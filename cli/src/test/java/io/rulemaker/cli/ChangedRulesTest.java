@@ -39,7 +39,7 @@ class ChangedRulesTest {
       String file,
       String from,
       String to,
-      Parts cluster,
+      MemberAccessCompiler cluster,
       String resource,
       String before,
       String after) {
@@ -50,7 +50,7 @@ class ChangedRulesTest {
   }
 
   /** The parts of a CIB as XML fragments; the attributes and history belong to n2. */
-  record Parts(
+  record MemberAccessCompiler(
       boolean quorate,
       boolean lost,
       String options,
@@ -58,17 +58,20 @@ class ChangedRulesTest {
       String constraints,
       String attributes,
       String history) {
-    Parts(String options, String resources, String constraints, String attributes, String history) {
+    MemberAccessCompiler(
+        String options, String resources, String constraints, String attributes, String history) {
       this(true, false, options, resources, constraints, attributes, history);
     }
 
-    Parts withoutQuorum() {
-      return new Parts(false, false, options, resources, constraints, attributes, history);
+    MemberAccessCompiler withoutQuorum() {
+      return new MemberAccessCompiler(
+          false, false, options, resources, constraints, attributes, history);
     }
 
     /** Returns a copy in which n2 has failed and fencing is enabled. */
-    Parts withN2Lost() {
-      return new Parts(true, true, options, resources, constraints, attributes, history);
+    MemberAccessCompiler withN2Lost() {
+      return new MemberAccessCompiler(
+          true, true, options, resources, constraints, attributes, history);
     }
 
     String cib() {
@@ -142,7 +145,7 @@ class ChangedRulesTest {
             "place/location.drl",
             "$c.scores()",
             "Map.of( \"n1\", 500 )",
-            new Parts("", WEB, location("web", "n2", "100"), "", ""),
+            new MemberAccessCompiler("", WEB, location("web", "n2", "100"), "", ""),
             "web",
             "will be started on n2",
             "will be started on n1"),
@@ -150,7 +153,7 @@ class ChangedRulesTest {
             "place/stickiness.drl",
             "$score, \"stickiness\"",
             "9 * $score, \"stickiness\"",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 primitive("web", meta("web", "resource-stickiness", "10")),
                 location("web", "n1", "50"),
@@ -164,7 +167,8 @@ class ChangedRulesTest {
             "place/stickiness.drl",
             "stickiness >= 1, $resource : id, $score : stickiness )",
             "$resource : id, $score : ( 100 + stickiness ) )",
-            new Parts("", WEB, location("web", "n1", "5"), "", history("web", started)),
+            new MemberAccessCompiler(
+                "", WEB, location("web", "n1", "5"), "", history("web", started)),
             "web",
             "will be started on n1",
             "stays so"),
@@ -172,7 +176,7 @@ class ChangedRulesTest {
             "place/colocation.drl",
             "$c.score(), $c.critical()",
             "-2 * $c.score(), $c.critical()",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 WEB + DB,
                 location("web", "n2", "100")
@@ -187,7 +191,7 @@ class ChangedRulesTest {
             "order/ordering.drl",
             "new OrderStrictness( Strictness.MANDATORY )",
             "new OrderStrictness( Strictness.OPTIONAL )",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 primitive("web", meta("web", "target-role", "Stopped")) + DB,
                 "<rsc_order id=\"o\" first=\"web\" then=\"db\"/>",
@@ -200,7 +204,7 @@ class ChangedRulesTest {
             "observe/on-fail.drl",
             "new FailureReaction( $onFail )",
             "new FailureReaction( \"block\" )",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 monitored.replace("interval=", "on-fail=\"restart\" interval="),
                 "",
@@ -213,7 +217,7 @@ class ChangedRulesTest {
             "place/migration-threshold.drl",
             "count >= $threshold",
             "2 * count >= $threshold",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 primitive("web", meta("web", "migration-threshold", "3")),
                 location("web", "n2", "100"),
@@ -226,7 +230,7 @@ class ChangedRulesTest {
             "observe/quorum.drl",
             "new QuorumPosture( $policy )",
             "new QuorumPosture( \"ignore\" )",
-            new Parts("", WEB, "", "", "").withoutQuorum(),
+            new MemberAccessCompiler("", WEB, "", "", "").withoutQuorum(),
             "web",
             "stays so",
             "will be started on n1"),
@@ -234,7 +238,7 @@ class ChangedRulesTest {
             "place/ticket.drl",
             "TicketConstraint( role != RoleFilter.PROMOTED",
             "TicketConstraint( role == RoleFilter.PROMOTED",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 WEB,
                 "<rsc_ticket id=\"t\" rsc=\"web\" rsc-role=\"Promoted\" ticket=\"site\"/>",
@@ -247,7 +251,7 @@ class ChangedRulesTest {
             "place/health.drl",
             "new HealthScore( $node, $score,",
             "new HealthScore( $node, 0 - $score,",
-            new Parts(
+            new MemberAccessCompiler(
                 option("node-health-strategy", "custom") + option("node-health-red", "-1000"),
                 WEB,
                 location("web", "n2", "100"),
@@ -260,7 +264,7 @@ class ChangedRulesTest {
             "place/promotion-score.drl",
             "PromotionShape( knownHere || activeHere, usable )",
             "PromotionShape( knownHere || activeHere, !usable )",
-            new Parts(
+            new MemberAccessCompiler(
                 "",
                 "<clone id=\"webs\">" + meta("webs", "promotable", "true") + WEB + "</clone>",
                 "",
@@ -273,7 +277,7 @@ class ChangedRulesTest {
             "fence/node-fate.drl",
             "unclean, canBeFenced",
             "unclean, !canBeFenced",
-            new Parts(
+            new MemberAccessCompiler(
                     "",
                     WEB + "<primitive id=\"power\" class=\"stonith\" type=\"fence_test\"/>",
                     "",

@@ -52,7 +52,7 @@ class ReplayCommandTest {
 
   @Test
   void exitsWithOneWhenExpectationFails() throws IOException {
-    assertEquals(ExitCodes.NOT_IN_ORDER, run("n2", "--quiet"));
+    assertEquals(ExitCodes.PROBLEM_FOUND, run("n2", "--quiet"));
     String[] lines = out.toString().split("\n");
     assertEquals(2, lines.length, out.toString());
     assertTrue(lines[0].startsWith("FAILED  a small one"));
@@ -62,7 +62,7 @@ class ReplayCommandTest {
 
   @Test
   void printsJson() throws IOException {
-    assertEquals(ExitCodes.NOT_IN_ORDER, run("n2", "--json"));
+    assertEquals(ExitCodes.PROBLEM_FOUND, run("n2", "--json"));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
     assertEquals("a small one", replay.get("title").asText());
     assertEquals(false, replay.get("passed").asBoolean());

@@ -101,7 +101,7 @@ class ReplayRecordingTest {
   @Test
   void showsDifferencesCausedByOtherPolicies() throws Exception {
     Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
-    assertEquals(ExitCodes.NOT_IN_ORDER, replay("--policies", policy.toString()));
+    assertEquals(ExitCodes.PROBLEM_FOUND, replay("--policies", policy.toString()));
     String text = out.toString().replaceAll(" +", " ");
     assertTrue(text.contains("then: Start db ( n1 )"), text);
     assertTrue(text.contains("now: Start db ( n2 )"), text);
@@ -110,7 +110,7 @@ class ReplayRecordingTest {
   @Test
   void printsDifferencesAsJson() throws Exception {
     Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
-    assertEquals(ExitCodes.NOT_IN_ORDER, replay("--json", "--policies", policy.toString()));
+    assertEquals(ExitCodes.PROBLEM_FOUND, replay("--json", "--policies", policy.toString()));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
     assertEquals(1, replay.path("differences").asInt());
     assertTrue(replay.path("decisions").get(0).path("onlyNow").get(0).asText().contains("n2"));

@@ -7,9 +7,9 @@ import io.rulemaker.engine.fence.FencingActions;
 import io.rulemaker.engine.graph.GraphBuilder;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.PlacementRecorder;
-import io.rulemaker.engine.order.FixPoint;
 import io.rulemaker.engine.order.ImplicitOrderings;
-import io.rulemaker.engine.order.PlanCompletion;
+import io.rulemaker.engine.order.OrderingFixpoint;
+import io.rulemaker.engine.order.PlanFinalizer;
 import io.rulemaker.engine.place.Assignment;
 import io.rulemaker.engine.place.Constraints;
 import io.rulemaker.engine.place.NodeCriteria;
@@ -126,8 +126,8 @@ public final class Scheduler {
     ResourceActions.create(cluster);
     RemoteConnections.order(cluster);
     FencingActions.schedule(cluster);
-    FixPoint.apply(cluster);
-    PlanCompletion.apply(cluster);
+    OrderingFixpoint.apply(cluster);
+    PlanFinalizer.apply(cluster);
     return TransitionSummary.of(cluster);
   }
 }

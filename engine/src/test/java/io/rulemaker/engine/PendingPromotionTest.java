@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
+import io.rulemaker.engine.transition.ConcurrencyLimits;
 import io.rulemaker.engine.transition.GraphAction;
-import io.rulemaker.engine.transition.Limits;
 import io.rulemaker.engine.transition.TransitionRun;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
@@ -69,7 +69,8 @@ class PendingPromotionTest {
         new ClusterSnapshot(CibReader.parse(CIB.formatted(promotion), "test"), 1_700_000_000);
     TransitionRun run =
         new TransitionRun(
-            new Scheduler(PolicySet.builtIn()).schedule(snapshot).graph(), new Limits(0, 10, 10));
+            new Scheduler(PolicySet.builtIn()).schedule(snapshot).graph(),
+            new ConcurrencyLimits(0, 10, 10));
     List<String> operations = new ArrayList<>();
     for (List<GraphAction> begun = run.begin(); !begun.isEmpty(); begun = run.begin()) {
       for (GraphAction action : begun) {

@@ -139,9 +139,9 @@ public final class Steps {
         history.add(operation(id, "start", 0, 2, 0));
         history.add(operation(id, "monitor", 10_000, 3, 1));
         String count = "fail-count-" + id + "#monitor_10000";
-        Element attributes = state.childOrNew("transient_attributes");
+        Element attributes = state.getOrCreateChild("transient_attributes");
         attributes
-            .childOrNew("instance_attributes")
+            .getOrCreateChild("instance_attributes")
             .add(new Element("nvpair").set("name", count).set("value", "1"));
       }
       case "stuck" -> history.add(operation(id, "stop", 0, 2, 1));

@@ -19,7 +19,7 @@ public final class DeviceActions {
   /** The exit code of {@code status} when the target is off. */
   private static final int STATUS_OFF = 2;
 
-  private static final List<String> PLUG = List.of("plug", "port");
+  private static final List<String> PLUG_PARAMETERS = List.of("plug", "port");
 
   private final FenceAgents agents;
   private final Clock clock;
@@ -93,11 +93,11 @@ public final class DeviceActions {
               -1));
     }
     return parameters(device, target)
-        .thenCompose(parameters -> inTurn(device, action, parameters, timeoutMs));
+        .thenCompose(parameters -> runWhenSlotFree(device, action, parameters, timeoutMs));
   }
 
   /** Runs the action once the device has a free slot. The timeout starts only then. */
-  private CompletableFuture<Result> inTurn(
+  private CompletableFuture<Result> runWhenSlotFree(
       FenceDevice device, String action, Map<String, String> parameters, long timeoutMs) {
     return slots.run(
         device,
@@ -174,7 +174,7 @@ public final class DeviceActions {
     }
     String argument = device.hostArgument();
     if (argument == null) {
-      argument = usualArgument(metadata);
+      argument = defaultHostArgument(metadata);
     }
     if (!argument.equals("none") && !isConfigured(parameters, argument)) {
       parameters.put(argument, device.portOf(target));
@@ -191,13 +191,13 @@ public final class DeviceActions {
 
   private static String address(FenceDevice device, String target, AgentMetadata metadata) {
     List<String> names = new ArrayList<>();
-    if (device.hostArgument() != null && !PLUG.contains(device.hostArgument())) {
+    if (device.hostArgument() != null && !PLUG_PARAMETERS.contains(device.hostArgument())) {
       names.add(device.hostArgument());
     } else if (metadata != null && !GlueAgents.isPlugin(device.agent())) {
       if (metadata.parameter("port_as_ip").isPresent()) {
         names.addAll(List.of("ip", "ipaddr")); // a management controller ignores the plug
       }
-      names.addAll(PLUG);
+      names.addAll(PLUG_PARAMETERS);
     }
     return names.stream()
         .map(device.parameters()::get)
@@ -211,12 +211,12 @@ public final class DeviceActions {
    * aliases.
    */
   private static boolean isConfigured(Map<String, String> parameters, String argument) {
-    return PLUG.contains(argument)
-        ? PLUG.stream().anyMatch(parameters::containsKey)
+    return PLUG_PARAMETERS.contains(argument)
+        ? PLUG_PARAMETERS.stream().anyMatch(parameters::containsKey)
         : parameters.containsKey(argument);
   }
 
-  private static String usualArgument(AgentMetadata metadata) {
+  private static String defaultHostArgument(AgentMetadata metadata) {
     if (metadata == null || metadata.parameter("port").isPresent()) {
       return "port";
     }

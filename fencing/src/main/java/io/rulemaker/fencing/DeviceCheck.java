@@ -49,10 +49,11 @@ public final class DeviceCheck {
       if (!isCandidate(configured, device, node)) {
         continue;
       }
-      DeviceTargets.Reach reach = targets.reach(device, node).join();
+      DeviceTargets.FencingCapability reach = targets.reach(device, node).join();
       if (reach.reaches()) {
         Answer answer = ask(device, node, online);
-        String other = answer.proves() ? confusedWith(configured, device, node, nodes) : null;
+        String other =
+            answer.proves() ? findConflictingNode(configured, device, node, nodes) : null;
         answers.add(
             other == null
                 ? answer
@@ -116,7 +117,7 @@ public final class DeviceCheck {
    * Returns another node for which the device would switch the same machine, or null if there is
    * none.
    */
-  private String confusedWith(
+  private String findConflictingNode(
       FencingConfiguration configured, FenceDevice device, String node, List<String> nodes) {
     String address = actions.address(device, node).join();
     for (String other : nodes) {

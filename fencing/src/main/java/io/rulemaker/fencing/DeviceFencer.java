@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;
   private final DeviceTargets targets;
-  private final DeviceTurn turn;
+  private final DeviceSequence turn;
   private final Unfencer unfencer;
   private final TaskTimer timers;
 
@@ -43,7 +43,7 @@ public final class DeviceFencer {
       DoubleSupplier chance) {
     this.configuration = configuration;
     this.targets = targets;
-    this.turn = new DeviceTurn(actions, timers, chance);
+    this.turn = new DeviceSequence(actions, timers, chance);
     this.unfencer = new Unfencer(actions, targets);
     this.timers = timers;
   }
@@ -90,8 +90,8 @@ public final class DeviceFencer {
           .required(configured, request)
           .thenCompose(required -> switchOn(configured, required, request));
     }
-    return firstThatWorks(configured, List.of(), request)
-        .thenCompose(result -> orWatchdog(request, result, rejoined));
+    return tryUntilSuccess(configured, List.of(), request)
+        .thenCompose(result -> fallBackToWatchdog(request, result, rejoined));
   }
 
   /**
@@ -105,7 +105,7 @@ public final class DeviceFencer {
     if (!request.devices().isEmpty() || (!required.isEmpty() && !hasLevels)) {
       return unfencer.unfence(configured, required, request);
     }
-    return firstThatWorks(configured, required, request)
+    return tryUntilSuccess(configured, required, request)
         .thenCompose(
             power ->
                 required.isEmpty()
@@ -117,10 +117,10 @@ public final class DeviceFencer {
    * Tries the target's levels or, if it has none, each device that can fence it. The skipped
    * devices are excluded.
    */
-  private CompletableFuture<FencingResult> firstThatWorks(
+  private CompletableFuture<FencingResult> tryUntilSuccess(
       FencingConfiguration configured, List<FenceDevice> skipped, FencingRequest request) {
     List<FencingLevel> levels = configured.levels(request.target());
-    List<CompletableFuture<Turn>> turns = new ArrayList<>();
+    List<CompletableFuture<FencingAttempt>> turns = new ArrayList<>();
     if (levels.isEmpty()) {
       for (FenceDevice device : configured.devices()) {
         if (!skipped.contains(device)) {
@@ -131,8 +131,9 @@ public final class DeviceFencer {
       levels.forEach(level -> turns.add(turn(configured, level, skipped, request)));
     }
     boolean onTarget = configured.isLocal(request.target());
-    CompletableFuture<FencingResult> result = CompletableFuture.completedFuture(noDevice(request));
-    for (CompletableFuture<Turn> next : turns) {
+    CompletableFuture<FencingResult> result =
+        CompletableFuture.completedFuture(noDeviceResult(request));
+    for (CompletableFuture<FencingAttempt> next : turns) {
       result =
           result.thenCompose(
               before ->
@@ -149,16 +150,17 @@ public final class DeviceFencer {
    *
    * @param problem why the list is empty; an empty string if that is not an error
    */
-  private record Turn(List<FenceDevice> devices, String problem) {}
+  private record FencingAttempt(List<FenceDevice> devices, String problem) {}
 
-  private CompletableFuture<Turn> turn(FenceDevice device, FencingRequest request) {
+  private CompletableFuture<FencingAttempt> turn(FenceDevice device, FencingRequest request) {
     return targets
         .reach(device, request.target())
         .thenApply(
-            reach -> new Turn(reach.reaches() ? List.of(device) : List.of(), reach.problem()));
+            reach ->
+                new FencingAttempt(reach.reaches() ? List.of(device) : List.of(), reach.problem()));
   }
 
-  private CompletableFuture<Turn> turn(
+  private CompletableFuture<FencingAttempt> turn(
       FencingConfiguration configured,
       FencingLevel level,
       List<FenceDevice> skipped,
@@ -169,7 +171,7 @@ public final class DeviceFencer {
       if (device == null) {
         String problem =
             "level [" + level.index() + "] names [" + id + "], which this node may not use";
-        return CompletableFuture.completedFuture(new Turn(List.of(), problem));
+        return CompletableFuture.completedFuture(new FencingAttempt(List.of(), problem));
       } else if (!skipped.contains(device)) {
         devices.add(device);
       }
@@ -179,11 +181,13 @@ public final class DeviceFencer {
     return Futures.filter(devices, device -> targets.reaches(device, request.target()))
         .thenApply(
             usable ->
-                usable.equals(devices) ? new Turn(devices, "") : new Turn(List.of(), problem));
+                usable.equals(devices)
+                    ? new FencingAttempt(devices, "")
+                    : new FencingAttempt(List.of(), problem));
   }
 
   private CompletableFuture<FencingResult> attempt(
-      Turn next, FencingResult before, FencingRequest request, boolean onTarget) {
+      FencingAttempt next, FencingResult before, FencingRequest request, boolean onTarget) {
     if (!next.devices().isEmpty()) {
       return turn.fence(next.devices(), request, onTarget)
           .thenApply(result -> after(before, result));
@@ -204,7 +208,7 @@ public final class DeviceFencer {
         : new FencingResult(result.outcome(), result.reason(), result.device(), before.remaining());
   }
 
-  private static FencingResult noDevice(FencingRequest request) {
+  private static FencingResult noDeviceResult(FencingRequest request) {
     return new FencingResult(
         Outcome.NO_DEVICE,
         "no fence device reaches ["
@@ -217,7 +221,7 @@ public final class DeviceFencer {
    * Falls back to watchdog fencing after the devices failed: if the target's watchdog is guaranteed
    * to reset it, reports success after the watchdog timeout (L-32).
    */
-  private CompletableFuture<FencingResult> orWatchdog(
+  private CompletableFuture<FencingResult> fallBackToWatchdog(
       FencingRequest request, FencingResult result, CompletionStage<?> rejoined) {
     if (result.succeeded() || request.watchdogMs() == 0) {
       return CompletableFuture.completedFuture(result);

@@ -11,12 +11,12 @@ import java.util.concurrent.CompletableFuture;
  * for 60 s.
  */
 public final class DeviceTargets {
-  private static final long CACHE_MS = 60_000;
-  private static final long ASK_TIMEOUT_MS = 20_000;
+  private static final long CACHE_TTL_MS = 60_000;
+  private static final long QUERY_TIMEOUT_MS = 20_000;
 
   private final DeviceActions actions;
   private final Clock clock;
-  private final Map<String, Listed> listed = new HashMap<>();
+  private final Map<String, CachedTargetList> listed = new HashMap<>();
 
   public DeviceTargets(DeviceActions actions, Clock clock) {
     this.actions = actions;
@@ -24,22 +24,22 @@ public final class DeviceTargets {
   }
 
   /** A cached target list, valid only while the device's configuration is unchanged. */
-  private record Listed(FenceDevice device, List<String> names, long untilMs) {}
+  private record CachedTargetList(FenceDevice device, List<String> names, long untilMs) {}
 
   /**
    * Whether a device can fence a node.
    *
    * @param problem why the device could not be queried; empty if the result is known
    */
-  record Reach(boolean reaches, String problem) {
-    static Reach known(boolean reaches) {
-      return new Reach(reaches, "");
+  record FencingCapability(boolean reaches, String problem) {
+    static FencingCapability known(boolean reaches) {
+      return new FencingCapability(reaches, "");
     }
   }
 
   /** Returns whether a device can fence a node; false if that is unknown. */
   public CompletableFuture<Boolean> reaches(FenceDevice device, String node) {
-    return reach(device, node).thenApply(Reach::reaches);
+    return reach(device, node).thenApply(FencingCapability::reaches);
   }
 
   /** Returns whether a device can fence a node; true if that is unknown. */
@@ -47,56 +47,59 @@ public final class DeviceTargets {
     return reach(device, node).thenApply(reach -> reach.reaches() || !reach.problem().isEmpty());
   }
 
-  CompletableFuture<Reach> reach(FenceDevice device, String node) {
+  CompletableFuture<FencingCapability> reach(FenceDevice device, String node) {
     return actions
         .offers(device, device.actionName("list"))
         .thenCompose(
             lists ->
                 switch (device.hostCheck(lists)) {
                   case STATIC_LIST ->
-                      CompletableFuture.completedFuture(Reach.known(device.lists(node)));
-                  case DYNAMIC_LIST -> byList(device, node);
-                  case STATUS -> byStatus(device, node);
-                  case NONE -> CompletableFuture.completedFuture(Reach.known(true));
+                      CompletableFuture.completedFuture(
+                          FencingCapability.known(device.lists(node)));
+                  case DYNAMIC_LIST -> checkByList(device, node);
+                  case STATUS -> checkByStatus(device, node);
+                  case NONE -> CompletableFuture.completedFuture(FencingCapability.known(true));
                 });
   }
 
-  private CompletableFuture<Reach> byStatus(FenceDevice device, String node) {
+  private CompletableFuture<FencingCapability> checkByStatus(FenceDevice device, String node) {
     return actions
-        .perform(device, "status", node, ASK_TIMEOUT_MS)
+        .perform(device, "status", node, QUERY_TIMEOUT_MS)
         .thenApply(
             status ->
                 DeviceActions.power(status) == DeviceActions.Power.UNKNOWN
-                    ? new Reach(false, status.reason())
-                    : Reach.known(true));
+                    ? new FencingCapability(false, status.reason())
+                    : FencingCapability.known(true));
   }
 
-  private CompletableFuture<Reach> byList(FenceDevice device, String node) {
+  private CompletableFuture<FencingCapability> checkByList(FenceDevice device, String node) {
     synchronized (listed) {
-      Listed known = listed.get(device.id());
+      CachedTargetList known = listed.get(device.id());
       if (known != null
-          && known.device().isConfiguredLike(device)
+          && known.device().hasSameConfiguration(device)
           && clock.nowMs() < known.untilMs()) {
-        return CompletableFuture.completedFuture(among(known.names(), device, node));
+        return CompletableFuture.completedFuture(checkListed(known.names(), device, node));
       }
     }
     return actions
-        .perform(device, "list", null, ASK_TIMEOUT_MS)
+        .perform(device, "list", null, QUERY_TIMEOUT_MS)
         .thenApply(
             list -> {
               if (!list.succeeded()) {
-                return new Reach(false, list.reason());
+                return new FencingCapability(false, list.reason());
               }
               List<String> names = names(list.output());
               synchronized (listed) {
-                listed.put(device.id(), new Listed(device, names, clock.nowMs() + CACHE_MS));
+                listed.put(
+                    device.id(), new CachedTargetList(device, names, clock.nowMs() + CACHE_TTL_MS));
               }
-              return among(names, device, node);
+              return checkListed(names, device, node);
             });
   }
 
-  private static Reach among(List<String> names, FenceDevice device, String node) {
-    return Reach.known(FenceDevice.containsIgnoringCase(names, device.portOf(node)));
+  private static FencingCapability checkListed(
+      List<String> names, FenceDevice device, String node) {
+    return FencingCapability.known(FenceDevice.containsIgnoringCase(names, device.portOf(node)));
   }
 
   /** Parses lines of the form {@code PORT,ALIAS} and returns only the ports. */

@@ -133,14 +133,16 @@ public final class FenceAgents {
             (name, value) -> {
               // A line break in a value would inject a parameter that the operator did not
               // configure.
-              if (!name.equals("action") && !name.contains("=") && !breaksLine(name + value)) {
+              if (!name.equals("action")
+                  && !name.contains("=")
+                  && !containsLineBreak(name + value)) {
                 input.append(name).append('=').append(value).append('\n');
               }
             });
     return input.append("action=").append(action).append('\n').toString();
   }
 
-  private static boolean breaksLine(String text) {
+  private static boolean containsLineBreak(String text) {
     return text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
   }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * used (L-29, L-30). Immutable.
  */
 public final class FenceDevice {
-  private static final int DEFAULT_TRIES = 2;
+  private static final int DEFAULT_ATTEMPTS = 2;
 
   private final String id;
   private final String agent;
@@ -80,7 +80,7 @@ public final class FenceDevice {
   }
 
   /** Returns whether another device has the same agent and parameters. */
-  boolean isConfiguredLike(FenceDevice other) {
+  boolean hasSameConfiguration(FenceDevice other) {
     return agent.equals(other.agent)
         && parameters.equals(other.parameters)
         && settings.equals(other.settings);
@@ -159,7 +159,7 @@ public final class FenceDevice {
 
   /** Returns the maximum number of attempts for an action, all within a single timeout. */
   public int tries(String action) {
-    return Math.max(1, number("pcmk_" + action + "_retries", DEFAULT_TRIES));
+    return Math.max(1, number("pcmk_" + action + "_retries", DEFAULT_ATTEMPTS));
   }
 
   /** Returns the maximum number of concurrent actions; -1 for no limit. */

@@ -20,7 +20,7 @@ public final class GlueAgents {
   static final String PROGRAM = "stonith";
 
   /** The name prefix of script plugins. */
-  public static final String EXTERNAL = "external/";
+  public static final String EXTERNAL_PREFIX = "external/";
 
   /** The directories in which distributions install script plugins. */
   public static final List<Path> SCRIPT_DIRECTORIES =
@@ -28,35 +28,36 @@ public final class GlueAgents {
           Path.of("/usr/lib/stonith/plugins/external"),
           Path.of("/usr/lib64/stonith/plugins/external"));
 
-  private static final Set<String> COMPILED =
+  private static final Set<String> COMPILED_PLUGINS =
       Set.of(
           ("apcmaster apcmastersnmp apcsmart baytech bladehpi cyclades drac3 ibmhmc ipmilan meatware"
                   + " null nw_rpc100s rcd_serial rps10 ssh suicide wti_mpc wti_nps")
               .split(" "));
 
   /** Plugins whose status check succeeds without contacting a device. */
-  private static final Set<String> WITHOUT_DEVICE =
+  private static final Set<String> DEVICELESS_PLUGINS =
       Set.of("external/kdumpcheck", "meatware", "null", "suicide");
 
   private GlueAgents() {}
 
   /** Returns whether the agent is a plugin whose status check shows that its device responds. */
   static boolean contactsDevice(String agent) {
-    return isPlugin(agent) && !WITHOUT_DEVICE.contains(agent);
+    return isPlugin(agent) && !DEVICELESS_PLUGINS.contains(agent);
   }
 
   /** Returns whether a resource type names a plugin. */
   static boolean isPlugin(String agent) {
-    return agent.matches(EXTERNAL + "[A-Za-z0-9_][A-Za-z0-9_.-]*") || COMPILED.contains(agent);
+    return agent.matches(EXTERNAL_PREFIX + "[A-Za-z0-9_][A-Za-z0-9_.-]*")
+        || COMPILED_PLUGINS.contains(agent);
   }
 
   /** Returns whether a plugin is installed, assuming that {@link #PROGRAM} is. */
   static boolean isInstalled(String plugin, AgentHost host) {
-    return COMPILED.contains(plugin)
+    return COMPILED_PLUGINS.contains(plugin)
         || SCRIPT_DIRECTORIES.stream()
             .anyMatch(
                 directory ->
-                    host.isProgram(directory.resolve(plugin.substring(EXTERNAL.length()))));
+                    host.isProgram(directory.resolve(plugin.substring(EXTERNAL_PREFIX.length()))));
   }
 
   /**
@@ -71,16 +72,16 @@ public final class GlueAgents {
           case "metadata" -> List.of("-m");
           case "list" -> List.of("-E", "-l");
           case "monitor", "status" -> List.of("-E", "-S");
-          case "reboot", "reset" -> switching("reset", target);
-          case "off", "poweroff" -> switching("off", target);
-          case "on", "poweron" -> switching("on", target);
+          case "reboot", "reset" -> powerArguments("reset", target);
+          case "off", "poweroff" -> powerArguments("off", target);
+          case "on", "poweron" -> powerArguments("on", target);
           default -> List.of();
         };
     List<String> arguments = new ArrayList<>(List.of("-t", plugin));
     return arguments.addAll(operation) ? arguments : List.of();
   }
 
-  private static List<String> switching(String operation, String target) {
+  private static List<String> powerArguments(String operation, String target) {
     return target == null ? List.of() : List.of("-E", "-T", operation, "--", target);
   }
 

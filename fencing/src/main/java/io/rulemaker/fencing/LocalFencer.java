@@ -59,7 +59,7 @@ public final class LocalFencer {
   }
 
   /** Fails the fencing actions in progress that can only wait for the watchdog of a node. */
-  public void endWatchdogWait(String node) {
+  public void cancelWatchdogWait(String node) {
     CompletableFuture<Void> rejoined = rejoins.remove(node);
     if (rejoined != null) {
       timers.after(0, () -> rejoined.complete(null));

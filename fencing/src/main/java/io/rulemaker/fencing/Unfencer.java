@@ -73,7 +73,7 @@ final class Unfencer {
             bound ->
                 bound && !configured.isLocal(target)
                     ? CompletableFuture.completedFuture(
-                        DeviceTurn.leftToTarget(List.of(device), "on", target))
+                        DeviceSequence.mustRunOnTargetFailure(List.of(device), "on", target))
                     : actions
                         .perform(device, "on", target, request.timeoutMs())
                         .thenApply(
@@ -95,7 +95,7 @@ final class Unfencer {
       }
     }
     return failure == null
-        ? new FencingResult(Outcome.DONE, "", DeviceTurn.names(devices))
+        ? new FencingResult(Outcome.DONE, "", DeviceSequence.names(devices))
         : new FencingResult(failure.outcome(), failure.reason(), failure.device(), remaining);
   }
 }

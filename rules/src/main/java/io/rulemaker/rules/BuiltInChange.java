@@ -31,7 +31,7 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
    * EndangersData}.
    */
   static List<String> problems(CompiledPolicy policy) {
-    if (!policy.changesBuiltIn()) {
+    if (!policy.overridesBuiltIn()) {
       return List.of();
     }
     List<String> problems = new ArrayList<>();

@@ -1,7 +1,7 @@
 package io.rulemaker.rules;
 
 import io.rulemaker.rules.language.CompiledPolicy;
-import io.rulemaker.rules.language.Recursion;
+import io.rulemaker.rules.language.RecursionDetector;
 import io.rulemaker.rules.language.RuleFailure;
 import io.rulemaker.rules.language.Work;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class UserPolicies {
           .forEach(
               (rule, name) -> {
                 Derivation derivation = new Derivation(policy.file(), name);
-                if (policy.changesBuiltIn()) {
+                if (policy.overridesBuiltIn()) {
                   changed.computeIfAbsent(phase(policy), phase -> new ArrayList<>()).add(rule);
                 } else {
                   beside.put(rule, derivation);
@@ -93,11 +93,11 @@ public final class UserPolicies {
       CompiledPolicy policy =
           CompiledPolicy.of(source.file(), source.text(), BuiltInTexts::ofPackage);
       problems.addAll(policy.problems());
-      problems.addAll(policy.namedTwice(known));
+      problems.addAll(policy.findDuplicateNames(known));
       policies.add(policy);
     }
     if (problems.isEmpty()) {
-      problems.addAll(Recursion.problems(policies));
+      problems.addAll(RecursionDetector.problems(policies));
     }
     if (problems.isEmpty()) {
       policies.forEach(policy -> problems.addAll(BuiltInChange.problems(policy)));
@@ -254,7 +254,7 @@ public final class UserPolicies {
    * run together with the built-in placement rules.
    */
   public boolean matchConclusions() {
-    return policies.stream().anyMatch(CompiledPolicy::matchesPlacing);
+    return policies.stream().anyMatch(CompiledPolicy::matchesOnPlacement);
   }
 
   /**

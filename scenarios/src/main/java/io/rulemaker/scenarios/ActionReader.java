@@ -61,19 +61,19 @@ final class ActionReader {
   /** Parses the value of an action keyword. */
   @FunctionalInterface
   private interface Word {
-    StepAction read(Fields step, String word) throws ScenarioException;
+    StepAction read(YamlFields step, String word) throws ScenarioException;
   }
 
   /** Parses an action from its fields. */
   @FunctionalInterface
   private interface FieldsReader {
-    StepAction read(Fields fields) throws ScenarioException;
+    StepAction read(YamlFields fields) throws ScenarioException;
   }
 
   /** Returns a parser for the mapping under a keyword. Unknown fields are rejected. */
   private static Word fields(FieldsReader reader) {
     return (step, word) -> {
-      Fields fields = step.fields(word);
+      YamlFields fields = step.fields(word);
       StepAction action = reader.read(fields);
       fields.done();
       return action;
@@ -163,7 +163,7 @@ final class ActionReader {
   }
 
   /** Returns the actions of a step, in the order written. */
-  static List<StepAction> read(Fields step) throws ScenarioException {
+  static List<StepAction> read(YamlFields step) throws ScenarioException {
     List<StepAction> actions = new ArrayList<>();
     for (String name : step.names()) {
       Word word = WORDS.get(name);
@@ -177,7 +177,7 @@ final class ActionReader {
     return actions;
   }
 
-  private static List<String> nodes(Fields step, String word) throws ScenarioException {
+  private static List<String> nodes(YamlFields step, String word) throws ScenarioException {
     List<String> nodes = step.texts(word);
     if (nodes.isEmpty()) {
       throw step.error(word, "[" + word + "] needs the name of a node");
@@ -185,7 +185,7 @@ final class ActionReader {
     return nodes;
   }
 
-  private static StepAction stepClocks(Fields part) throws ScenarioException {
+  private static StepAction stepClocks(YamlFields part) throws ScenarioException {
     long forwardMs = part.duration("forward", 0);
     long backMs = part.duration("back", 0);
     if ((forwardMs == 0) == (backMs == 0)) {
@@ -198,7 +198,7 @@ final class ActionReader {
    * Parses {@code cut: n1}, {@code cut: [n1, n2]}, or a cut between two sets of nodes, optionally
    * one-way.
    */
-  private static StepAction cut(Fields step, String word) throws ScenarioException {
+  private static StepAction cut(YamlFields step, String word) throws ScenarioException {
     if (!(step.part(word) instanceof Entries)) {
       return new Cut(nodes(step, word), List.of(), false);
     }
@@ -206,18 +206,18 @@ final class ActionReader {
         .read(step, word);
   }
 
-  private static StepAction heal(Fields step, String word) throws ScenarioException {
+  private static StepAction heal(YamlFields step, String word) throws ScenarioException {
     List<String> nodes = nodes(step, word);
     return new Heal(nodes.equals(List.of("all")) ? List.of() : nodes);
   }
 
-  private static StepAction attribute(Fields step, String word, String name, String value)
+  private static StepAction attribute(YamlFields step, String word, String name, String value)
       throws ScenarioException {
     return new SetNodeAttribute(nodes(step, word), name, value);
   }
 
   /** Parses {@code service-fails: web}, or the long form with a node and a return code. */
-  private static StepAction breakService(Fields step, String word) throws ScenarioException {
+  private static StepAction breakService(YamlFields step, String word) throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       return new BreakService(scalar.text(), null, ExitCode.NOT_RUNNING);
     }
@@ -230,9 +230,9 @@ final class ActionReader {
         .read(step, word);
   }
 
-  private static StepAction failOperation(Fields step, String word, boolean hangs)
+  private static StepAction failOperation(YamlFields step, String word, boolean hangs)
       throws ScenarioException {
-    Fields fields = step.fields(word);
+    YamlFields fields = step.fields(word);
     String task = fields.required("operation");
     if (!TASKS.contains(task)) {
       throw fields.error(
@@ -253,7 +253,7 @@ final class ActionReader {
   }
 
   /** Parses {@code repair: all}, {@code repair: web}, or the long form with a node. */
-  private static StepAction repair(Fields step, String word) throws ScenarioException {
+  private static StepAction repair(YamlFields step, String word) throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       return new Repair(scalar.text().equals("all") ? null : scalar.text(), null);
     }
@@ -264,14 +264,14 @@ final class ActionReader {
    * Parses {@code move: {resource: web, to: s2}}. Without a target, the resource moves off its
    * current node.
    */
-  private static StepAction move(Fields step, String word) throws ScenarioException {
+  private static StepAction move(YamlFields step, String word) throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       return new Move(scalar.text(), null);
     }
     return fields(part -> new Move(part.required("resource"), part.text("to"))).read(step, word);
   }
 
-  private static StepAction cleanUp(Fields step, String word, boolean failuresOnly)
+  private static StepAction cleanUp(YamlFields step, String word, boolean failuresOnly)
       throws ScenarioException {
     if (step.part(word) instanceof Scalar scalar) {
       String resource = scalar.text().equals("all") ? null : scalar.text();
@@ -281,7 +281,7 @@ final class ActionReader {
         .read(step, word);
   }
 
-  private static StepAction meta(Fields step, String word, String name, String value)
+  private static StepAction meta(YamlFields step, String word, String name, String value)
       throws ScenarioException {
     return new SetMeta(step.texts(word), name, value);
   }

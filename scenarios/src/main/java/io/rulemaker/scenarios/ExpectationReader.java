@@ -25,15 +25,15 @@ final class ExpectationReader {
   private static final Set<String> STATES =
       Set.of("online", "offline", "standby", "maintenance", "unclean", "pending");
 
-  private final Fields fields;
+  private final YamlFields fields;
   private final List<Expectation> found = new ArrayList<>();
 
-  private ExpectationReader(Fields fields) {
+  private ExpectationReader(YamlFields fields) {
     this.fields = fields;
   }
 
   /** Returns the expectations under {@code expect}. */
-  static List<Expectation> read(Fields fields) throws ScenarioException {
+  static List<Expectation> read(YamlFields fields) throws ScenarioException {
     ExpectationReader reader = new ExpectationReader(fields);
     reader.places();
     reader.actions();
@@ -101,7 +101,7 @@ final class ExpectationReader {
       found.add(new Because(line, entry.getKey(), entry.getValue()));
     }
     if (fields.has("fail-count")) {
-      Fields counts = fields.fields("fail-count");
+      YamlFields counts = fields.fields("fail-count");
       for (String resource : counts.names()) {
         for (Map.Entry<String, String> entry : counts.map(resource).entrySet()) {
           found.add(

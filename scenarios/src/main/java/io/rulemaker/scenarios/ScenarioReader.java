@@ -17,7 +17,7 @@ import java.util.Set;
  * are relative to its file.
  */
 public final class ScenarioReader {
-  private static final Set<String> KNOWN =
+  private static final Set<String> KNOWN_KEYS =
       Set.of("title", "cluster", "policies", "nodes", "quorum", "timing", "steps");
 
   private final String file;
@@ -56,7 +56,7 @@ public final class ScenarioReader {
   }
 
   private Scenario scenario(String text) throws ScenarioException {
-    Fields root = Fields.of(file, "a scenario", Yaml.read(file, text));
+    YamlFields root = YamlFields.of(file, "a scenario", Yaml.read(file, text));
     String cluster = root.required("cluster");
     boolean inline = isDocument(cluster);
     Path clusterPath = inline ? null : folder.resolve(cluster);
@@ -83,15 +83,15 @@ public final class ScenarioReader {
             quorum(root),
             times(root),
             steps(root));
-    root.done(KNOWN);
+    root.done(KNOWN_KEYS);
     return scenario;
   }
 
-  private Quorum quorum(Fields root) throws ScenarioException {
+  private Quorum quorum(YamlFields root) throws ScenarioException {
     if (!root.has("quorum")) {
       return null;
     }
-    Fields fields = root.fields("quorum");
+    YamlFields fields = root.fields("quorum");
     Quorum quorum =
         new Quorum(
             fields.flag("two-node"),
@@ -102,11 +102,11 @@ public final class ScenarioReader {
     return quorum;
   }
 
-  private Times times(Fields root) throws ScenarioException {
+  private Times times(YamlFields root) throws ScenarioException {
     if (!root.has("timing")) {
       return new Times(-1, -1, -1, -1, -1);
     }
-    Fields fields = root.fields("timing");
+    YamlFields fields = root.fields("timing");
     Times times =
         new Times(
             fields.duration("operation", -1),
@@ -118,18 +118,18 @@ public final class ScenarioReader {
     return times;
   }
 
-  private List<Step> steps(Fields root) throws ScenarioException {
+  private List<Step> steps(YamlFields root) throws ScenarioException {
     if (!(root.part("steps") instanceof Items items) || items.parts().isEmpty()) {
       throw root.error("steps", "a scenario needs [steps], a list of what happens");
     }
     List<Step> steps = new ArrayList<>();
     for (Part part : items.parts()) {
-      steps.add(step(Fields.of(file, "a step", part)));
+      steps.add(step(YamlFields.of(file, "a step", part)));
     }
     return steps;
   }
 
-  private Step step(Fields fields) throws ScenarioException {
+  private Step step(YamlFields fields) throws ScenarioException {
     String name = fields.text("step");
     List<Expectation> expected =
         fields.has("expect") ? ExpectationReader.read(fields.fields("expect")) : List.of();

@@ -91,7 +91,8 @@ final class BenchCommand implements Callable<Integer> {
     }
     if (!"processes".equals(only)) {
       bench.warm(sizes, PolicySet.builtIn());
-      List<PolicySource> ten = policies.isEmpty() ? List.of(SchedulerBench.tenRules()) : List.of();
+      List<PolicySource> ten =
+          policies.isEmpty() ? List.of(SchedulerBench.sampleUserRules()) : List.of();
       bench.warm(sizes, EffectivePolicies.of(ten, policies));
     }
     return ExitCodes.OK;

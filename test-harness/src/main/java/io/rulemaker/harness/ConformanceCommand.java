@@ -115,7 +115,7 @@ final class ConformanceCommand implements Callable<Integer> {
     }
     return results.stream().allMatch(CaseResult::passesEverything)
         ? ExitCodes.OK
-        : ExitCodes.NOT_IN_ORDER;
+        : ExitCodes.PROBLEM_FOUND;
   }
 
   private static Corpus open(Path folder) throws CommandFailure {
@@ -132,7 +132,7 @@ final class ConformanceCommand implements Callable<Integer> {
   }
 
   private List<CorpusCase> select(Corpus corpus) throws CommandFailure {
-    Set<String> wanted = wantedNames();
+    Set<String> wanted = selectedNames();
     int[] range = tierRange();
     List<CorpusCase> cases =
         corpus.cases().stream()
@@ -145,7 +145,7 @@ final class ConformanceCommand implements Callable<Integer> {
     return cases;
   }
 
-  private Set<String> wantedNames() throws CommandFailure {
+  private Set<String> selectedNames() throws CommandFailure {
     if (shown != null) {
       return Set.copyOf(shown);
     }

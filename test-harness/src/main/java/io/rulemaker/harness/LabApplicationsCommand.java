@@ -7,9 +7,9 @@ import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.life.Application;
-import io.rulemaker.harness.lab.life.Catalogue;
+import io.rulemaker.harness.lab.life.ApplicationCatalog;
 import io.rulemaker.harness.lab.life.LabRecipes;
-import io.rulemaker.harness.lab.life.LifeResult;
+import io.rulemaker.harness.lab.life.LifecycleResult;
 import io.rulemaker.harness.lab.trial.ClusterStack;
 import io.rulemaker.harness.lab.trial.PacemakerStack;
 import io.rulemaker.harness.lab.trial.RulemakerStack;
@@ -75,16 +75,18 @@ final class LabApplicationsCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     LabCommand.demand(peer);
     Lab.removeAbandoned();
-    Catalogue catalogue = Catalogue.read(folder, new LabRecipes(LabPlan.numbered(2)));
+    ApplicationCatalog catalogue =
+        ApplicationCatalog.read(folder, new LabRecipes(LabPlan.numbered(2)));
     List<Application> applications = possible(catalogue.choose(names));
     String launcher = LabCommand.launcher();
-    List<LifeResult> ours = live(catalogue, applications, new RulemakerStack(), launcher);
-    List<LifeResult> theirs =
+    List<LifecycleResult> ours = live(catalogue, applications, new RulemakerStack(), launcher);
+    List<LifecycleResult> theirs =
         peer ? live(catalogue, applications, new PacemakerStack(), launcher) : List.of();
-    say(LifeResult.table(ours, theirs));
-    return ours.size() == applications.size() && ours.stream().allMatch(LifeResult::isFlawless)
+    say(LifecycleResult.table(ours, theirs));
+    return ours.size() == applications.size()
+            && ours.stream().allMatch(LifecycleResult::hasPassedAllSteps)
         ? ExitCodes.OK
-        : ExitCodes.NOT_IN_ORDER;
+        : ExitCodes.PROBLEM_FOUND;
   }
 
   private List<Application> possible(List<Application> applications) {
@@ -97,8 +99,11 @@ final class LabApplicationsCommand implements Callable<Integer> {
     return possible;
   }
 
-  private List<LifeResult> live(
-      Catalogue catalogue, List<Application> applications, ClusterStack stack, String launcher)
+  private List<LifecycleResult> live(
+      ApplicationCatalog catalogue,
+      List<Application> applications,
+      ClusterStack stack,
+      String launcher)
       throws LabException {
     long process = ProcessHandle.current().pid();
     String name = (stack instanceof PacemakerStack ? "peer" : "life") + process;

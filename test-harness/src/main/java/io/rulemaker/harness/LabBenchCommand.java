@@ -8,14 +8,14 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.trial.ClusterStack;
-import io.rulemaker.harness.lab.trial.Disaster;
+import io.rulemaker.harness.lab.trial.CpuLoadTestRun;
 import io.rulemaker.harness.lab.trial.DurationStatistics;
 import io.rulemaker.harness.lab.trial.Evidence;
-import io.rulemaker.harness.lab.trial.LoadTrial;
-import io.rulemaker.harness.lab.trial.OutageTrial;
+import io.rulemaker.harness.lab.trial.OutageBenchmark;
 import io.rulemaker.harness.lab.trial.PacemakerStack;
 import io.rulemaker.harness.lab.trial.RulemakerStack;
-import io.rulemaker.harness.lab.trial.SafetyTrial;
+import io.rulemaker.harness.lab.trial.SafetyFault;
+import io.rulemaker.harness.lab.trial.SafetyTestRun;
 import io.rulemaker.harness.lab.trial.WebCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class LabBenchCommand implements Callable<Integer> {
   private final Console console;
 
   /** The available benchmarks. */
-  enum Trial {
+  enum BenchmarkKind {
     OUTAGE,
     FENCED_OUTAGE,
     MOVE,
@@ -79,7 +79,7 @@ final class LabBenchCommand implements Callable<Integer> {
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "Executor faults are injected in a cluster with two executors."
       })
-  private List<Trial> trials;
+  private List<BenchmarkKind> trials;
 
   @Option(
       names = "--runs",
@@ -126,7 +126,7 @@ final class LabBenchCommand implements Callable<Integer> {
       converter = DisasterName.class,
       paramLabel = "NAME",
       description = "Inject only these faults, such as kill-leader,partition.")
-  private List<Disaster> disasters = List.of(Disaster.values());
+  private List<SafetyFault> disasters = List.of(SafetyFault.values());
 
   @Option(
       names = "--seed",
@@ -144,10 +144,10 @@ final class LabBenchCommand implements Callable<Integer> {
   private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
   /** Parses a benchmark name such as {@code fenced-outage}. */
-  static final class TrialName implements ITypeConverter<Trial> {
+  static final class TrialName implements ITypeConverter<BenchmarkKind> {
     @Override
-    public Trial convert(String word) {
-      return constant(Trial.class, word);
+    public BenchmarkKind convert(String word) {
+      return constant(BenchmarkKind.class, word);
     }
   }
 
@@ -160,16 +160,16 @@ final class LabBenchCommand implements Callable<Integer> {
   }
 
   /** Parses a fault name such as {@code kill-leader}. */
-  static final class DisasterName implements ITypeConverter<Disaster> {
+  static final class DisasterName implements ITypeConverter<SafetyFault> {
     @Override
-    public Disaster convert(String word) {
-      return constant(Disaster.class, word);
+    public SafetyFault convert(String word) {
+      return constant(SafetyFault.class, word);
     }
   }
 
   private static <E extends Enum<E>> E constant(Class<E> type, String word) {
     for (E constant : type.getEnumConstants()) {
-      if (asWord(constant).equals(word)) {
+      if (toOptionValue(constant).equals(word)) {
         return constant;
       }
     }
@@ -178,11 +178,11 @@ final class LabBenchCommand implements Callable<Integer> {
             + word
             + "] is none of "
             + Arrays.stream(type.getEnumConstants())
-                .map(LabBenchCommand::asWord)
+                .map(LabBenchCommand::toOptionValue)
                 .collect(Collectors.joining(", ")));
   }
 
-  private static String asWord(Enum<?> constant) {
+  private static String toOptionValue(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
@@ -196,38 +196,38 @@ final class LabBenchCommand implements Callable<Integer> {
     Random chance = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
     boolean inOrder = true;
-    for (Trial trial : trials) {
+    for (BenchmarkKind trial : trials) {
       inOrder &= run(trial, chance);
     }
-    return inOrder ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return inOrder ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private boolean run(Trial trial, Random chance) throws CommandFailure {
-    if (trial == Trial.SAFETY) {
+  private boolean run(BenchmarkKind trial, Random chance) throws CommandFailure {
+    if (trial == BenchmarkKind.SAFETY) {
       int hosts = stackName == Stack.RULEMAKER_WITNESS ? 2 : 3;
       return safety(WebCluster.hosts(hosts), false, chance)
           & safety(WebCluster.hosts(3, 2), true, chance);
     }
-    try (WebCluster cluster = start(WebCluster.hosts(trial == Trial.LOAD ? 3 : 2), trial)) {
-      OutageTrial outages = new OutageTrial(cluster, this::say, chance);
+    try (WebCluster cluster = start(WebCluster.hosts(trial == BenchmarkKind.LOAD ? 3 : 2), trial)) {
+      OutageBenchmark outages = new OutageBenchmark(cluster, this::say, chance);
       return switch (trial) {
         case OUTAGE -> tell("outage", outages.powerOff(runs, false));
         case FENCED_OUTAGE -> tell("outage", outages.powerOff(runs, true));
-        case MOVE -> tell("outage", outages.plannedMove(runs));
+        case MOVE -> tell("outage", outages.measurePlannedMove(runs));
         case LOAD -> load(cluster);
         case SAFETY -> throw new IllegalStateException("safety has clusters of its own");
       };
     }
   }
 
-  private WebCluster start(List<LabHost> hosts, Trial trial) throws CommandFailure {
+  private WebCluster start(List<LabHost> hosts, BenchmarkKind trial) throws CommandFailure {
     long process = ProcessHandle.current().pid();
     List<String> program = List.of(LabCommand.launcher());
     LabPlan plan = new LabPlan("bench" + process, hosts, 256, program, process);
     WebCluster cluster = WebCluster.start(plan, stack(), 26);
     int executors = plan.executors().size();
     say(
-        asWord(trial)
+        toOptionValue(trial)
             + ", "
             + cluster.stack().name()
             + ", "
@@ -243,7 +243,7 @@ final class LabBenchCommand implements Callable<Integer> {
   }
 
   private boolean load(WebCluster cluster) throws LabException {
-    int failovers = new LoadTrial(cluster, this::say).run(seconds, busy);
+    int failovers = new CpuLoadTestRun(cluster, this::say).run(seconds, busy);
     say("failovers and fencings in " + seconds + " s of full load: " + failovers);
     return failovers == 0;
   }
@@ -255,24 +255,24 @@ final class LabBenchCommand implements Callable<Integer> {
   private boolean safety(List<LabHost> hosts, boolean onExecutors, Random chance)
       throws CommandFailure {
     ClusterStack stack = stack();
-    List<Disaster> suitable =
+    List<SafetyFault> suitable =
         disasters.stream()
             .filter(disaster -> disaster.needsExecutors() == onExecutors)
-            .filter(disaster -> disaster.suits(stack))
+            .filter(disaster -> disaster.isSupportedBy(stack))
             .toList();
     if (suitable.isEmpty()) {
       return true;
     }
-    try (WebCluster cluster = start(hosts, Trial.SAFETY)) {
+    try (WebCluster cluster = start(hosts, BenchmarkKind.SAFETY)) {
       Evidence kept = new Evidence(cluster, evidence);
-      SafetyTrial trial = new SafetyTrial(cluster, this::say, chance, kept);
+      SafetyTestRun trial = new SafetyTestRun(cluster, this::say, chance, kept);
       trial.prepare();
-      List<SafetyTrial.Result> results = new ArrayList<>();
-      for (Disaster disaster : suitable) {
+      List<SafetyTestRun.Result> results = new ArrayList<>();
+      for (SafetyFault disaster : suitable) {
         results.add(trial.run(disaster, runs));
       }
       results.forEach(result -> say(result.toString()));
-      return results.stream().allMatch(SafetyTrial.Result::isSafe);
+      return results.stream().allMatch(SafetyTestRun.Result::isSafe);
     }
   }
 

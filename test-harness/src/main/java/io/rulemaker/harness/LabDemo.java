@@ -26,7 +26,7 @@ record LabDemo(Consumer<String> say) {
                 .allMatch(agent -> Files.isExecutable(AGENTS.resolve(agent)));
     cluster.configure(
         web ? WebConfiguration.web(cluster.address(), true) : WebConfiguration.fencingOnly());
-    cluster.awaitSettled(LIMIT_MS);
+    cluster.awaitConverged(LIMIT_MS);
     String host = plan.hosts().get(0).name();
     String lab = plan.name().equals(LabPlan.DEFAULT_NAME) ? "" : " --lab " + plan.name();
     String executors =

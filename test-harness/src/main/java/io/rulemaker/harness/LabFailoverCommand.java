@@ -7,9 +7,9 @@ import io.rulemaker.harness.lab.GuestImage;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabRequirements;
 import io.rulemaker.harness.lab.failover.FailoverResult;
-import io.rulemaker.harness.lab.failover.FailoverTrial;
+import io.rulemaker.harness.lab.failover.FailoverSetup;
+import io.rulemaker.harness.lab.failover.FailoverTestRun;
 import io.rulemaker.harness.lab.failover.Fault;
-import io.rulemaker.harness.lab.failover.Setup;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +40,7 @@ final class LabFailoverCommand implements Callable<Integer> {
       arity = "0..*",
       paramLabel = "SETUP",
       description = "Test only these setups: ${COMPLETION-CANDIDATES}.")
-  private List<Setup> setups = List.of(Setup.values());
+  private List<FailoverSetup> setups = List.of(FailoverSetup.values());
 
   @Option(
       names = "--fault",
@@ -86,12 +86,12 @@ final class LabFailoverCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCodes.USAGE, "Invalid --runs '" + runs + "': expected 1 or more.");
     }
-    if (setups.contains(Setup.DRBD) && !LabRequirements.has("mariadb")) {
+    if (setups.contains(FailoverSetup.DRBD) && !LabRequirements.has("mariadb")) {
       throw new CommandFailure(
           ExitCodes.UNAVAILABLE, "The set-up drbd needs the package mariadb-client: install it.");
     }
-    FailoverTrial.Options options =
-        new FailoverTrial.Options(
+    FailoverTestRun.Options options =
+        new FailoverTestRun.Options(
             LabCommand.guestImage(packages, console),
             List.of(LabCommand.launcher()),
             Collections.nCopies(runs, faults).stream().flatMap(List::stream).toList(),
@@ -99,12 +99,12 @@ final class LabFailoverCommand implements Callable<Integer> {
             evidence);
     Lab.removeAbandoned();
     boolean passed = true;
-    for (Setup setup : setups) {
-      FailoverResult result = FailoverTrial.run(setup, options, this::print);
+    for (FailoverSetup setup : setups) {
+      FailoverResult result = FailoverTestRun.run(setup, options, this::print);
       result.lines().forEach(this::print);
       passed &= result.violations().isEmpty();
     }
-    return passed ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return passed ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private void print(String line) {

@@ -81,7 +81,7 @@ abstract class LabFaultCommands {
           boolean oneWay)
       throws CommandFailure {
     Lab lab = open(host);
-    for (String other : others == null ? othersThan(host, lab) : others) {
+    for (String other : others == null ? otherHosts(host, lab) : others) {
       if (oneWay) {
         lab.network().cutOneWay(host, other);
       } else {
@@ -90,7 +90,7 @@ abstract class LabFaultCommands {
     }
   }
 
-  private static List<String> othersThan(String host, Lab lab) {
+  private static List<String> otherHosts(String host, Lab lab) {
     return lab.plan().hosts().stream()
         .map(other -> other.name())
         .filter(other -> !other.equals(host))
@@ -175,7 +175,7 @@ abstract class LabFaultCommands {
     if (action.equals("fill")) {
       lab.faults().fillDisk(host);
     } else {
-      lab.faults().emptyDisk(host);
+      lab.faults().freeDiskSpace(host);
     }
   }
 

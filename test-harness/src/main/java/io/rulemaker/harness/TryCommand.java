@@ -8,12 +8,12 @@ import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.harness.bench.ExecutorBench;
 import io.rulemaker.harness.differential.DifferentialRun;
 import io.rulemaker.harness.fuzz.FuzzRun;
-import io.rulemaker.harness.sim.Exploration;
-import io.rulemaker.harness.sim.FaultRun;
-import io.rulemaker.harness.sim.InputTrial;
+import io.rulemaker.harness.sim.InputFuzzer;
+import io.rulemaker.harness.sim.InterleavingExplorer;
 import io.rulemaker.harness.sim.LivenessRun;
-import io.rulemaker.harness.sim.SimulatedLife;
-import io.rulemaker.harness.sim.Verdict;
+import io.rulemaker.harness.sim.ParallelSimulationRunner;
+import io.rulemaker.harness.sim.SimulationRun;
+import io.rulemaker.harness.sim.SimulationVerdict;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,7 +36,7 @@ import picocli.CommandLine.ScopeType;
     description = "Run randomized scheduler and cluster tests (for developers).")
 final class TryCommand {
   private static final long NOW = 1_700_000_000L;
-  private static final long REST_MS = 10_000;
+  private static final long IDLE_PERIOD_MS = 10_000;
 
   private final Console console;
 
@@ -91,7 +91,7 @@ final class TryCommand {
     DifferentialRun.Result result =
         files == null
             ? run.run(first, first + count)
-            : changed == null ? run.run(files) : run.runChanged(files, changed);
+            : changed == null ? run.run(files) : run.runMutated(files, changed);
     console.line(
         result.decided()
             + " clusters decided by both, "
@@ -102,7 +102,7 @@ final class TryCommand {
             + result.known()
             + ", unexplained "
             + result.unexplained());
-    return result.unexplained() == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return result.unexplained() == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   @Command(
@@ -141,7 +141,7 @@ final class TryCommand {
                 result.crashed(),
                 result.tooSlow(),
                 result.slowestMs()));
-    return result.crashed() + result.tooSlow() == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return result.crashed() + result.tooSlow() == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   @Command(
@@ -181,7 +181,7 @@ final class TryCommand {
       return live(seed, count, trace, all, LivenessRun::run);
     }
     return live(
-        seed, count, trace, all, witness ? SimulatedLife::runWithWitness : SimulatedLife::run);
+        seed, count, trace, all, witness ? SimulationRun::runWithWitness : SimulationRun::run);
   }
 
   @Command(
@@ -203,7 +203,7 @@ final class TryCommand {
           int length,
       @Option(names = "--trace", description = "Print a trace of all events.") boolean trace,
       @Option(names = "--all", description = "Also report seeds that pass.") boolean all) {
-    return live(seed, count, trace, all, (number, lines) -> InputTrial.run(number, length, lines));
+    return live(seed, count, trace, all, (number, lines) -> InputFuzzer.run(number, length, lines));
   }
 
   @Command(
@@ -232,9 +232,10 @@ final class TryCommand {
           int late) {
     long failed = 0;
     for (int size : sizes) {
-      for (Exploration.World world : Exploration.World.of(size)) {
+      for (InterleavingExplorer.ExplorationCase world :
+          InterleavingExplorer.ExplorationCase.of(size)) {
         long beginNs = System.nanoTime();
-        Exploration.Result result = Exploration.run(world, late, console::line);
+        InterleavingExplorer.Result result = InterleavingExplorer.run(world, late, console::line);
         failed += result.failed();
         console.line(
             String.format(
@@ -248,25 +249,27 @@ final class TryCommand {
         console.flush();
       }
     }
-    return failed == 0 ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return failed == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   /** Runs the simulation for one seed. The trace consumer may be null. */
   private interface Life {
-    Verdict run(long seed, Consumer<String> trace);
+    SimulationVerdict run(long seed, Consumer<String> trace);
   }
 
   private int live(long seed, long count, boolean trace, boolean all, Life life) {
     if (trace) {
-      List<Verdict> verdicts =
+      List<SimulationVerdict> verdicts =
           LongStream.range(seed, seed + count)
               .mapToObj(number -> life.run(number, console::line))
               .peek(this::tell)
               .toList();
-      return verdicts.stream().allMatch(Verdict::clean) ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+      return verdicts.stream().allMatch(SimulationVerdict::clean)
+          ? ExitCodes.OK
+          : ExitCodes.PROBLEM_FOUND;
     }
-    FaultRun.Result result =
-        FaultRun.run(
+    ParallelSimulationRunner.Result result =
+        ParallelSimulationRunner.run(
             seed,
             count,
             number -> life.run(number, null),
@@ -277,7 +280,7 @@ final class TryCommand {
               }
             });
     console.line(result.seeds() + " seeds, " + result.failed().size() + " not clean");
-    return result.failed().isEmpty() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return result.failed().isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   @Command(
@@ -333,15 +336,15 @@ final class TryCommand {
     try {
       ExecutorBench bench =
           kafka
-              ? ExecutorBench.onBroker(size, BrokerJars.classPath(), limitMs, REST_MS, out)
-              : ExecutorBench.inProcess(size, limitMs, REST_MS, out);
-      return bench.run() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+              ? ExecutorBench.onBroker(size, BrokerJars.classPath(), limitMs, IDLE_PERIOD_MS, out)
+              : ExecutorBench.inProcess(size, limitMs, IDLE_PERIOD_MS, out);
+      return bench.run() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     } catch (IOException | LinkException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
   }
 
-  private void tell(Verdict verdict) {
+  private void tell(SimulationVerdict verdict) {
     if (verdict.defect() != null) {
       StringWriter stack = new StringWriter();
       verdict.defect().printStackTrace(new PrintWriter(stack));

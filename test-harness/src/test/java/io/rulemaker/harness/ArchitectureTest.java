@@ -80,11 +80,11 @@ class ArchitectureTest {
           "UploadedFiles",
           "WarmUpCommand");
 
-  private static JavaClasses product;
+  private static JavaClasses parseProduct;
 
   @BeforeAll
   static void readClasses() {
-    product =
+    parseProduct =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(place -> !place.contains(GENERATED_FROM_RULES))
@@ -95,7 +95,8 @@ class ArchitectureTest {
   void importsClassesOfAllModules() {
     for (String module : MODULES) {
       assertTrue(
-          product.stream().anyMatch(c -> c.getPackageName().startsWith("io.rulemaker." + module)),
+          parseProduct.stream()
+              .anyMatch(c -> c.getPackageName().startsWith("io.rulemaker." + module)),
           module);
     }
   }
@@ -123,12 +124,12 @@ class ArchitectureTest {
         .mayOnlyAccessLayers("rules")
         .whereLayer("rules")
         .mayNotAccessAnyLayer()
-        .check(product);
+        .check(parseProduct);
   }
 
   @Test
   void packagesAreFreeOfCycles() {
-    slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(product);
+    slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(parseProduct);
   }
 
   /**
@@ -150,7 +151,7 @@ class ArchitectureTest {
                 : SliceIdentifier.ignore();
           }
         };
-    slices().assignedFrom(classes).should().beFreeOfCycles().check(product);
+    slices().assignedFrom(classes).should().beFreeOfCycles().check(parseProduct);
   }
 
   @Test
@@ -161,7 +162,7 @@ class ArchitectureTest {
         .should()
         .callMethodWhere(changes(type(Observation.class)))
         .because("what the status says of a resource is no decision")
-        .check(product);
+        .check(parseProduct);
   }
 
   @Test
@@ -180,7 +181,7 @@ class ArchitectureTest {
         .orShould()
         .callMethod(Cluster.class, "colocate", Colocation.class)
         .because("actions follow the placement of resources, and not the other way round")
-        .check(product);
+        .check(parseProduct);
   }
 
   @Test
@@ -196,7 +197,7 @@ class ArchitectureTest {
         .should()
         .callMethodWhere(changes(resideInAPackage("io.rulemaker.engine.model..")))
         .because("code that writes or explains a decision must not change it")
-        .check(product);
+        .check(parseProduct);
   }
 
   /** Matches calls to void methods, which are assumed to be mutators. */
@@ -218,7 +219,7 @@ class ArchitectureTest {
         .should()
         .callCodeUnitWhere(DescribedPredicate.describe("writes a file", ArchitectureTest::writes))
         .because("a file that must survive a power failure is written with DurableFile")
-        .check(product);
+        .check(parseProduct);
   }
 
   private static boolean mustWriteDurably(JavaClass one) {
@@ -244,7 +245,7 @@ class ArchitectureTest {
         .dependOnClassesThat(
             resideInAnyPackage("javax.xml..", "java.net..", "org.apache.camel..")
                 .or(assignableTo(ProcessBuilder.class)))
-        .check(product);
+        .check(parseProduct);
   }
 
   @Test
@@ -257,7 +258,7 @@ class ArchitectureTest {
             resideInAnyPackage(
                     "java.net..", "org.apache.camel..", "org.jgroups..", "org.apache.kafka..")
                 .or(assignableTo(ProcessBuilder.class)))
-        .check(product);
+        .check(parseProduct);
   }
 
   @Test
@@ -284,6 +285,6 @@ class ArchitectureTest {
         .orShould()
         .dependOnClassesThat(assignableTo(Thread.class))
         .because("a decision is a pure function, and a whole cluster runs on a virtual clock")
-        .check(product);
+        .check(parseProduct);
   }
 }

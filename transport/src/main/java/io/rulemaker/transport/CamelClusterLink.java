@@ -47,7 +47,7 @@ public final class CamelClusterLink implements ClusterLink {
       context.start();
       // Start this route separately: if the context failed to start it, Camel would log a stack
       // trace.
-      context.getRouteController().startRoute(LinkRoutes.IN);
+      context.getRouteController().startRoute(LinkRoutes.INBOUND_ROUTE_ID);
     } catch (Exception e) { // Camel declares the generic Exception.
       context.stop();
       throw reason(e);
@@ -71,7 +71,8 @@ public final class CamelClusterLink implements ClusterLink {
   @Override
   public void send(String member, Message message) {
     if (isOpen()) {
-      producer.sendBodyAndHeader(LinkRoutes.ENTRY, message, MemberComponent.TO, member);
+      producer.sendBodyAndHeader(
+          LinkRoutes.ENTRY, message, MemberComponent.RECIPIENT_HEADER, member);
     }
   }
 

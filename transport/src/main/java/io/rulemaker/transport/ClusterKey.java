@@ -60,14 +60,14 @@ public final class ClusterKey {
 
   private final Path file;
   private final KeyStore store;
-  private final boolean ofMember;
+  private final boolean memberKey;
   private final Certificate[] chain;
 
   private ClusterKey(Path file, KeyStore store) throws KeyStoreException {
     this.file = file;
     this.store = store;
-    this.ofMember = store.isKeyEntry(ALIAS);
-    this.chain = store.getCertificateChain(ofMember ? ALIAS : NODE);
+    this.memberKey = store.isKeyEntry(ALIAS);
+    this.chain = store.getCertificateChain(memberKey ? ALIAS : NODE);
   }
 
   /**
@@ -82,9 +82,9 @@ public final class ClusterKey {
           "cluster key [" + file + "] exists already; remove it to make another", null);
     }
     // keytool creates world-readable files, so run it in a private directory.
-    try (TemporaryFolder workshop = beside(target)) {
+    try (TemporaryDirectory workshop = beside(target)) {
       Path made = workshop.file("key.p12");
-      Keytool.makeKey(
+      Keytool.generateKeyPair(
           made, new String(PASSWORD), ALIAS, "CN=rulemaker cluster", VALID_DAYS, List.of());
       DurableFile.create(target, Files.readAllBytes(made), Access.PRIVATE);
     } catch (IOException e) {
@@ -100,11 +100,12 @@ public final class ClusterKey {
    * @throws LinkException if this is not the members' key, or the file cannot be written
    */
   public void issue(String node, Path target) throws LinkException {
-    try (TemporaryFolder workshop = beside(target)) {
+    try (TemporaryDirectory workshop = beside(target)) {
       Path made = workshop.file("key.p12");
       Path signed = workshop.file("node.crt");
       String password = new String(PASSWORD);
-      Keytool.makeKey(made, password, NODE, "CN=" + node + ", OU=executor", VALID_DAYS, List.of());
+      Keytool.generateKeyPair(
+          made, password, NODE, "CN=" + node + ", OU=executor", VALID_DAYS, List.of());
       Keytool.sign(made, NODE, password, file, ALIAS, VALID_DAYS, signed);
       KeyStore own = open(made);
       Certificate certificate;
@@ -150,8 +151,8 @@ public final class ClusterKey {
     }
   }
 
-  private static TemporaryFolder beside(Path target) throws IOException {
-    return new TemporaryFolder(
+  private static TemporaryDirectory beside(Path target) throws IOException {
+    return new TemporaryDirectory(
         Files.createTempDirectory(target.toAbsolutePath().getParent(), ".key"));
   }
 
@@ -164,8 +165,8 @@ public final class ClusterKey {
   }
 
   /** Returns whether this is the key that members share; otherwise it is an executor's. */
-  public boolean isOfMember() {
-    return ofMember;
+  public boolean isMemberKey() {
+    return memberKey;
   }
 
   /**
@@ -205,7 +206,7 @@ public final class ClusterKey {
    */
   public SSLContext tls(PeerTls.Check peers) throws LinkException {
     try {
-      return PeerTls.context(store.getKey(ofMember ? ALIAS : NODE, PASSWORD), chain, peers);
+      return PeerTls.context(store.getKey(memberKey ? ALIAS : NODE, PASSWORD), chain, peers);
     } catch (GeneralSecurityException | IOException e) {
       throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
     }
@@ -220,7 +221,7 @@ public final class ClusterKey {
    */
   public byte[] secret(String purpose) throws LinkException {
     try {
-      return derived(root(), purpose);
+      return deriveSecret(root(), purpose);
     } catch (GeneralSecurityException e) {
       throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
     }
@@ -235,8 +236,8 @@ public final class ClusterKey {
    */
   public byte[] secret(String executor, String purpose) throws LinkException {
     try {
-      byte[] own = isOfMember() ? secretOf(executor) : store.getKey(SECRET, PASSWORD).getEncoded();
-      return derived(own, purpose);
+      byte[] own = isMemberKey() ? secretOf(executor) : store.getKey(SECRET, PASSWORD).getEncoded();
+      return deriveSecret(own, purpose);
     } catch (GeneralSecurityException e) {
       throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
     }
@@ -247,32 +248,32 @@ public final class ClusterKey {
    *
    * @throws LinkException if the key cannot be used
    */
-  public byte[] commonSecret(String purpose) throws LinkException {
+  public byte[] deriveCommonSecret(String purpose) throws LinkException {
     try {
-      return derived(common(), purpose);
+      return deriveSecret(common(), purpose);
     } catch (GeneralSecurityException e) {
       throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
     }
   }
 
   private byte[] common() throws GeneralSecurityException {
-    return isOfMember()
-        ? derived(root(), "all nodes")
+    return isMemberKey()
+        ? deriveSecret(root(), "all nodes")
         : store.getKey(COMMON, PASSWORD).getEncoded();
   }
 
   private byte[] secretOf(String executor) throws GeneralSecurityException {
-    return derived(root(), "executor " + executor);
+    return deriveSecret(root(), "executor " + executor);
   }
 
   private byte[] root() throws GeneralSecurityException {
-    if (!isOfMember()) {
+    if (!isMemberKey()) {
       throw new GeneralSecurityException("it is the key of an executor, not of a member");
     }
     return store.getKey(ALIAS, PASSWORD).getEncoded();
   }
 
-  private static byte[] derived(byte[] from, String purpose) throws GeneralSecurityException {
+  private static byte[] deriveSecret(byte[] from, String purpose) throws GeneralSecurityException {
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(new SecretKeySpec(from, "HmacSHA256"));
     return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));

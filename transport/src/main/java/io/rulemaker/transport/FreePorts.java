@@ -14,9 +14,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * source port, connect to itself, and block the server's port.
  */
 public final class FreePorts {
-  private static final int LOWEST = 10_000;
-  private static final int HIGHEST = 32_000;
-  private static final int MOST_TRIES = 100;
+  private static final int MIN_PORT = 10_000;
+  private static final int MAX_PORT = 32_000;
+  private static final int MAX_ATTEMPTS = 100;
 
   private FreePorts() {}
 
@@ -43,11 +43,11 @@ public final class FreePorts {
   /** Reserves a free port until the returned socket is closed. */
   public static ServerSocket hold(InetAddress address) throws IOException {
     for (int tries = 1; ; tries++) {
-      int port = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+      int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
       try {
         return new ServerSocket(port, 1, address);
       } catch (BindException e) {
-        if (tries == MOST_TRIES) {
+        if (tries == MAX_ATTEMPTS) {
           throw e;
         }
       }

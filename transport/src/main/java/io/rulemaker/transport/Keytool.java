@@ -27,7 +27,7 @@ public final class Keytool {
    * @param extensions the certificate extensions, in the format of keytool's {@code -ext} option
    * @throws IOException if keytool fails; the message is one line for the operator
    */
-  public static void makeKey(
+  public static void generateKeyPair(
       Path file, String password, String alias, String owner, int days, List<String> extensions)
       throws IOException {
     List<String> command = command("-genkeypair", file, password, alias);

@@ -20,19 +20,19 @@ import org.slf4j.LoggerFactory;
 final class LinkRoutes extends RouteBuilder {
   /**
    * The endpoint for outgoing messages. They go to all members, or to one if the header {@link
-   * MemberComponent#TO} is set.
+   * MemberComponent#RECIPIENT_HEADER} is set.
    */
   static final String ENTRY = "direct:to-members";
 
   /** The ID of the inbound route. Starting it joins the cluster, so it is started last. */
-  static final String IN = "in";
+  static final String INBOUND_ROUTE_ID = "in";
 
   /** The name of the Camel component that wraps the bus. */
   static final String MEMBERS = "members";
 
   private static final String MEMBERS_URI = MEMBERS + ":all";
   private static final Logger LOG = LoggerFactory.getLogger(LinkRoutes.class);
-  private static final String INBOX = "seda:inbox?size=1000000";
+  private static final String INBOX_URI = "seda:inbox?size=1000000";
 
   private final String node;
   private final Listener listener;
@@ -49,8 +49,11 @@ final class LinkRoutes extends RouteBuilder {
   public void configure() {
     errorHandler(noErrorHandler());
     from(ENTRY).routeId("out").process(this::marshal).to(MEMBERS_URI);
-    from(MEMBERS_URI).routeId(IN).autoStartup(false).to(INBOX + "&blockWhenFull=true");
-    from(INBOX + "&pollTimeout=200").routeId("inbox").process(this::hand);
+    from(MEMBERS_URI)
+        .routeId(INBOUND_ROUTE_ID)
+        .autoStartup(false)
+        .to(INBOX_URI + "&blockWhenFull=true");
+    from(INBOX_URI + "&pollTimeout=200").routeId("inbox").process(this::deliverToListener);
   }
 
   private void marshal(Exchange exchange) {
@@ -58,7 +61,7 @@ final class LinkRoutes extends RouteBuilder {
     exchange.getMessage().setBody(wire.write(new Envelope(node, sent.incrementAndGet(), message)));
   }
 
-  private void hand(Exchange exchange) {
+  private void deliverToListener(Exchange exchange) {
     Object arrival = exchange.getMessage().getBody();
     if (arrival instanceof Arrival.View seen) {
       listener.viewed(seen.view());
@@ -75,14 +78,14 @@ final class LinkRoutes extends RouteBuilder {
     try {
       wire.read(body)
           .ifPresentOrElse(
-              read -> listener.received(sender, read.message()), () -> passOver(sender));
+              read -> listener.received(sender, read.message()), () -> logIgnoredMessage(sender));
     } catch (WireFormat.WireException e) {
       LOG.error("Dropped an unreadable message from member [{}]: {}", sender, e.getMessage());
     }
   }
 
   /** Logs, once per sender, that a message type from a newer version was ignored. */
-  private void passOver(String sender) {
+  private void logIgnoredMessage(String sender) {
     if (newer.add(sender)) {
       LOG.warn(
           "Ignoring messages of unknown types from member [{}], which runs a newer"

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param peers the addresses of the members, by name; may include this member
  * @param key the key file that all members share; see {@link ClusterKey}
  * @param lossDetectionMs the failure timeout: how long a member may be unresponsive before the
- *     others consider it failed, in ms; at least {@link #LEAST_LOSS_DETECTION_MS}
+ *     others consider it failed, in ms; at least {@link #MIN_FAILURE_TIMEOUT_MS}
  */
 public record LinkSettings(
     String node,
@@ -25,13 +25,13 @@ public record LinkSettings(
     int lossDetectionMs) {
 
   /** Default of {@link #lossDetectionMs}, in ms. */
-  public static final int LOSS_DETECTION_MS = 1_000;
+  public static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
   /**
    * The minimum {@link #lossDetectionMs}, in ms. With a lower value, a busy host would appear to
    * have failed.
    */
-  public static final int LEAST_LOSS_DETECTION_MS = 300;
+  public static final int MIN_FAILURE_TIMEOUT_MS = 300;
 
   public LinkSettings {
     addresses = List.copyOf(addresses);

@@ -38,11 +38,11 @@ public interface MemberChannel extends AutoCloseable {
   /**
    * Joins the cluster.
    *
-   * @param arrivals receives the channel's events, on any thread but in order for each sender; must
-   *     not block
+   * @param arrivalListener receives the channel's events, on any thread but in order for each
+   *     sender; must not block
    * @throws LinkException if the settings are unusable
    */
-  void open(Consumer<Arrival> arrivals) throws LinkException;
+  void open(Consumer<Arrival> arrivalListener) throws LinkException;
 
   /**
    * Sends bytes. They are dropped if the receiver is not connected.

@@ -13,12 +13,13 @@ import org.apache.camel.support.DefaultProducer;
 
 /**
  * Exposes a {@link MemberChannel} as a Camel endpoint. An outgoing exchange goes to the member
- * named in the header {@link #TO}, or to all members if the header is absent. An incoming exchange
- * holds a {@link MemberChannel.Arrival}. The channel is open while the consuming route runs.
+ * named in the header {@link #RECIPIENT_HEADER}, or to all members if the header is absent. An
+ * incoming exchange holds a {@link MemberChannel.Arrival}. The channel is open while the consuming
+ * route runs.
  */
 final class MemberComponent extends DefaultComponent {
   /** The header that names the receiving member; absent for a broadcast. */
-  static final String TO = "RulemakerTo";
+  static final String RECIPIENT_HEADER = "RulemakerTo";
 
   private final MemberChannel channel;
 
@@ -54,7 +55,7 @@ final class MemberComponent extends DefaultComponent {
     @Override
     public void process(Exchange exchange) {
       channel.send(
-          exchange.getMessage().getHeader(TO, String.class),
+          exchange.getMessage().getHeader(RECIPIENT_HEADER, String.class),
           (byte[]) exchange.getMessage().getBody());
     }
   }
@@ -67,7 +68,7 @@ final class MemberComponent extends DefaultComponent {
     @Override
     protected void doStart() throws Exception {
       super.doStart();
-      channel.open(this::arrived);
+      channel.open(this::handleArrival);
     }
 
     @Override
@@ -76,7 +77,7 @@ final class MemberComponent extends DefaultComponent {
       super.doStop();
     }
 
-    private void arrived(MemberChannel.Arrival arrival) {
+    private void handleArrival(MemberChannel.Arrival arrival) {
       Exchange exchange = createExchange(true);
       exchange.getMessage().setBody(arrival);
       try {

@@ -179,7 +179,7 @@ public final class WireFormat {
    */
   private static String reason(Exception e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof Require.NotMet) {
+      if (cause instanceof Require.InvalidFieldException) {
         String record =
             e instanceof ValueInstantiationException made
                 ? made.getType().getRawClass().getSimpleName() + ": "

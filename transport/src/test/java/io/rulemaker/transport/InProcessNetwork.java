@@ -21,9 +21,9 @@ public final class InProcessNetwork {
     return new Channel(node);
   }
 
-  private synchronized void join(String node, Consumer<MemberChannel.Arrival> arrivals)
+  private synchronized void join(String node, Consumer<MemberChannel.Arrival> arrivalListener)
       throws LinkException {
-    if (members.putIfAbsent(node, arrivals) != null) {
+    if (members.putIfAbsent(node, arrivalListener) != null) {
       throw new LinkException(
           "there is a member [" + node + "] already; choose another name", null);
     }
@@ -67,8 +67,8 @@ public final class InProcessNetwork {
     }
 
     @Override
-    public void open(Consumer<Arrival> arrivals) throws LinkException {
-      join(node, arrivals);
+    public void open(Consumer<Arrival> arrivalListener) throws LinkException {
+      join(node, arrivalListener);
     }
 
     @Override

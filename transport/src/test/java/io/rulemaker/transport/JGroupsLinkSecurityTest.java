@@ -55,9 +55,9 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void rejectsPeerWithDifferentKey() throws Exception {
-    List<Peer> peers = group.start("a", "b");
+    List<PeerScheduler> peers = group.start("a", "b");
     int marked = peers.get(0).mark();
-    Peer c = group.startWith(PeerGroup.newKey(), "c");
+    PeerScheduler c = group.startWith(PeerGroup.newKey(), "c");
     c.awaitView(0, "c");
     c.tell("burst 100");
     c.await(0, line -> line.equals("GOT c burst 99"), "its own messages");
@@ -69,7 +69,7 @@ class JGroupsLinkSecurityTest {
                     line.text()
                         .startsWith(
                             "LINK c 0: ")), // The only expected output is the reason why c is not
-                                            // connected.
+        // connected.
         () -> "a sees or hears c: " + peers.get(0).since(marked));
     assertTrue(
         c.since(0).stream().noneMatch(line -> line.text().matches("VIEW .*,.*|GOT [ab] .*")),
@@ -125,7 +125,7 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void toleratesGarbageInputAndIdleConnections() throws Exception {
-    List<Peer> peers = group.start("a", "b");
+    List<PeerScheduler> peers = group.start("a", "b");
     int marked = peers.get(1).mark();
     Random chance = new Random(7);
     List<Socket> silent = new ArrayList<>();
@@ -162,7 +162,7 @@ class JGroupsLinkSecurityTest {
    */
   @Test
   void slowHandshakesDoNotLockOutMembers() throws Exception {
-    List<Peer> peers = group.start("a", "b");
+    List<PeerScheduler> peers = group.start("a", "b");
     AtomicBoolean attack = new AtomicBoolean(true);
     List<Thread> attackers = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -203,7 +203,7 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void reportsWhyMissingMemberIsNotConnected() throws Exception {
-    Peer a = group.startWith(KEY, "a");
+    PeerScheduler a = group.startWith(KEY, "a");
     a.await(0, line -> line.startsWith("LINK b 0: connection refused"), "why b is missing");
     group.startWith(PeerGroup.newKey(), "b");
     a.await(0, line -> line.startsWith("LINK b 0: it shows the certificate of another"), "b's key");
@@ -266,7 +266,8 @@ class JGroupsLinkSecurityTest {
   }
 
   private static LinkSettings settings(String address, Path key) {
-    return new LinkSettings("a", "test", address, Map.of(), key, LinkSettings.LOSS_DETECTION_MS);
+    return new LinkSettings(
+        "a", "test", address, Map.of(), key, LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
   }
 
   @Test

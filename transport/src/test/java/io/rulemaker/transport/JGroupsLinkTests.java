@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class JGroupsLinkTests {
   private final PeerGroup group;
-  private final Map<String, Peer> peers = new HashMap<>();
+  private final Map<String, PeerScheduler> peers = new HashMap<>();
 
   /**
    * Creates the member group.
@@ -44,16 +44,16 @@ abstract class JGroupsLinkTests {
   private void restart(String... names) throws Exception {
     Map<String, Integer> marks = new HashMap<>();
     peers.forEach((name, peer) -> marks.put(name, peer.mark()));
-    for (Peer peer : group.start(names)) {
+    for (PeerScheduler peer : group.start(names)) {
       peers.put(peer.name, peer);
       marks.put(peer.name, 0);
     }
-    for (Peer peer : peers.values()) {
+    for (PeerScheduler peer : peers.values()) {
       peer.awaitView(marks.get(peer.name), "a", "b", "c");
     }
   }
 
-  Peer peer(String name) {
+  PeerScheduler peer(String name) {
     return peers.get(name);
   }
 
@@ -107,16 +107,16 @@ abstract class JGroupsLinkTests {
     int mark = peer("a").mark();
     peer("c").signal("STOP");
     Thread.sleep(2_500); // more than twice the previous timeout
-    List<Peer.Line> seen = peer("a").since(mark);
+    List<PeerScheduler.Line> seen = peer("a").since(mark);
     peer("c").signal("CONT");
-    setFailureTimeout(LinkSettings.LOSS_DETECTION_MS);
+    setFailureTimeout(LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
 
     assertEquals(List.of(), seen.stream().filter(line -> line.text().startsWith("VIEW")).toList());
     seesWhoIsSilentAndReturns();
   }
 
   private void setFailureTimeout(int ms) throws Exception {
-    for (Peer peer : peers.values()) {
+    for (PeerScheduler peer : peers.values()) {
       int mark = peer.mark();
       peer.tell("timeout " + ms);
       peer.await(mark, ("TIMEOUT " + ms)::equals, "the new timeout");
@@ -125,8 +125,8 @@ abstract class JGroupsLinkTests {
 
   @Test
   void frozenMemberDoesNotBlockOthers() throws Exception {
-    Peer a = peer("a");
-    Peer b = peer("b");
+    PeerScheduler a = peer("a");
+    PeerScheduler b = peer("b");
     int markA = a.mark();
     int markB = b.mark();
     peer("c").signal("STOP");
@@ -151,13 +151,13 @@ abstract class JGroupsLinkTests {
     for (int i = 0; i < count; i++) {
       expected.add("GOT b burst " + i);
     }
-    for (Peer peer : peers.values()) {
+    for (PeerScheduler peer : peers.values()) {
       int mark = marks.get(peer.name);
       peer.await(mark, line -> line.equals("GOT b burst " + (count - 1)), "the end of the burst");
       assertEquals(
           expected,
           peer.since(mark).stream()
-              .map(Peer.Line::text)
+              .map(PeerScheduler.Line::text)
               .filter(line -> line.startsWith("GOT b"))
               .toList());
     }

@@ -22,7 +22,7 @@ class KafkaContainerLinkTest extends KafkaLinkTests {
   }
 
   @Override
-  void bringBack() {
+  void restartStoppedNodes() {
     DockerClientFactory.lazyClient().unpauseContainerCmd(BROKER.getContainerId()).exec();
   }
 }

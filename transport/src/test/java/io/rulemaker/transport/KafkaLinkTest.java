@@ -15,7 +15,7 @@ class KafkaLinkTest extends KafkaLinkTests {
   }
 
   @Override
-  void bringBack() throws Exception {
+  void restartStoppedNodes() throws Exception {
     SharedBroker.get().start();
   }
 }

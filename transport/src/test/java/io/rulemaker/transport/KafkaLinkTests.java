@@ -31,9 +31,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KafkaLinkTests {
   /** Shorter than the default, because the tests spend most of their time waiting for it. */
-  private static final int LOSS_DETECTION_MS = 2_000;
+  private static final int DEFAULT_FAILURE_TIMEOUT_MS = 2_000;
 
-  private final Map<String, Peer> peers = new LinkedHashMap<>();
+  private final Map<String, PeerScheduler> peers = new LinkedHashMap<>();
 
   private final Path key = PeerGroup.newKey();
 
@@ -44,7 +44,7 @@ abstract class KafkaLinkTests {
   abstract void takeAway() throws Exception;
 
   /** Makes the broker reachable again, with its data. */
-  abstract void bringBack() throws Exception;
+  abstract void restartStoppedNodes() throws Exception;
 
   @BeforeAll
   void begin() throws Exception {
@@ -56,15 +56,15 @@ abstract class KafkaLinkTests {
 
   @AfterAll
   void end() {
-    peers.values().forEach(Peer::close);
+    peers.values().forEach(PeerScheduler::close);
   }
 
-  private Peer peer(String name, Path key) throws Exception {
+  private PeerScheduler peer(String name, Path key) throws Exception {
     String bus = "kafka:" + address();
-    return new Peer(name, bus, LOSS_DETECTION_MS, Map.of("key", key.toString()));
+    return new PeerScheduler(name, bus, DEFAULT_FAILURE_TIMEOUT_MS, Map.of("key", key.toString()));
   }
 
-  private Peer peer(String name) {
+  private PeerScheduler peer(String name) {
     return peers.get(name);
   }
 
@@ -86,9 +86,9 @@ abstract class KafkaLinkTests {
     }
   }
 
-  private static List<String> said(Peer peer, int mark, String start) {
+  private static List<String> said(PeerScheduler peer, int mark, String start) {
     return peer.since(mark).stream()
-        .map(Peer.Line::text)
+        .map(PeerScheduler.Line::text)
         .filter(line -> line.startsWith(start))
         .toList();
   }
@@ -105,7 +105,7 @@ abstract class KafkaLinkTests {
       for (int i = 0; i < count; i++) {
         expected.add("GOT " + sender + " burst " + i);
       }
-      for (Peer peer : peers.values()) {
+      for (PeerScheduler peer : peers.values()) {
         int mark = marks.get(peer.name);
         peer.await(mark, expected.get(count - 1)::equals, "the end of the burst");
         assertEquals(expected, said(peer, mark, "GOT " + sender));
@@ -166,7 +166,7 @@ abstract class KafkaLinkTests {
     peer(frozen).tell("send " + others.get(1) + " stale");
     peer(frozen).signal("CONT");
     String view = "VIEW " + String.join(",", others) + "," + frozen;
-    for (Peer peer : peers.values()) {
+    for (PeerScheduler peer : peers.values()) {
       peer.await(after.get(peer.name), view::equals, view);
     }
     peer(frozen).await(after.get(frozen), line -> line.startsWith("OUTRANKED"), "its end");
@@ -204,13 +204,13 @@ abstract class KafkaLinkTests {
   void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
     Map<String, Integer> marks = marks();
     takeAway();
-    for (Peer peer : peers.values()) {
+    for (PeerScheduler peer : peers.values()) {
       peer.await(marks.get(peer.name), ("CUT OFF " + peer.name)::equals, "that it is cut off");
     }
     marks = marks();
-    bringBack();
+    restartStoppedNodes();
     together(marks);
-    for (Peer peer : peers.values()) {
+    for (PeerScheduler peer : peers.values()) {
       assertEquals(1, said(peer, marks.get(peer.name), "VIEW").size(), "views after the return");
     }
     peer("a").tell("send c again");
@@ -221,7 +221,7 @@ abstract class KafkaLinkTests {
   @Order(7)
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
-    try (Peer stranger = peer("d", PeerGroup.newKey())) {
+    try (PeerScheduler stranger = peer("d", PeerGroup.newKey())) {
       stranger.awaitView(0, "d"); // Its view contains only itself.
       stranger.tell("send a obey");
       peer("a").tell("send b heard");
@@ -231,19 +231,19 @@ abstract class KafkaLinkTests {
     }
   }
 
-  private Peer executor(String name) throws Exception {
+  private PeerScheduler executor(String name) throws Exception {
     Path own = Files.createTempDirectory("key").resolve("key");
     ClusterKey.read(key).issue(name, own);
     Map<String, String> settings = Map.of("key", own.toString(), "role", "executor");
-    return new Peer(name, "kafka:" + address(), LOSS_DETECTION_MS, settings);
+    return new PeerScheduler(name, "kafka:" + address(), DEFAULT_FAILURE_TIMEOUT_MS, settings);
   }
 
   @Test
   @Order(8)
   void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
     Map<String, Integer> marks = marks();
-    try (Peer x = executor("x");
-        Peer y = executor("y")) {
+    try (PeerScheduler x = executor("x");
+        PeerScheduler y = executor("y")) {
       x.awaitView(0, "a", "b", "c", "x");
       y.awaitView(0, "a", "b", "c", "y");
       for (Map.Entry<String, Integer> mark : marks.entrySet()) {
@@ -263,10 +263,10 @@ abstract class KafkaLinkTests {
       x.await(0, "CUT OFF x"::equals, "that it is cut off");
       marks = marks();
       int mark = x.mark();
-      bringBack();
+      restartStoppedNodes();
       x.awaitView(mark, "a", "b", "c", "x");
       for (Map.Entry<String, Integer> each : marks.entrySet()) {
-        Peer peer = peer(each.getKey());
+        PeerScheduler peer = peer(each.getKey());
         peer.awaitView(each.getValue(), "a", "b", "c", "x", "y");
         List<String> views = said(peer, each.getValue(), "VIEW");
         assertEquals(1, views.size(), "views after the return: " + views);

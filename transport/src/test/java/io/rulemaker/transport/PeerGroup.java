@@ -14,7 +14,7 @@ import java.util.Map;
 final class PeerGroup implements AutoCloseable {
   private final Path key;
   private final Map<String, String> members = new LinkedHashMap<>();
-  private final List<Peer> running = new ArrayList<>();
+  private final List<PeerScheduler> running = new ArrayList<>();
 
   /** Creates a group whose members have one address each. */
   PeerGroup(Path key) {
@@ -51,19 +51,21 @@ final class PeerGroup implements AutoCloseable {
   }
 
   /** Starts a member with the given key file. */
-  Peer startWith(Path otherKey, String name) throws IOException {
-    Peer peer = new Peer(name, otherKey.toString(), LinkSettings.LOSS_DETECTION_MS, members);
+  PeerScheduler startWith(Path keyMismatchError, String name) throws IOException {
+    PeerScheduler peer =
+        new PeerScheduler(
+            name, keyMismatchError.toString(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS, members);
     running.add(peer);
     return peer;
   }
 
   /** Starts members and waits until each of them has a view that contains all of them. */
-  List<Peer> start(String... names) throws IOException, InterruptedException {
-    List<Peer> started = new ArrayList<>();
+  List<PeerScheduler> start(String... names) throws IOException, InterruptedException {
+    List<PeerScheduler> started = new ArrayList<>();
     for (String name : names) {
       started.add(startWith(key, name));
     }
-    for (Peer peer : started) {
+    for (PeerScheduler peer : started) {
       peer.await(
           0,
           line ->
@@ -76,6 +78,6 @@ final class PeerGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    running.forEach(Peer::close);
+    running.forEach(PeerScheduler::close);
   }
 }

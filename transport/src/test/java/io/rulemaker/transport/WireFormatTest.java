@@ -12,10 +12,10 @@ import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.history.Timeline;
-import io.rulemaker.engine.history.Timeline.Act;
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.ExecutedAction;
 import io.rulemaker.engine.history.Timeline.Kind;
-import io.rulemaker.engine.history.Timeline.Stay;
+import io.rulemaker.engine.history.Timeline.RunPeriod;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
@@ -31,9 +31,9 @@ import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.PeerLink;
 import io.rulemaker.engine.port.TransitionKey;
-import io.rulemaker.engine.survive.Forecast;
+import io.rulemaker.engine.survive.FailureForecast;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.survive.RuntimeFacts;
-import io.rulemaker.engine.survive.Survival;
 import io.rulemaker.engine.transition.TransitionRun;
 import io.rulemaker.rules.PolicySource;
 import java.nio.charset.StandardCharsets;
@@ -108,9 +108,9 @@ class WireFormatTest {
             new Timeline(
                 5,
                 9,
-                List.of(new Happening(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
-                List.of(new Act(6, 9, "web1", "", "fence", "")),
-                List.of(new Stay("web", "web2", 9, Timeline.LASTS, Timeline.LASTS))),
+                List.of(new TimelineEvent(5, Kind.FAILURE, "web1", "web1 was lost", List.of())),
+                List.of(new ExecutedAction(6, 9, "web1", "", "fence", "")),
+                List.of(new RunPeriod("web", "web2", 9, Timeline.ONGOING, Timeline.ONGOING))),
             List.of()),
         new Reply.Versions(
             List.of(
@@ -192,14 +192,14 @@ class WireFormatTest {
               1,
               0,
               List.of(new Reply.ShadowDifference(13, 7, List.of("+ Start web")))),
-          new Survival(
+          new ResilienceSummary(
               "0.7",
               new RuntimeFacts(1, 1000, 2400),
               3,
               1,
               List.of("off"),
               List.of(
-                  new Forecast(
+                  new FailureForecast(
                       "node web1 loses power",
                       List.of("web"),
                       Map.of("db", 7L),

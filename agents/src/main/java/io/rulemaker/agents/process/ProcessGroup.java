@@ -45,7 +45,7 @@ final class ProcessGroup {
     List<ProcessHandle> members = new ArrayList<>();
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : processes) {
-        if (belongs(process)) {
+        if (containsProcess(process)) {
           ProcessHandle.of(Long.parseLong(process.getFileName().toString()))
               .ifPresent(members::add);
         }
@@ -61,7 +61,7 @@ final class ProcessGroup {
    * Returns whether a live process belongs to this group. Parses {@code PID (NAME) STATE PPID PGRP
    * …}, where the name may contain spaces and parentheses.
    */
-  private boolean belongs(Path process) {
+  private boolean containsProcess(Path process) {
     try {
       String stat = Files.readString(process.resolve("stat"));
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 4);

@@ -25,7 +25,7 @@ public final class ProcessRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
 
   /** The interval in milliseconds at which the output of a running child is read. */
-  private static final long PUMP_MS = 20;
+  private static final long OUTPUT_POLL_INTERVAL_MS = 20;
 
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
 
@@ -36,7 +36,7 @@ public final class ProcessRunner implements AutoCloseable {
   private static final List<String> PREFIX = List.of("chrt", "-o", "0", "setsid", "--");
 
   /** Message of {@code setsid} if the program could not be started. */
-  private static final String NOT_EXECUTED = "setsid: failed to execute ";
+  private static final String EXEC_FAILURE_MESSAGE = "setsid: failed to execute ";
 
   private final long killGraceMs;
   private final ScheduledExecutorService worker;
@@ -99,12 +99,12 @@ public final class ProcessRunner implements AutoCloseable {
     private final Process process;
     private final ProcessSpec spec;
     private final Consumer<ProcessOutcome> whenDone;
-    private final BoundedText output = new BoundedText(OUTPUT_LIMIT_BYTES);
-    private final BoundedText errors = new BoundedText(OUTPUT_LIMIT_BYTES);
+    private final BoundedOutputBuffer output = new BoundedOutputBuffer(OUTPUT_LIMIT_BYTES);
+    private final BoundedOutputBuffer errors = new BoundedOutputBuffer(OUTPUT_LIMIT_BYTES);
     private final long startedNanos = System.nanoTime();
     private final ProcessGroup group;
-    private ScheduledFuture<?> pump;
-    private ScheduledFuture<?> alarm;
+    private ScheduledFuture<?> outputPollTask;
+    private ScheduledFuture<?> timeoutTask;
     private volatile boolean timedOut;
 
     Child(Process process, ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
@@ -115,8 +115,10 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     void begin() {
-      pump = worker.scheduleWithFixedDelay(this::fetch, PUMP_MS, PUMP_MS, TimeUnit.MILLISECONDS);
-      alarm = worker.schedule(this::timeOut, spec.timeoutMs(), TimeUnit.MILLISECONDS);
+      outputPollTask =
+          worker.scheduleWithFixedDelay(
+              this::fetch, OUTPUT_POLL_INTERVAL_MS, OUTPUT_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      timeoutTask = worker.schedule(this::timeOut, spec.timeoutMs(), TimeUnit.MILLISECONDS);
       process.onExit().thenRunAsync(this::finish, worker);
       feed();
     }
@@ -134,9 +136,9 @@ public final class ProcessRunner implements AutoCloseable {
       take(process.getErrorStream(), errors);
     }
 
-    private void take(InputStream from, BoundedText into) {
+    private void take(InputStream from, BoundedOutputBuffer into) {
       try {
-        into.takeAvailable(from);
+        into.readAvailable(from);
       } catch (IOException e) {
         LOG.debug("Failed to read the output of {}: {}", spec.command(), e.getMessage());
       }
@@ -159,8 +161,8 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     private void finish() {
-      pump.cancel(false);
-      alarm.cancel(false);
+      outputPollTask.cancel(false);
+      timeoutTask.cancel(false);
       fetch();
       if (timedOut) {
         group.kill(); // helpers that ignored TERM must not outlive the agent
@@ -175,8 +177,8 @@ public final class ProcessRunner implements AutoCloseable {
       if (timedOut) {
         return ProcessOutcome.Ending.TIMED_OUT;
       }
-      boolean unable = process.exitValue() == 126 || process.exitValue() == 127;
-      return unable && errors.text().startsWith(NOT_EXECUTED)
+      boolean failingNodes = process.exitValue() == 126 || process.exitValue() == 127;
+      return failingNodes && errors.text().startsWith(EXEC_FAILURE_MESSAGE)
           ? ProcessOutcome.Ending.NOT_STARTED
           : ProcessOutcome.Ending.EXITED;
     }

@@ -6,7 +6,7 @@ import io.rulemaker.engine.admin.AgentUse;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.port.AgentId;
 import io.rulemaker.rules.PolicySet;
@@ -71,7 +71,7 @@ final class AdoptionBlockers {
       return;
     }
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(upgraded, 0));
-    DeviceReach reach = new DeviceReach(cluster);
+    FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
     cluster.nodes.stream()
         .filter(node -> cluster.options().fencingEnabled && reach.needsSeveralFencers(node))
         .forEach(node -> findings.block(node.name + " cannot be fenced: " + reach.remedy(node)));

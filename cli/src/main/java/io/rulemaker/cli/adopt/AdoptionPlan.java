@@ -26,7 +26,7 @@ public final class AdoptionPlan {
 
   private final Findings findings = new Findings();
   private final Map<String, String> watchdog = new LinkedHashMap<>();
-  private final FormerCluster former;
+  private final PreviousClusterSettings former;
   private final FailureTimeout failureTimeout;
 
   /**
@@ -39,12 +39,12 @@ public final class AdoptionPlan {
    */
   public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing)
       throws CommandFailure {
-    Element configuration = cib.childOrNew("configuration");
+    Element configuration = cib.getOrCreateChild("configuration");
     Map<String, String> namesById = new HashMap<>();
-    for (Element node : configuration.childOrNew("nodes").children("node")) {
+    for (Element node : configuration.getOrCreateChild("nodes").children("node")) {
       namesById.put(node.id(), node.get("uname"));
     }
-    former = FormerCluster.read(membership, namesById, findings);
+    former = PreviousClusterSettings.read(membership, namesById, findings);
     failureTimeout = supported(former.failureTimeoutMs());
     if (former.watchdog() != null) {
       watchdog.put("watchdog", former.watchdog());
@@ -118,7 +118,7 @@ public final class AdoptionPlan {
   }
 
   /** Returns the name, members and quorum options of the cluster. */
-  public FormerCluster former() {
+  public PreviousClusterSettings former() {
     return former;
   }
 
@@ -138,7 +138,7 @@ public final class AdoptionPlan {
   }
 
   /** Returns the settings that are carried over, each as {@code name: value}. */
-  public List<String> carriedOver() {
+  public List<String> adoptedSettings() {
     List<String> lines = new ArrayList<>(List.of(FailureTimeout.PROPERTY + ": " + failureTimeout));
     former.quorum().forEach((name, value) -> lines.add(name + ": " + value));
     watchdog.forEach((name, value) -> lines.add(name + ": " + value));

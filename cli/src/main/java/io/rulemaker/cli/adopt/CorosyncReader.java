@@ -25,7 +25,7 @@ final class CorosyncReader {
    */
   record Node(String name, long id, long votes, List<String> addresses) {}
 
-  static FormerCluster read(
+  static PreviousClusterSettings read(
       Path file, List<String> lines, Map<String, String> namesById, Findings findings)
       throws CommandFailure {
     Section root = Section.parse(file, lines);
@@ -43,14 +43,14 @@ final class CorosyncReader {
       }
       nodes.add(node);
     }
-    FormerCluster cluster =
-        new FormerCluster(
+    PreviousClusterSettings cluster =
+        new PreviousClusterSettings(
             totem.text("cluster_name").orElse("cluster"),
             members,
             tokenMs(totem, nodes.size()),
             nodes.isEmpty() ? Map.of() : new VoteQuorum(quorum, nodes, findings).options(),
             null);
-    reportTheRest(root, findings);
+    reportRemainingOptions(root, findings);
     return cluster;
   }
 
@@ -73,20 +73,20 @@ final class CorosyncReader {
         + Math.max(0, nodes - 2) * totem.number("token_coefficient", DEFAULT_TOKEN_COEFFICIENT_MS);
   }
 
-  private static void reportTheRest(Section root, Findings findings) {
+  private static void reportRemainingOptions(Section root, Findings findings) {
     root.section("totem").text("version"); // of the file format
     String watchdog = root.section("resources").text("watchdog_device").orElse("");
     if (!watchdog.isEmpty() && !watchdog.equals("off")) {
       findings.block(
           "resources.watchdog_device is not carried over: specify 'watchdog' in node.yaml instead");
     }
-    List<String> unused = new ArrayList<>(root.unread());
-    if (unused.removeIf(name -> name.startsWith("nozzle."))) {
+    List<String> nextUnusedPath = new ArrayList<>(root.unread());
+    if (nextUnusedPath.removeIf(name -> name.startsWith("nozzle."))) {
       findings.block("the nozzle device needs Corosync: move its traffic to another interface");
     }
-    unused.removeIf(name -> name.startsWith("quorum.")); // VoteQuorum has reported them
-    if (!unused.isEmpty()) {
-      findings.note("these options only apply to Corosync: " + String.join(", ", unused));
+    nextUnusedPath.removeIf(name -> name.startsWith("quorum.")); // VoteQuorum has reported them
+    if (!nextUnusedPath.isEmpty()) {
+      findings.note("these options only apply to Corosync: " + String.join(", ", nextUnusedPath));
     }
   }
 }

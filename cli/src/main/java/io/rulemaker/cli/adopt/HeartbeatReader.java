@@ -16,10 +16,10 @@ final class HeartbeatReader {
 
   private HeartbeatReader() {}
 
-  static FormerCluster read(Path file, List<String> lines, Findings findings)
+  static PreviousClusterSettings read(Path file, List<String> lines, Findings findings)
       throws CommandFailure {
     Map<String, List<String>> members = new LinkedHashMap<>();
-    Set<String> unused = new LinkedHashSet<>();
+    Set<String> nextUnusedPath = new LinkedHashSet<>();
     long deadtimeMs = DEFAULT_DEADTIME_MS;
     String watchdog = null;
     for (String written : lines) {
@@ -35,15 +35,15 @@ final class HeartbeatReader {
             findings.note("'" + line + "': 'rulemaker recipe show ping' replaces it");
         case "stonith", "stonith_host" ->
             findings.block("'" + words[0] + "' is not carried over: configure a fence device");
-        default -> unused.add(words[0]);
+        default -> nextUnusedPath.add(words[0]);
       }
     }
-    if (!unused.isEmpty()) {
-      findings.note("these options only apply to Heartbeat: " + String.join(", ", unused));
+    if (!nextUnusedPath.isEmpty()) {
+      findings.note("these options only apply to Heartbeat: " + String.join(", ", nextUnusedPath));
     }
     // In a two-node cluster, Heartbeat gives quorum to either node.
     Map<String, String> quorum = members.size() == 2 ? Map.of("two_node", "true") : Map.of();
-    return new FormerCluster("cluster", members, deadtimeMs, quorum, watchdog);
+    return new PreviousClusterSettings("cluster", members, deadtimeMs, quorum, watchdog);
   }
 
   private static long deadtimeMs(Path file, String value) throws CommandFailure {

@@ -25,7 +25,7 @@ record SbdSettings(String disks, String watchdog, String watchdogSeconds) {
   static SbdSettings read(Path file) throws CommandFailure {
     Map<String, String> values = new HashMap<>();
     if (file != null) {
-      for (String line : FormerCluster.lines(file)) {
+      for (String line : PreviousClusterSettings.lines(file)) {
         Matcher assignment = ASSIGNMENT.matcher(line);
         if (assignment.matches() && !assignment.group(2).isBlank()) {
           values.put(assignment.group(1), assignment.group(2).strip());

@@ -42,7 +42,7 @@ final class VoteQuorum {
     lastManStanding();
     downscale();
     twoNode();
-    reportTheRest();
+    reportRemainingOptions();
     return options;
   }
 
@@ -148,7 +148,7 @@ final class VoteQuorum {
     }
   }
 
-  private void reportTheRest() {
+  private void reportRemainingOptions() {
     if (!quorum.all("device").isEmpty()) {
       findings.block(
           "the quorum device (corosync-qdevice) has no vote in Rulemaker, so the cluster would"

@@ -15,7 +15,7 @@ public final class ArchiveReader {
 
   /** A callback that receives the files of an archive. */
   @FunctionalInterface
-  public interface Taker {
+  public interface EntryConsumer {
     /**
      * Receives one file.
      *
@@ -27,7 +27,7 @@ public final class ArchiveReader {
   }
 
   /** Passes each file of an archive to the callback, in archive order. */
-  public static void read(Path archive, Taker files) throws IOException {
+  public static void read(Path archive, EntryConsumer files) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(archive));
         TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(in))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {

@@ -18,7 +18,7 @@ public final class Secrets {
   private static final String HIDDEN = "******";
 
   /** The minimum length of a tracked secret; shorter values could occur in text by coincidence. */
-  private static final int SHORTEST = 4;
+  private static final int MIN_SECRET_LENGTH = 4;
 
   private static final String NAMES =
       "[\\w.-]*(?:pass(?:w(?:or)?d|phrase|wd)?|secret|token|credential|community|jaas|masterauth"
@@ -68,20 +68,20 @@ public final class Secrets {
   }
 
   /** Collects the secrets in a text of name-value pairs, such as {@code node.yaml}. */
-  public void learnText(String text) {
+  public void collectFromText(String text) {
     Matcher assignment = ASSIGNMENT.matcher(text);
     while (assignment.find()) {
       String value = assignment.group(2);
       String bare = value.replaceAll("^[\"']|[\"']$", "");
       learn(bare);
       if (!bare.equals(value)) {
-        learnText(bare); // a quoted value may itself contain name-value pairs
+        collectFromText(bare); // a quoted value may itself contain name-value pairs
       }
     }
   }
 
   private void learn(String value) {
-    if (value.length() >= SHORTEST && !value.equals(HIDDEN)) {
+    if (value.length() >= MIN_SECRET_LENGTH && !value.equals(HIDDEN)) {
       values.add(value);
     }
   }
@@ -91,14 +91,14 @@ public final class Secrets {
     return element.is("nvpair")
         && (names.contains(name)
             || NAME.matcher(name).matches()
-            || isAddressOfHook(element.parent(), name));
+            || isWebhookUrl(element.parent(), name));
   }
 
   /**
    * Returns whether the pair is a webhook URL, which is secret because it is sufficient to call the
    * webhook.
    */
-  private static boolean isAddressOfHook(Element parent, String name) {
+  private static boolean isWebhookUrl(Element parent, String name) {
     return parent != null && parent.is("integration") && name.equals("url");
   }
 
@@ -116,12 +116,12 @@ public final class Secrets {
     clean = ASSIGNMENT.matcher(clean).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
     for (String value : values) {
       clean = clean.replace(value, HIDDEN);
-      clean = clean.replace(inXml(value), HIDDEN);
+      clean = clean.replace(xmlEscaped(value), HIDDEN);
     }
     return clean;
   }
 
-  private static String inXml(String value) {
+  private static String xmlEscaped(String value) {
     String element = CibWriter.write(new Element("e").set("v", value));
     return element.substring(element.indexOf('"') + 1, element.lastIndexOf('"'));
   }

@@ -19,10 +19,10 @@ final class ClientConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
   /** The idle timeout for a client that has started sending a frame or has a reply to read. */
-  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   /** The total time allowed for sending one frame or reading one reply. */
-  private static final long WHOLE_NANOS = TimeUnit.SECONDS.toNanos(120);
+  private static final long TRANSFER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
   private static final int CHUNK_BYTES = 1 << 16;
 
@@ -30,18 +30,18 @@ final class ClientConnection {
   private final SocketChannel channel;
   private final SelectionKey key;
   private final BiConsumer<ClientConnection, byte[]> questions;
-  private final BooleanSupplier roomForMore;
+  private final BooleanSupplier hasBufferCapacity;
   private final FrameBuffer incoming = new FrameBuffer(LiveClient.FRAME_LIMIT_BYTES);
   private ByteBuffer answer;
   private boolean waiting;
   private boolean last;
-  private long movedNanos = System.nanoTime();
+  private long lastProgressNanos = System.nanoTime();
 
   /**
    * The time since which the client has had a frame to finish or a reply to read; meaningless when
    * it has neither.
    */
-  private long owesSinceNanos;
+  private long pendingSinceNanos;
 
   /**
    * Creates a connection.
@@ -49,19 +49,19 @@ final class ClientConnection {
    * @param user the system user that the client runs as
    * @param questions receives complete frames; each is answered with {@link #send} or {@link
    *     #refuse}
-   * @param roomForMore whether the data buffered for the server's clients is within the limit
+   * @param hasBufferCapacity whether the data buffered for the server's clients is within the limit
    */
   ClientConnection(
       String user,
       SocketChannel channel,
       SelectionKey key,
       BiConsumer<ClientConnection, byte[]> questions,
-      BooleanSupplier roomForMore) {
+      BooleanSupplier hasBufferCapacity) {
     this.user = user;
     this.channel = channel;
     this.key = key;
     this.questions = questions;
-    this.roomForMore = roomForMore;
+    this.hasBufferCapacity = hasBufferCapacity;
   }
 
   /** Returns the system user that the client runs as. */
@@ -91,22 +91,22 @@ final class ClientConnection {
       close(null);
       return;
     }
-    movedNanos = System.nanoTime();
-    owesSinceNanos = incoming.keptBytes() == 0 ? movedNanos : owesSinceNanos;
+    lastProgressNanos = System.nanoTime();
+    pendingSinceNanos = incoming.bufferedBytes() == 0 ? lastProgressNanos : pendingSinceNanos;
     try {
       incoming.take(chunk.flip());
-    } catch (FrameBuffer.TooLong e) {
+    } catch (FrameBuffer.FrameTooLongException e) {
       close(e.getMessage());
       return;
     }
-    if (roomForMore.getAsBoolean()) {
-      nextQuestion();
+    if (hasBufferCapacity.getAsBoolean()) {
+      nextRequest();
     } else {
       close("all local programs together sent too much at once");
     }
   }
 
-  private void nextQuestion() {
+  private void nextRequest() {
     byte[] frame = incoming.next();
     waiting = frame != null;
     key.interestOps(waiting ? 0 : SelectionKey.OP_READ);
@@ -121,8 +121,8 @@ final class ClientConnection {
       return; // the client disconnected before the reply was ready
     }
     answer = ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
-    movedNanos = System.nanoTime();
-    owesSinceNanos = movedNanos;
+    lastProgressNanos = System.nanoTime();
+    pendingSinceNanos = lastProgressNanos;
     try {
       write();
     } catch (IOException e) {
@@ -139,34 +139,35 @@ final class ClientConnection {
 
   private void write() throws IOException {
     if (channel.write(answer) > 0) {
-      movedNanos = System.nanoTime();
+      lastProgressNanos = System.nanoTime();
     }
     if (answer.hasRemaining()) {
       key.interestOps(SelectionKey.OP_WRITE);
       return;
     }
     answer = null;
-    owesSinceNanos = System.nanoTime(); // restarts the timeout for any partially received frame
+    pendingSinceNanos = System.nanoTime(); // restarts the timeout for any partially received frame
     if (last) {
       close("it sent what is no command");
     } else {
-      nextQuestion();
+      nextRequest();
     }
   }
 
   /** Returns the number of received bytes buffered for this client. */
-  long keptBytes() {
-    return incoming.keptBytes();
+  long bufferedBytes() {
+    return incoming.bufferedBytes();
   }
 
   /**
    * Closes the connection if the client has stalled while sending a frame or reading a reply. A
    * client that is waiting for a reply is not affected.
    */
-  void cutOffIfSilent(long nowNanos) {
-    boolean owes = answer != null || (!waiting && incoming.keptBytes() > 0);
+  void closeIfStalled(long nowNanos) {
+    boolean owes = answer != null || (!waiting && incoming.bufferedBytes() > 0);
     if (owes
-        && (nowNanos - movedNanos > SILENCE_NANOS || nowNanos - owesSinceNanos > WHOLE_NANOS)) {
+        && (nowNanos - lastProgressNanos > IDLE_TIMEOUT_NANOS
+            || nowNanos - pendingSinceNanos > TRANSFER_TIMEOUT_NANOS)) {
       close("it neither reads nor writes, or much too slowly");
     }
   }

@@ -9,14 +9,14 @@ import java.util.Queue;
 final class FrameBuffer {
   private final int limitBytes;
   private final Queue<byte[]> frames = new ArrayDeque<>();
-  private long keptBytes;
+  private long bufferedBytes;
   private ByteArrayOutputStream begun = new ByteArrayOutputStream();
 
   /** Thrown when a frame exceeds the length limit; the rest of the stream cannot be parsed. */
-  static final class TooLong extends Exception {
+  static final class FrameTooLongException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    TooLong(int limitBytes) {
+    FrameTooLongException(int limitBytes) {
       super("frame longer than [" + limitBytes + "] bytes");
     }
   }
@@ -26,7 +26,7 @@ final class FrameBuffer {
   }
 
   /** Consumes all remaining bytes of a buffer. */
-  void take(ByteBuffer bytes) throws TooLong {
+  void take(ByteBuffer bytes) throws FrameTooLongException {
     while (bytes.hasRemaining()) {
       int end = bytes.position();
       while (end < bytes.limit() && bytes.get(end) != '\n') {
@@ -34,12 +34,12 @@ final class FrameBuffer {
       }
       int length = end - bytes.position();
       if (begun.size() + length > limitBytes) {
-        throw new TooLong(limitBytes);
+        throw new FrameTooLongException(limitBytes);
       }
       byte[] part = new byte[length];
       bytes.get(part);
       begun.writeBytes(part);
-      keptBytes += length;
+      bufferedBytes += length;
       if (bytes.hasRemaining()) {
         bytes.get(); // the line break
         frames.add(begun.toByteArray());
@@ -54,13 +54,13 @@ final class FrameBuffer {
   byte[] next() {
     byte[] frame = frames.poll();
     if (frame != null) {
-      keptBytes -= frame.length;
+      bufferedBytes -= frame.length;
     }
     return frame;
   }
 
   /** Returns the number of buffered bytes, including complete frames and the partial one. */
-  long keptBytes() {
-    return keptBytes;
+  long bufferedBytes() {
+    return bufferedBytes;
   }
 }

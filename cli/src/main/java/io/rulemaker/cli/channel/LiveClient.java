@@ -138,7 +138,7 @@ public final class LiveClient implements AutoCloseable {
       }
       try {
         frames.take(chunk.flip());
-      } catch (FrameBuffer.TooLong e) {
+      } catch (FrameBuffer.FrameTooLongException e) {
         throw new IOException("node service at [" + socket + "]: " + e.getMessage(), e);
       }
       chunk.clear();

@@ -42,23 +42,23 @@ public final class LocalServer implements AutoCloseable {
    * The maximum number of concurrent connections for root and, separately, for all other users
    * combined.
    */
-  static final int MOST_CLIENTS = 64;
+  static final int MAX_CLIENTS = 64;
 
   /** The maximum number of concurrent connections for one non-root user. */
-  static final int MOST_OF_ONE_USER = 16;
+  static final int MAX_CLIENTS_PER_USER = 16;
 
   private static final String ROOT = "root";
 
-  private static final long CHECK_MS = 1_000;
+  private static final long CHECK_INTERVAL_MS = 1_000;
 
   /**
    * The limit on buffered request bytes for root's clients and, separately, for all other clients
    * combined.
    */
-  private static final long KEPT_LIMIT_BYTES = LiveClient.FRAME_LIMIT_BYTES;
+  private static final long MAX_BUFFERED_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 
   private final Path path;
-  private final Function<String, Asking> askings;
+  private final Function<String, ClientCommandHandler> handlerFactory;
   private final String node;
   private final WireFormat wire = new WireFormat();
   private final Selector selector;
@@ -69,7 +69,7 @@ public final class LocalServer implements AutoCloseable {
 
   /** Handles a command and invokes the reply callback once, possibly on another thread. */
   @FunctionalInterface
-  public interface Asking {
+  public interface ClientCommandHandler {
     void ask(Command command, Consumer<Reply> answer);
   }
 
@@ -77,15 +77,16 @@ public final class LocalServer implements AutoCloseable {
    * Opens the socket.
    *
    * @param group the group that may connect in addition to root; null for root's own group
-   * @param askings returns the command handler for a system user name
+   * @param handlerFactory returns the command handler for a system user name
    * @throws IOException if the socket cannot be opened; the message is a single line for the
    *     operator
    */
-  public LocalServer(Path path, String group, String node, Function<String, Asking> askings)
+  public LocalServer(
+      Path path, String group, String node, Function<String, ClientCommandHandler> handlerFactory)
       throws IOException {
     this.path = path;
     this.node = node;
-    this.askings = askings;
+    this.handlerFactory = handlerFactory;
     try {
       removeAbandoned(path);
       Files.createDirectories(path.toAbsolutePath().getParent());
@@ -130,7 +131,7 @@ public final class LocalServer implements AutoCloseable {
   private void serve() {
     while (!closed) {
       try {
-        selector.select(CHECK_MS);
+        selector.select(CHECK_INTERVAL_MS);
         Runnable task;
         while ((task = tasks.poll()) != null) {
           task.run();
@@ -140,7 +141,7 @@ public final class LocalServer implements AutoCloseable {
         for (SelectionKey key : ready) {
           serve(key);
         }
-        cutOffSilent();
+        closeStalledClients();
       } catch (IOException e) {
         LOG.error("I/O error on local socket [{}]: {}", path, e.getMessage());
       } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
@@ -171,7 +172,7 @@ public final class LocalServer implements AutoCloseable {
     }
     try {
       String user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
-      if (!isPlaceFor(user, clients().stream().map(ClientConnection::user).toList())) {
+      if (!canAcceptClient(user, clients().stream().map(ClientConnection::user).toList())) {
         LOG.warn(
             "Rejected a local connection from user [{}]: too many concurrent connections", user);
         channel.close();
@@ -179,14 +180,14 @@ public final class LocalServer implements AutoCloseable {
       }
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-      Asking asking = askings.apply(user);
+      ClientCommandHandler asking = handlerFactory.apply(user);
       key.attach(
           new ClientConnection(
               user,
               channel,
               key,
               (client, frame) -> take(client, frame, asking),
-              () -> roomForMore(user)));
+              () -> hasBufferCapacity(user)));
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw new IOException("a local program could not be served: " + e.getMessage(), e);
@@ -199,13 +200,13 @@ public final class LocalServer implements AutoCloseable {
    *
    * @param connected the user of each connected client
    */
-  static boolean isPlaceFor(String user, List<String> connected) {
+  static boolean canAcceptClient(String user, List<String> connected) {
     long own = connected.stream().filter(user::equals).count();
     if (user.equals(ROOT)) {
-      return own < MOST_CLIENTS;
+      return own < MAX_CLIENTS;
     }
     long others = connected.stream().filter(each -> !each.equals(ROOT)).count();
-    return own < MOST_OF_ONE_USER && others < MOST_CLIENTS;
+    return own < MAX_CLIENTS_PER_USER && others < MAX_CLIENTS;
   }
 
   private List<ClientConnection> clients() {
@@ -218,7 +219,7 @@ public final class LocalServer implements AutoCloseable {
     return clients;
   }
 
-  private void take(ClientConnection client, byte[] frame, Asking asking) {
+  private void take(ClientConnection client, byte[] frame, ClientCommandHandler asking) {
     Optional<Envelope> envelope;
     try {
       envelope = wire.read(frame);
@@ -247,14 +248,14 @@ public final class LocalServer implements AutoCloseable {
     selector.wakeup();
   }
 
-  private boolean roomForMore(String user) {
+  private boolean hasBufferCapacity(String user) {
     long kept = 0;
     for (ClientConnection client : clients()) {
       if (client.user().equals(ROOT) == user.equals(ROOT)) {
-        kept += client.keptBytes();
+        kept += client.bufferedBytes();
       }
     }
-    return kept <= KEPT_LIMIT_BYTES;
+    return kept <= MAX_BUFFERED_BYTES;
   }
 
   private static Reply invalid(String text) {
@@ -265,9 +266,9 @@ public final class LocalServer implements AutoCloseable {
     return wire.write(new Envelope(node, number, reply));
   }
 
-  private void cutOffSilent() {
+  private void closeStalledClients() {
     long nowNanos = System.nanoTime();
-    clients().forEach(client -> client.cutOffIfSilent(nowNanos));
+    clients().forEach(client -> client.closeIfStalled(nowNanos));
   }
 
   @Override

@@ -5,7 +5,7 @@ public final class ExitCodes {
   public static final int OK = 0;
 
   /** The command ran and found a problem, such as an invalid transition or a failed test case. */
-  public static final int NOT_IN_ORDER = 1;
+  public static final int PROBLEM_FOUND = 1;
 
   /** An invalid option or argument. */
   public static final int USAGE = 64;

@@ -14,11 +14,11 @@ public final class Program {
 
   /** Returns the program name that prefixes error messages. */
   public static String name() {
-    return isStandIn() ? System.getenv(NAME_VARIABLE) : "rulemaker";
+    return isEmulatingTool() ? System.getenv(NAME_VARIABLE) : "rulemaker";
   }
 
   /** Returns whether this process is emulating another program. */
-  public static boolean isStandIn() {
+  public static boolean isEmulatingTool() {
     String name = System.getenv(NAME_VARIABLE);
     return name != null && !name.isEmpty();
   }
@@ -27,12 +27,12 @@ public final class Program {
    * Returns whether this process is emulating the given program, in which case it uses that
    * program's messages.
    */
-  public static boolean standsFor(String program) {
+  public static boolean isEmulating(String program) {
     return program.equals(System.getenv(NAME_VARIABLE));
   }
 
   /** Enables stack traces for errors. */
-  public static void beVerbose() {
+  public static void enableStackTraces() {
     verbose = true;
   }
 

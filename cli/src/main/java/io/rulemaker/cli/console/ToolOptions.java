@@ -80,9 +80,9 @@ public final class ToolOptions {
     while (!left.isEmpty()) {
       String word = left.remove(0);
       if (word.startsWith("--")) {
-        result.takeLong(word, left);
+        result.parseLongOption(word, left);
       } else if (word.startsWith("-") && word.length() > 1) {
-        result.takeShort(word, left);
+        result.parseShortOption(word, left);
       } else {
         result.others.add(word);
       }
@@ -107,7 +107,7 @@ public final class ToolOptions {
     return options;
   }
 
-  private void takeLong(String word, List<String> left) throws UsageException {
+  private void parseLongOption(String word, List<String> left) throws UsageException {
     int equals = word.indexOf('=');
     Known option = find(equals < 0 ? word : word.substring(0, equals));
     if (equals >= 0) {
@@ -117,7 +117,7 @@ public final class ToolOptions {
     }
   }
 
-  private void takeShort(String word, List<String> left) throws UsageException {
+  private void parseShortOption(String word, List<String> left) throws UsageException {
     for (int i = 1; i < word.length(); i++) {
       Known option = find("-" + word.charAt(i));
       String rest = word.substring(i + 1);

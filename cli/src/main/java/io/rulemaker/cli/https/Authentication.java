@@ -14,7 +14,7 @@ final class Authentication {
   private static final int LONGEST = 512;
 
   private final Users users;
-  private final Attempts attempts = new Attempts(System::nanoTime);
+  private final LoginRateLimiter attempts = new LoginRateLimiter(System::nanoTime);
 
   Authentication(Users users) {
     this.users = users;
@@ -28,7 +28,7 @@ final class Authentication {
   User admit(HttpExchange exchange, UserRole atLeast) throws HttpError {
     users.look();
     String[] parts = credentials(exchange.getRequestHeaders());
-    User user = users.recognise(parts[0], parts[1]);
+    User user = users.findVerifiedUser(parts[0], parts[1]);
     if (user == null) {
       user = check(exchange, parts[0], parts[1]);
     }
@@ -47,7 +47,8 @@ final class Authentication {
     String from = exchange.getRemoteAddress().getAddress().getHostAddress();
     String who = name + "@" + from;
     if (!attempts.allowed(who)) {
-      throw new HttpError(HttpError.TOO_MANY, "too many attempts failed; wait, then try again");
+      throw new HttpError(
+          HttpError.TOO_MANY_REQUESTS, "too many attempts failed; wait, then try again");
     }
     User user = users.check(name, token);
     if (user == null) {

@@ -11,10 +11,10 @@ final class HttpError extends Exception {
   static final int METHOD_NOT_ALLOWED = 405;
   static final int TOO_LARGE = 413;
   static final int UNSUPPORTED_TYPE = 415;
-  static final int TOO_MANY = 429;
+  static final int TOO_MANY_REQUESTS = 429;
   static final int INTERNAL = 500;
   static final int UNAVAILABLE = 503;
-  static final int NO_ANSWER = 504;
+  static final int GATEWAY_TIMEOUT = 504;
 
   private final int status;
 

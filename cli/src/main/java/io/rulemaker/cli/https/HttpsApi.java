@@ -6,12 +6,12 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.cli.integration.Incoming;
+import io.rulemaker.cli.integration.IncomingMessageMapper;
 import io.rulemaker.cli.integration.Integrations;
 import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.cli.recipe.Recipe;
 import io.rulemaker.cli.recipe.RecipeException;
-import io.rulemaker.cli.report.Explained;
+import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.AttributeChanged;
 import io.rulemaker.engine.explain.ExplanationText;
@@ -21,7 +21,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
-import io.rulemaker.engine.survive.Survival;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.verify.Relation;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
@@ -47,41 +47,41 @@ final class HttpsApi implements HttpHandler {
    * The maximum number of concurrent requests per user; each request of a slow reader occupies a
    * thread.
    */
-  static final int MOST_AT_ONCE = 8;
+  static final int MAX_CONCURRENT_REQUESTS = 8;
 
   private static final String EXPLAIN = "/explain/";
   private static final String TIMELINE = "/timeline";
   private static final String INTEGRATIONS = "/integrations/";
 
   /** Paths that require the operator role because they can make changes. */
-  private static final Set<String> ACTING = Set.of("/ask", "/run");
+  private static final Set<String> MUTATING_PATHS = Set.of("/ask", "/run");
 
   private final Authentication authentication;
-  private final MemberRequests asking;
+  private final MemberCommandSubmitter asking;
   private final StateCache sight;
   private final StatusStream feed;
-  private final Bodies bodies;
-  private final Questions questions;
+  private final RequestBodyReader bodies;
+  private final ApiCommandHandler questions;
   private final RemoteCommands actions;
   private final Supplier<PolicySet> policies;
-  private final LongSupplier certificateEndsAtMs;
+  private final LongSupplier certificateExpiresAtMs;
   private final Map<String, Semaphore> atOnce = new ConcurrentHashMap<>();
 
   HttpsApi(
       String node,
       Users users,
-      MemberRequests asking,
+      MemberCommandSubmitter asking,
       Supplier<PolicySet> policies,
-      LongSupplier certificateEndsAtMs) {
+      LongSupplier certificateExpiresAtMs) {
     this.authentication = new Authentication(users);
     this.asking = asking;
     this.sight = new StateCache(asking, policies);
     this.feed = new StatusStream(sight);
-    this.bodies = new Bodies();
-    this.questions = new Questions(node, asking, bodies);
+    this.bodies = new RequestBodyReader();
+    this.questions = new ApiCommandHandler(node, asking, bodies);
     this.actions = new RemoteCommands(asking, bodies);
     this.policies = policies;
-    this.certificateEndsAtMs = certificateEndsAtMs;
+    this.certificateExpiresAtMs = certificateExpiresAtMs;
   }
 
   @Override
@@ -95,7 +95,7 @@ final class HttpsApi implements HttpHandler {
           return;
         }
         boolean tells = path != null && path.startsWith(INTEGRATIONS);
-        boolean acts = ACTING.contains(path);
+        boolean acts = MUTATING_PATHS.contains(path);
         requireMethod(exchange, acts || tells ? "POST" : "GET");
         UserRole needed = tells ? UserRole.SENDER : acts ? UserRole.OPERATOR : UserRole.VIEWER;
         User user = authentication.admit(exchange, needed);
@@ -122,13 +122,14 @@ final class HttpsApi implements HttpHandler {
   private void serve(HttpExchange exchange, User user, String path) throws HttpError, IOException {
     boolean follows = "/events".equals(path);
     String who = follows ? user.name() + " follows" : user.name();
-    Semaphore permits = atOnce.computeIfAbsent(who, name -> new Semaphore(MOST_AT_ONCE));
+    Semaphore permits = atOnce.computeIfAbsent(who, name -> new Semaphore(MAX_CONCURRENT_REQUESTS));
     if (!permits.tryAcquire()) {
-      throw new HttpError(HttpError.TOO_MANY, "[" + user.name() + "] asks too much at once");
+      throw new HttpError(
+          HttpError.TOO_MANY_REQUESTS, "[" + user.name() + "] asks too much at once");
     }
     try {
       if (follows) {
-        protect(exchange.getResponseHeaders());
+        addSecurityHeaders(exchange.getResponseHeaders());
         feed.serve(exchange, user);
       } else {
         send(exchange, answer(exchange, user, path));
@@ -156,7 +157,9 @@ final class HttpsApi implements HttpHandler {
       case "/status" -> status(exchange);
       case "/metrics" ->
           Answer.of(
-              200, Metrics.TYPE, new Metrics(sight.view(), certificateEndsAtMs.getAsLong()).text());
+              200,
+              Metrics.TYPE,
+              new Metrics(sight.view(), certificateExpiresAtMs.getAsLong()).text());
       case "/openapi.json" -> ConsoleFiles.openApi();
       case "/policies" -> json(PolicyReport.of(sight.view(), policies.get(), user.role()));
       case "/recipes" -> json(recipes());
@@ -183,7 +186,7 @@ final class HttpsApi implements HttpHandler {
 
   /** Returns the leader's latest report on which failures the cluster survives. */
   private Answer survival() throws HttpError, IOException {
-    Survival survival = sight.state().findings().survival();
+    ResilienceSummary survival = sight.state().findings().survival();
     if (survival == null) {
       throw new HttpError(HttpError.UNAVAILABLE, "the failures are still being played");
     }
@@ -254,7 +257,7 @@ final class HttpsApi implements HttpHandler {
             body -> {
               try {
                 String text = new String(body, StandardCharsets.UTF_8);
-                return Incoming.read(integration, text, Integrations.nodes(cib));
+                return IncomingMessageMapper.read(integration, text, Integrations.nodes(cib));
               } catch (IllegalArgumentException e) {
                 throw new HttpError(HttpError.BAD_REQUEST, e.getMessage(), e);
               }
@@ -308,8 +311,8 @@ final class HttpsApi implements HttpHandler {
 
   /** Explains a resource's placement. Synchronized because each request runs the full scheduler. */
   private synchronized Reasons explain(StatusView view, String name) throws HttpError {
-    Explained explained =
-        Explained.of(view.cluster().cib.copy(), policies.get(), view.cluster().now);
+    ExplainedDecision explained =
+        ExplainedDecision.of(view.cluster().cib.copy(), policies.get(), view.cluster().now);
     Resource resource = explained.find(name);
     if (resource == null) {
       throw new HttpError(HttpError.NOT_FOUND, "there is no resource [" + name + "]");
@@ -340,7 +343,8 @@ final class HttpsApi implements HttpHandler {
       exchange
           .getResponseHeaders()
           .set("WWW-Authenticate", "Basic realm=\"rulemaker\", charset=\"UTF-8\"");
-    } else if (error.status() == HttpError.TOO_MANY || error.status() == HttpError.UNAVAILABLE) {
+    } else if (error.status() == HttpError.TOO_MANY_REQUESTS
+        || error.status() == HttpError.UNAVAILABLE) {
       exchange.getResponseHeaders().set("Retry-After", "5");
     }
     send(exchange, Answer.text(error.status(), error.getMessage() + "\n"));
@@ -349,7 +353,7 @@ final class HttpsApi implements HttpHandler {
   private static void send(HttpExchange exchange, Answer answer) throws IOException {
     Headers headers = exchange.getResponseHeaders();
     headers.set("Content-Type", answer.type());
-    protect(headers);
+    addSecurityHeaders(headers);
     if (exchange.getRequestMethod().equals("HEAD")) {
       headers.set("Content-Length", Integer.toString(answer.body().length));
       exchange.sendResponseHeaders(answer.status(), -1);
@@ -362,7 +366,7 @@ final class HttpsApi implements HttpHandler {
     }
   }
 
-  private static void protect(Headers headers) {
+  private static void addSecurityHeaders(Headers headers) {
     headers.set("Cache-Control", "no-store");
     headers.set("Content-Security-Policy", ConsoleFiles.SECURITY_POLICY);
     headers.set("X-Content-Type-Options", "nosniff");

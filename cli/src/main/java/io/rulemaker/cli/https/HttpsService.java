@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.DaemonThread;
-import io.rulemaker.transport.Handshakes;
+import io.rulemaker.transport.HandshakeLimiter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,32 +35,32 @@ public final class HttpsService implements AutoCloseable {
   private static final int THREADS = 256;
 
   /** The timeout in milliseconds for the TLS handshake and the headers of the first request. */
-  private static final int HANDSHAKE_MS = 10_000;
+  private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
   private static final int SESSIONS = 200;
   private static final int THREAD_IDLE_SECONDS = 10;
   private static final int BACKLOG = 64;
   private static final long LOOK_MS = 5_000;
-  private static final long TRY_AGAIN_MS = 30_000;
+  private static final long RETRY_INTERVAL_MS = 30_000;
 
   private final HttpsSettings settings;
   private final String node;
-  private final MemberRequests asking;
+  private final MemberCommandSubmitter asking;
   private final Supplier<PolicySet> policies;
   private final TaskTimer timers;
-  private final Handshakes handshakes;
+  private final HandshakeLimiter handshakes;
 
   /**
    * The handshake slot of the connection that a thread is serving, held until the first request has
    * been read.
    */
-  private final ThreadLocal<Handshakes.Place> place = new ThreadLocal<>();
+  private final ThreadLocal<HandshakeLimiter.Place> place = new ThreadLocal<>();
 
   private final List<HttpsServer> servers = new ArrayList<>();
   private ThreadPoolExecutor threads;
-  private CertificateKeeper certificate;
+  private ServerKeyManager certificate;
   private TaskTimer.Timer next;
-  private String lastTrouble = "";
+  private String lastFailureMessage = "";
   private boolean closed;
 
   /**
@@ -90,7 +90,7 @@ public final class HttpsService implements AutoCloseable {
   public HttpsService(
       HttpsSettings settings,
       String node,
-      MemberRequests asking,
+      MemberCommandSubmitter asking,
       Supplier<PolicySet> policies,
       TaskTimer timers,
       Set<InetAddress> members) {
@@ -100,7 +100,7 @@ public final class HttpsService implements AutoCloseable {
     this.asking = asking;
     this.policies = policies;
     this.timers = timers;
-    this.handshakes = new Handshakes(members, HANDSHAKE_MS);
+    this.handshakes = new HandshakeLimiter(members, HANDSHAKE_TIMEOUT_MS);
   }
 
   /** Starts the server, retrying periodically if it cannot start now. */
@@ -115,11 +115,11 @@ public final class HttpsService implements AutoCloseable {
     } catch (IOException e) {
       stopServers();
       String trouble = String.valueOf(e.getMessage());
-      if (!trouble.equals(lastTrouble)) {
+      if (!trouble.equals(lastFailureMessage)) {
         LOG.error("Cannot start the HTTPS server, will retry: {}", trouble);
-        lastTrouble = trouble;
+        lastFailureMessage = trouble;
       }
-      next = timers.after(TRY_AGAIN_MS, this::start);
+      next = timers.after(RETRY_INTERVAL_MS, this::start);
     }
   }
 
@@ -131,11 +131,11 @@ public final class HttpsService implements AutoCloseable {
   }
 
   private void listen() throws IOException {
-    certificate = new CertificateKeeper(settings.certificate());
+    certificate = new ServerKeyManager(settings.certificate());
     SSLContext context = certificate.context();
     context.getServerSessionContext().setSessionCacheSize(SESSIONS);
     HttpsApi api =
-        new HttpsApi(node, new Users(settings.users()), asking, policies, certificate::endsAtMs);
+        new HttpsApi(node, new Users(settings.users()), asking, policies, certificate::expiresAtMs);
     threads = threads();
     for (String address : settings.listen()) {
       HttpsServer server;
@@ -150,7 +150,7 @@ public final class HttpsService implements AutoCloseable {
       server.createContext(
           "/",
           exchange -> {
-            leavePlace();
+            releaseConnectionSlot();
             api.handle(exchange);
           });
     }
@@ -161,12 +161,12 @@ public final class HttpsService implements AutoCloseable {
     try {
       task.run();
     } finally {
-      leavePlace();
+      releaseConnectionSlot();
     }
   }
 
-  private void leavePlace() {
-    Handshakes.Place taken = place.get();
+  private void releaseConnectionSlot() {
+    HandshakeLimiter.Place taken = place.get();
     if (taken != null) {
       taken.close();
       place.remove();

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.https;
 
-import io.rulemaker.cli.live.FenceProofs;
+import io.rulemaker.cli.live.FenceVerificationHistory;
 import io.rulemaker.cli.live.SafetyWarning;
 import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.cib.CibVersion;
@@ -11,7 +11,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.port.PeerLink;
 import io.rulemaker.engine.report.InstanceCounts;
-import io.rulemaker.engine.report.NodeLines;
+import io.rulemaker.engine.report.NodeListFormatter;
 import io.rulemaker.engine.report.StatusXml;
 import io.rulemaker.engine.value.Score;
 import java.time.Instant;
@@ -31,13 +31,13 @@ final class Metrics {
 
   private final Reply.State state;
   private final Cluster cluster;
-  private final long certificateEndsAtMs;
+  private final long certificateExpiresAtMs;
   private final MetricsText out = new MetricsText();
 
-  Metrics(StatusView view, long certificateEndsAtMs) {
+  Metrics(StatusView view, long certificateExpiresAtMs) {
     this.state = view.state();
     this.cluster = view.cluster();
-    this.certificateEndsAtMs = certificateEndsAtMs;
+    this.certificateExpiresAtMs = certificateExpiresAtMs;
   }
 
   /** Returns all metrics. Must be called only once. */
@@ -51,7 +51,7 @@ final class Metrics {
     fencings();
     links();
     out.gauge("certificate_expiry_timestamp_seconds", "When the certificate shown here ends.")
-        .value(certificateEndsAtMs / 1000.0);
+        .value(certificateExpiresAtMs / 1000.0);
     return out.toString();
   }
 
@@ -127,7 +127,7 @@ final class Metrics {
   private void node(String name, String help, Predicate<Node> is) {
     out.gauge(name, help);
     for (Node node : cluster.nodes) {
-      String kind = NodeLines.kind(node).toLowerCase(Locale.ROOT).replace("node", "");
+      String kind = NodeListFormatter.kind(node).toLowerCase(Locale.ROOT).replace("node", "");
       out.flag(is.test(node), "node", node.name, "kind", kind.isEmpty() ? "member" : kind);
     }
   }
@@ -230,7 +230,7 @@ final class Metrics {
     out.gauge(
         "fencing_proven_timestamp_seconds",
         "When a device last answered for a node, or fenced it; 0 for never.");
-    FenceProofs.of(state, cluster).forEach((node, at) -> out.value(at, "node", node));
+    FenceVerificationHistory.of(state, cluster).forEach((node, at) -> out.value(at, "node", node));
   }
 
   private void links() {

@@ -15,7 +15,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.port.PeerLink;
-import io.rulemaker.engine.report.Hints;
+import io.rulemaker.engine.report.OperatorHints;
 import io.rulemaker.engine.report.StatusXml;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ final class ProblemList {
   private final List<Trouble> found = new ArrayList<>();
 
   /** The severity of a problem, from most to least severe. */
-  enum Weight {
+  enum ProblemSeverity {
     BAD,
     WARN,
     BUSY,
@@ -68,21 +68,26 @@ final class ProblemList {
   }
 
   private List<Trouble> all() {
-    check(state.leader() == null, Weight.BAD, "no-leader", "No leader: nothing is decided");
-    check(!state.quorate(), Weight.BAD, "no-quorum", "No quorum: too few members are in touch");
+    check(
+        state.leader() == null, ProblemSeverity.BAD, "no-leader", "No leader: nothing is decided");
+    check(
+        !state.quorate(),
+        ProblemSeverity.BAD,
+        "no-quorum",
+        "No quorum: too few members are in touch");
     policies();
-    Hints.of(cluster).forEach(hint -> check(true, Weight.BAD, "hint", hint));
+    OperatorHints.of(cluster).forEach(hint -> check(true, ProblemSeverity.BAD, "hint", hint));
     nodes();
     resources();
     for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
-      check(true, Weight.BAD, warning.kind().id(), warning.message());
+      check(true, ProblemSeverity.BAD, warning.kind().id(), warning.message());
     }
     List<String> links =
         state.links().stream().filter(PeerLink::down).map(link -> link.node()).toList();
-    about(Weight.WARN, "link-down", "Link down, others are used", links);
+    about(ProblemSeverity.WARN, "link-down", "Link down, others are used", links);
     check(
         cluster.options().maintenanceMode,
-        Weight.WARN,
+        ProblemSeverity.WARN,
         "maintenance-mode",
         "Maintenance mode: nothing is started or stopped",
         "property",
@@ -90,7 +95,7 @@ final class ProblemList {
         "maintenance-mode");
     check(
         cluster.options().stopAllResources,
-        Weight.WARN,
+        ProblemSeverity.WARN,
         "stop-all",
         "All resources are to be stopped",
         "property",
@@ -101,17 +106,18 @@ final class ProblemList {
             .map(change -> Instant.ofEpochMilli(change.untilMs()).truncatedTo(SECONDS).toString())
             .toList();
     about(
-        Weight.WARN,
+        ProblemSeverity.WARN,
         "unconfirmed",
         "The last change is taken back at",
         ends,
         "configure",
         "confirm");
     boolean busy = !state.settled() && state.leader() != null;
-    check(busy, Weight.BUSY, "busy", "A transition is under way");
-    check(found.isEmpty(), Weight.OK, "ok", "All is as decided");
+    check(busy, ProblemSeverity.BUSY, "busy", "A transition is under way");
+    check(found.isEmpty(), ProblemSeverity.OK, "ok", "All is as decided");
     found.sort(
-        Comparator.comparing(each -> Weight.valueOf(each.weight().toUpperCase(Locale.ROOT))));
+        Comparator.comparing(
+            each -> ProblemSeverity.valueOf(each.weight().toUpperCase(Locale.ROOT))));
     return found;
   }
 
@@ -119,16 +125,16 @@ final class ProblemList {
     PolicyRecord policies = PolicyRecord.of(state.cib());
     if (policies.undecided() != null) {
       about(
-          Weight.BAD,
+          ProblemSeverity.BAD,
           "undecided",
           "No decision, all stays as it is",
           List.of(policies.undecided()));
     }
     List<String> aside = policies.setAside().stream().map(PolicyRecord.SetAside::why).toList();
-    about(Weight.BAD, "set-aside", "Policies set aside", aside, "resource", "cleanup");
+    about(ProblemSeverity.BAD, "set-aside", "Policies set aside", aside, "resource", "cleanup");
     List<String> refused = new ArrayList<>();
     policies.unusableBy().forEach((node, why) -> refused.add(node + ": " + why));
-    about(Weight.BAD, "refused", "Policies refused by members", refused);
+    about(ProblemSeverity.BAD, "refused", "Policies refused by members", refused);
   }
 
   private void nodes() {
@@ -137,7 +143,7 @@ final class ProblemList {
     for (Node node : cluster.nodes) {
       check(
           node.unclean() && !node.online() && "failed".equals(fencings.get(node.name)),
-          Weight.BAD,
+          ProblemSeverity.BAD,
           "unfenced",
           "Lost and not fenced: what ran there starts nowhere else",
           List.of(node.name),
@@ -146,21 +152,25 @@ final class ProblemList {
           node.name,
           "--force");
     }
-    about(Weight.BAD, "unclean", "To be fenced", nodes(node -> node.unclean()));
+    about(ProblemSeverity.BAD, "unclean", "To be fenced", nodes(node -> node.unclean()));
     about(
-        Weight.BAD,
+        ProblemSeverity.BAD,
         "offline",
         "Offline",
         nodes(node -> !node.unclean() && !node.online() && !node.pending()));
-    about(Weight.BUSY, "joining", "On its way", nodes(node -> !node.online() && node.pending()));
+    about(
+        ProblemSeverity.BUSY,
+        "joining",
+        "On its way",
+        nodes(node -> !node.online() && node.pending()));
     List<String> standby = nodes(node -> node.online() && (node.standby() || node.standbyOnFail()));
-    about(Weight.WARN, "standby", "In standby", standby, with(standby, "node", "online"));
+    about(ProblemSeverity.WARN, "standby", "In standby", standby, with(standby, "node", "online"));
     List<String> idle = nodes(node -> node.online() && node.maintenance());
     idle = cluster.options().maintenanceMode ? List.of() : idle;
-    about(Weight.WARN, "maintenance", "In maintenance", idle, with(idle, "node", "ready"));
+    about(ProblemSeverity.WARN, "maintenance", "In maintenance", idle, with(idle, "node", "ready"));
     List<String> pending =
         fencings.keySet().stream().filter(node -> "pending".equals(fencings.get(node))).toList();
-    about(Weight.WARN, "fencing", "Being fenced", pending);
+    about(ProblemSeverity.WARN, "fencing", "Being fenced", pending);
   }
 
   private List<String> nodes(Predicate<Node> which) {
@@ -182,7 +192,7 @@ final class ProblemList {
         }
       }
     }
-    about(Weight.BAD, "blocked", "Blocked by failures", blocked, "resource", "cleanup");
+    about(ProblemSeverity.BAD, "blocked", "Blocked by failures", blocked, "resource", "cleanup");
     List<String> failures = new ArrayList<>();
     for (Element failure : StatusXml.failures(cluster).children()) {
       String reason = failure.get("exitreason", "");
@@ -192,8 +202,8 @@ final class ProblemList {
               + failure.get("node")
               + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
-    about(Weight.BAD, "failed", "Failed actions", failures, "resource", "cleanup");
-    about(Weight.WARN, "stopped", "Stopped without a request", stopped);
+    about(ProblemSeverity.BAD, "failed", "Failed actions", failures, "resource", "cleanup");
+    about(ProblemSeverity.WARN, "stopped", "Stopped without a request", stopped);
   }
 
   private static String[] with(List<String> names, String... command) {
@@ -203,16 +213,22 @@ final class ProblemList {
   }
 
   private void about(
-      Weight weight, String kind, String text, List<String> about, String... remedy) {
+      ProblemSeverity weight, String kind, String text, List<String> about, String... remedy) {
     check(!about.isEmpty(), weight, kind, text, about, remedy);
   }
 
-  private void check(boolean is, Weight weight, String kind, String text, String... remedy) {
+  private void check(
+      boolean is, ProblemSeverity weight, String kind, String text, String... remedy) {
     check(is, weight, kind, text, List.of(), remedy);
   }
 
   private void check(
-      boolean is, Weight weight, String kind, String text, List<String> about, String... remedy) {
+      boolean is,
+      ProblemSeverity weight,
+      String kind,
+      String text,
+      List<String> about,
+      String... remedy) {
     if (is) {
       found.add(new Trouble(weight.text(), kind, text, about, List.of(remedy)));
     }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.Live;
 import io.rulemaker.cli.live.LiveCommands;
+import io.rulemaker.cli.live.LiveConnection;
 import io.rulemaker.cli.live.Preview;
 import io.rulemaker.cli.recipe.Recipe;
 import io.rulemaker.engine.survive.ChangeSimulation;
@@ -66,19 +66,19 @@ final class RemoteCommands {
           Set.of("apply"));
 
   /** Allowed commands that read files, which must be included in the request. */
-  static final Map<String, Set<String>> WITH_FILES =
+  static final Map<String, Set<String>> FILE_READING_COMMANDS =
       Map.of("policy", Set.of("load", "try", "diff"));
 
   /** The only options accepted by commands that read files. */
   private static final Set<String> FILE_OPTIONS = Set.of("--force", "--dry-run", "--shadow");
 
   /** The command timeout; the response must be ready before the server closes the connection. */
-  private static final String PATIENCE_SECONDS = "60";
+  private static final String COMMAND_TIMEOUT_SECONDS = "60";
 
-  private static final int MOST_WORDS = 100;
+  private static final int MAX_ARGUMENTS = 100;
 
-  private final MemberRequests asking;
-  private final Bodies bodies;
+  private final MemberCommandSubmitter asking;
+  private final RequestBodyReader bodies;
   private final ObjectMapper json = new ObjectMapper();
 
   /**
@@ -108,7 +108,7 @@ final class RemoteCommands {
       List<String> fenced,
       List<String> undo) {}
 
-  RemoteCommands(MemberRequests asking, Bodies bodies) {
+  RemoteCommands(MemberCommandSubmitter asking, RequestBodyReader bodies) {
     this.asking = asking;
     this.bodies = bodies;
   }
@@ -124,9 +124,9 @@ final class RemoteCommands {
   }
 
   private Outcome run(List<String> words, Wish wish, User user) {
-    Actor actor = new Actor(asking, user);
+    UserCommandSubmitter actor = new UserCommandSubmitter(asking, user);
     Preview preview = new Preview(actor);
-    Live live = wish.preview() ? preview : actor;
+    LiveConnection live = wish.preview() ? preview : actor;
     StringWriter output = new StringWriter();
     StringWriter errors = new StringWriter();
     Console console = new Console(new PrintWriter(output), new PrintWriter(errors));
@@ -153,9 +153,9 @@ final class RemoteCommands {
     List<String> words = wish == null || wish.command() == null ? List.of() : wish.command();
     Map<String, String> files = wish == null || wish.files() == null ? Map.of() : wish.files();
     if (words.size() < 2
-        || words.size() > MOST_WORDS
+        || words.size() > MAX_ARGUMENTS
         || words.contains(null)
-        || !(files.isEmpty() ? ALLOWED : WITH_FILES)
+        || !(files.isEmpty() ? ALLOWED : FILE_READING_COMMANDS)
             .getOrDefault(words.get(0), Set.of())
             .contains(words.get(1))) {
       throw new HttpError(
@@ -177,7 +177,7 @@ final class RemoteCommands {
     }
     List<String> all = new ArrayList<>(words);
     if (words.get(1).equals("restart")) {
-      all.addAll(2, List.of("--timeout", PATIENCE_SECONDS));
+      all.addAll(2, List.of("--timeout", COMMAND_TIMEOUT_SECONDS));
     }
     return new Wish(all, wish.preview(), files);
   }

@@ -3,7 +3,7 @@ package io.rulemaker.cli.https;
 import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.Live;
+import io.rulemaker.cli.live.LiveConnection;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.transport.Envelope;
@@ -31,8 +31,8 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Sends commands to a member over HTTPS. */
-public final class RemoteMember implements Live {
-  private static final int CONNECT_MS = 10_000;
+public final class RemoteMember implements LiveConnection {
+  private static final int CONNECT_TIMEOUT_MS = 10_000;
 
   private final String server;
   private final URL url;
@@ -122,8 +122,8 @@ public final class RemoteMember implements Live {
   private byte[] post(byte[] question) throws IOException, CommandFailure {
     HttpsURLConnection connection = (HttpsURLConnection) url.openConnection();
     connection.setSSLSocketFactory(trust.getSocketFactory());
-    connection.setConnectTimeout(CONNECT_MS);
-    connection.setReadTimeout((int) LiveClient.TIMEOUT_MS + CONNECT_MS);
+    connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
+    connection.setReadTimeout((int) LiveClient.TIMEOUT_MS + CONNECT_TIMEOUT_MS);
     connection.setInstanceFollowRedirects(false);
     connection.setRequestMethod("POST");
     connection.setRequestProperty("Content-Type", Answer.JSON);
@@ -172,7 +172,7 @@ public final class RemoteMember implements Live {
           new CommandFailure(
               ExitCodes.DENIED,
               "[" + server + "] does not know this user, or another token; see its users");
-      case HttpError.FORBIDDEN, HttpError.TOO_MANY ->
+      case HttpError.FORBIDDEN, HttpError.TOO_MANY_REQUESTS ->
           new CommandFailure(ExitCodes.DENIED, "[" + server + "] refuses: " + said);
       case HttpError.BAD_REQUEST, HttpError.TOO_LARGE ->
           new CommandFailure(ExitCodes.BAD_INPUT, "[" + server + "] refuses: " + said);

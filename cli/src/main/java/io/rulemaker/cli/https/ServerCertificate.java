@@ -1,7 +1,7 @@
 package io.rulemaker.cli.https;
 
 import io.rulemaker.transport.Keytool;
-import io.rulemaker.transport.TemporaryFolder;
+import io.rulemaker.transport.TemporaryDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
         throw new IOException("certificate [" + file + "] holds no certificate in PEM");
       }
       ServerCertificate read = new ServerCertificate(Pem.privateKey(text), chain);
-      read.requireOwnKey(file);
+      read.requireMatchingKey(file);
       return read;
     } catch (GeneralSecurityException e) {
       throw new IOException("certificate [" + file + "] cannot be used: " + e.getMessage(), e);
@@ -62,7 +62,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
    * Verifies that the key matches the certificate; otherwise the mismatch would surface only when a
    * client connects.
    */
-  private void requireOwnKey(Path file) throws GeneralSecurityException, IOException {
+  private void requireMatchingKey(Path file) throws GeneralSecurityException, IOException {
     String kind = key.getAlgorithm();
     String algorithm =
         switch (kind) {
@@ -81,12 +81,12 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
         return;
       }
     } catch (GeneralSecurityException e) {
-      throw otherKey(file, e);
+      throw keyMismatchError(file, e);
     }
-    throw otherKey(file, null);
+    throw keyMismatchError(file, null);
   }
 
-  private static IOException otherKey(Path file, Exception cause) {
+  private static IOException keyMismatchError(Path file, Exception cause) {
     return new IOException(
         "certificate [" + file + "] does not belong to the key in it; put the node's own first",
         cause);
@@ -99,13 +99,13 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
    * @throws IOException if generation fails; the message is a single line for the operator
    */
   public static void make(Path file, Collection<String> names) throws IOException {
-    try (TemporaryFolder workshop = new TemporaryFolder()) {
+    try (TemporaryDirectory workshop = new TemporaryDirectory()) {
       Path made = workshop.file("made.p12");
       String alternatives =
           names.stream()
               .map(name -> (isAddress(name) ? "ip:" : "dns:") + name)
               .collect(Collectors.joining(","));
-      Keytool.makeKey(
+      Keytool.generateKeyPair(
           made,
           PASSWORD,
           ALIAS,
@@ -132,7 +132,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   /**
    * Returns the certificates in PEM format without the private key, for distribution to clients.
    */
-  public String publicText() throws GeneralSecurityException {
+  public String certificateChainPem() throws GeneralSecurityException {
     StringBuilder text = new StringBuilder();
     for (X509Certificate certificate : chain) {
       text.append(Pem.write(certificate));
@@ -141,7 +141,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /** Returns the expiry time of the node's own certificate in milliseconds since the Unix epoch. */
-  public long endsAtMs() {
+  public long expiresAtMs() {
     return chain.get(0).getNotAfter().getTime();
   }
 

@@ -2,7 +2,7 @@ package io.rulemaker.cli.https;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.cli.channel.AwaitedReply;
+import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.member.Command;
@@ -18,10 +18,10 @@ import java.util.function.Supplier;
  * queried at most once per second, and only one thread at a time processes the reply.
  */
 final class StateCache {
-  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CACHE_TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long PATIENCE_MS = 5_000;
 
-  private final MemberRequests asking;
+  private final MemberCommandSubmitter asking;
   private final Supplier<PolicySet> policies;
   private final ObjectMapper mapper = new ObjectMapper();
   private final ReentrantLock lock = new ReentrantLock(true);
@@ -42,7 +42,7 @@ final class StateCache {
     }
   }
 
-  StateCache(MemberRequests asking, Supplier<PolicySet> policies) {
+  StateCache(MemberCommandSubmitter asking, Supplier<PolicySet> policies) {
     this.asking = asking;
     this.policies = policies;
   }
@@ -104,7 +104,7 @@ final class StateCache {
 
   private Seen look() {
     Seen seen = last.get();
-    if (seen == null || System.nanoTime() - seen.atNanos > FRESH_NANOS) {
+    if (seen == null || System.nanoTime() - seen.atNanos > CACHE_TTL_NANOS) {
       seen = new Seen(ask(asking, null, new Command.Query(), PATIENCE_MS));
       last = new WeakReference<>(seen);
     }
@@ -123,7 +123,7 @@ final class StateCache {
   }
 
   /** Sends a command to the member and waits for the reply; returns null on timeout. */
-  static Reply ask(MemberRequests asking, String user, Command command, long timeoutMs) {
-    return AwaitedReply.get(answer -> asking.ask(user, command, answer), timeoutMs);
+  static Reply ask(MemberCommandSubmitter asking, String user, Command command, long timeoutMs) {
+    return PendingReply.get(answer -> asking.ask(user, command, answer), timeoutMs);
   }
 }

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
  * response timeout, and browsers reconnect automatically.
  */
 record StatusStream(StateCache sight) {
-  private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LOOK_MS = 500;
-  private static final int LOOKS_PER_SIGN_OF_LIFE = 20;
+  private static final int POLLS_PER_KEEPALIVE = 20;
 
   /** Sends events until the stream's time limit is reached or the client disconnects. */
   void serve(HttpExchange exchange, User user) throws IOException {
@@ -27,12 +27,12 @@ record StatusStream(StateCache sight) {
           out,
           "user",
           "{\"name\":\"" + user.name() + "\",\"role\":\"" + user.role().text() + "\"}");
-      for (int look = 1; System.nanoTime() - beganNanos < LONGEST_NANOS; look++) {
+      for (int look = 1; System.nanoTime() - beganNanos < MAX_DURATION_NANOS; look++) {
         String now = now();
         if (!now.equals(last)) {
           write(out, now.startsWith("{") ? "status" : "trouble", now);
           last = now;
-        } else if (look % LOOKS_PER_SIGN_OF_LIFE == 0) {
+        } else if (look % POLLS_PER_KEEPALIVE == 0) {
           out.write(":\n\n".getBytes(StandardCharsets.UTF_8));
           out.flush();
         }

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.https;
 
-import io.rulemaker.transport.TemporaryFolder;
+import io.rulemaker.transport.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.Map;
 final class UploadedFiles implements AutoCloseable {
   private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,99}";
 
-  private final TemporaryFolder folder;
+  private final TemporaryDirectory folder;
   private final List<Path> files = new ArrayList<>();
 
   /**
@@ -30,7 +30,7 @@ final class UploadedFiles implements AutoCloseable {
             HttpError.BAD_REQUEST, "file [" + text.getKey() + "] has no simple name, or no text");
       }
     }
-    folder = texts.isEmpty() ? null : new TemporaryFolder();
+    folder = texts.isEmpty() ? null : new TemporaryDirectory();
     for (Map.Entry<String, String> text : texts.entrySet()) {
       files.add(Files.writeString(folder.file(text.getKey()), text.getValue()));
     }

@@ -25,7 +25,7 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
    */
   private static final int ITERATIONS = 10_000;
 
-  private static final int MOST_ITERATIONS = 1_000_000;
+  private static final int MAX_ITERATIONS = 1_000_000;
   private static final String SCHEME = "pbkdf2-sha256";
   private static final int SALT_BYTES = 16;
   private static final int HASH_BITS = 256;
@@ -66,7 +66,7 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     }
     int iterations = Integer.parseInt(parts[1]);
     if (iterations < 1
-        || iterations > MOST_ITERATIONS
+        || iterations > MAX_ITERATIONS
         || bytes(parts[2]) < SALT_BYTES
         || bytes(parts[3]) != HASH_BITS / 8) {
       return Optional.empty();

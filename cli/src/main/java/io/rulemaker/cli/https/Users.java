@@ -66,7 +66,7 @@ final class Users {
    * Returns the user if this token has been verified before, or null otherwise. This is the fast
    * path.
    */
-  User recognise(String name, String token) {
+  User findVerifiedUser(String name, String token) {
     Known now = known;
     byte[] right = now.right().get(name);
     return right != null && MessageDigest.isEqual(right, digest(token))

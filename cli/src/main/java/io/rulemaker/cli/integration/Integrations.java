@@ -1,13 +1,13 @@
 package io.rulemaker.cli.integration;
 
-import io.rulemaker.cli.channel.AwaitedReply;
+import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.AttributeChanged;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.control.Recording.Decided;
 import io.rulemaker.engine.history.Incident;
-import io.rulemaker.engine.history.Timeline.Happening;
 import io.rulemaker.engine.history.Timeline.Kind;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
@@ -34,7 +34,7 @@ public final class Integrations implements AutoCloseable {
    */
   public static final String STATE = "integration-";
 
-  private static final long ANSWER_MS = 10_000;
+  private static final long RESPONSE_TIMEOUT_MS = 10_000;
 
   private final String cluster;
   private final String node;
@@ -43,7 +43,7 @@ public final class Integrations implements AutoCloseable {
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final Reasons reasons;
   private final Runnable calm;
-  private final Map<String, Delivery> deliveries = new LinkedHashMap<>();
+  private final Map<String, EventDeliveryWorker> deliveries = new LinkedHashMap<>();
   private final Map<String, String> published = new HashMap<>();
   private boolean led;
   private boolean asking;
@@ -79,12 +79,13 @@ public final class Integrations implements AutoCloseable {
    * Queues the events produced by a step of the leader's controller. Step numbers are the same on
    * all members.
    */
-  public synchronized void happened(long ofEpoch, long step, Recording line, List<Happening> news) {
+  public synchronized void happened(
+      long ofEpoch, long step, Recording line, List<TimelineEvent> news) {
     boolean begins = ofEpoch != epoch;
     epoch = ofEpoch;
     Iterator<Decided> decisions = decisions(line).iterator();
     for (int i = 0; i < news.size(); i++) {
-      Happening each = news.get(i);
+      TimelineEvent each = news.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
       // Each new recording segment repeats which member is the leader; that is not a new event.
       if (begins || !each.text().endsWith(" leads")) {
@@ -137,16 +138,17 @@ public final class Integrations implements AutoCloseable {
   }
 
   private void follow(List<Integration> wanted) {
-    List<Delivery> over =
+    List<EventDeliveryWorker> over =
         deliveries.values().stream()
             .filter(delivery -> !wanted.contains(delivery.integration()))
             .toList();
-    for (Delivery delivery : over) {
+    for (EventDeliveryWorker delivery : over) {
       deliveries.remove(delivery.integration().id()).close();
     }
     for (Integration each : wanted) {
-      if (!deliveries.containsKey(each.id()) && needsWork(each)) {
-        Delivery delivery = new Delivery(each, reasons, calm, message -> take(each, message));
+      if (!deliveries.containsKey(each.id()) && needsDeliveryThread(each)) {
+        EventDeliveryWorker delivery =
+            new EventDeliveryWorker(each, reasons, calm, message -> take(each, message));
         delivery.leads(led);
         deliveries.put(each.id(), delivery);
       }
@@ -157,7 +159,7 @@ public final class Integrations implements AutoCloseable {
    * Returns whether an integration needs a delivery thread. Incoming webhooks do not, because every
    * member's HTTPS server handles them.
    */
-  private static boolean needsWork(Integration integration) {
+  private static boolean needsDeliveryThread(Integration integration) {
     return !integration.receives() || integration.kind() != Integration.Kind.WEBHOOK;
   }
 
@@ -173,7 +175,7 @@ public final class Integrations implements AutoCloseable {
     states(state.cib())
         .forEach(
             (id, text) -> {
-              Delivery delivery = deliveries.get(id);
+              EventDeliveryWorker delivery = deliveries.get(id);
               if (delivery != null) {
                 delivery.told(Progress.parse(text.split(" ", 2)[0]));
               }
@@ -209,7 +211,7 @@ public final class Integrations implements AutoCloseable {
    */
   private static Map<String, String> states(Element cib) {
     Map<String, String> states = new LinkedHashMap<>();
-    cib.childOrNew("status")
+    cib.getOrCreateChild("status")
         .walk(
             pair -> {
               String name = pair.get("name", "");
@@ -248,7 +250,8 @@ public final class Integrations implements AutoCloseable {
     if (!(ask(new Command.Query()) instanceof Reply.State state) || state.cib() == null) {
       throw new IllegalStateException("the member does not answer");
     }
-    for (AttributeChanged change : Incoming.read(integration, message, nodes(state.cib()))) {
+    for (AttributeChanged change :
+        IncomingMessageMapper.read(integration, message, nodes(state.cib()))) {
       if (!(ask(new Command.Happen(change)) instanceof Reply.Done)) {
         throw new IllegalStateException("attribute [" + change.name() + "] was not set");
       }
@@ -258,19 +261,19 @@ public final class Integrations implements AutoCloseable {
   /** Returns the names of the nodes in a CIB's status section. */
   public static List<String> nodes(Element cib) {
     List<String> names = new ArrayList<>();
-    cib.childOrNew("status")
+    cib.getOrCreateChild("status")
         .children("node_state")
         .forEach(each -> names.add(each.get("uname", "")));
     return names;
   }
 
   private Reply ask(Command command) {
-    return AwaitedReply.get(answer -> member.accept(command, answer), ANSWER_MS);
+    return PendingReply.get(answer -> member.accept(command, answer), RESPONSE_TIMEOUT_MS);
   }
 
   @Override
   public synchronized void close() {
-    deliveries.values().forEach(Delivery::close);
+    deliveries.values().forEach(EventDeliveryWorker::close);
     deliveries.clear();
   }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.engine.control.Recording.Decided;
 import io.rulemaker.engine.history.Incident;
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +22,7 @@ record Notification(Progress place, String kind, String subject, ObjectNode json
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** Creates a notification for a cluster event or decision. */
-  static Notification of(String cluster, Progress place, Happening happening, Decided decided) {
+  static Notification of(String cluster, Progress place, TimelineEvent happening, Decided decided) {
     String id = place.epoch() + "-" + place.line() + "-" + place.index();
     String kind = happening.kind().name().toLowerCase(Locale.ROOT);
     ObjectNode json = json(cluster, id, kind, happening.atMs(), happening.text());

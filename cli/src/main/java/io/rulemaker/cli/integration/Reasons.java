@@ -1,6 +1,6 @@
 package io.rulemaker.cli.integration;
 
-import io.rulemaker.cli.report.Explained;
+import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Recording.Decided;
 import io.rulemaker.engine.explain.ExplainedEffect;
@@ -21,7 +21,7 @@ public final class Reasons {
   /**
    * The size limit, as nodes times resources, above which rerunning a decision is too expensive.
    */
-  private static final int LARGEST = 20_000;
+  private static final int MAX_CLUSTER_SIZE = 20_000;
 
   private final Supplier<PolicySet> policies;
   private final Map<Long, Element> inputs = new LinkedHashMap<>();
@@ -37,9 +37,9 @@ public final class Reasons {
    * @param cib the input CIB, with the time of the decision as {@code execution-date}
    */
   public synchronized void keep(long decision, Element cib) {
-    Element configuration = cib.childOrNew("configuration");
-    int nodes = configuration.childOrNew("nodes").children().size();
-    if (nodes * configuration.childOrNew("resources").children().size() <= LARGEST) {
+    Element configuration = cib.getOrCreateChild("configuration");
+    int nodes = configuration.getOrCreateChild("nodes").children().size();
+    if (nodes * configuration.getOrCreateChild("resources").children().size() <= MAX_CLUSTER_SIZE) {
       inputs.put(decision, cib);
       if (inputs.size() > KEPT) {
         inputs.remove(inputs.keySet().iterator().next());
@@ -63,7 +63,7 @@ public final class Reasons {
       return List.of();
     }
     long now = Long.parseLong(cib.get("execution-date", "0"));
-    Explained explained = Explained.of(cib.copy(), policies.get(), now);
+    ExplainedDecision explained = ExplainedDecision.of(cib.copy(), policies.get(), now);
     if (!explained.decision().summary().lines().equals(decided.summary())) {
       return List.of();
     }

@@ -71,11 +71,11 @@ public final class Adoption {
   }
 
   private static Map<String, String> options(Element configuration) {
-    return NameValueBlocks.all(configuration.childOrNew("crm_config"), SET);
+    return NameValueBlocks.all(configuration.getOrCreateChild("crm_config"), SET);
   }
 
   /** Freezes the local cluster and waits until the change has taken effect. */
-  public static void hold(ActingSession session) throws CommandFailure {
+  public static void hold(MutatingSession session) throws CommandFailure {
     ChangeOptions options = new ChangeOptions();
     options.wait = true;
     options.timeoutSeconds = 60;
@@ -152,7 +152,7 @@ public final class Adoption {
       if (lines.isEmpty() || System.nanoTime() >= end) {
         return lines;
       }
-      Settling.pause(LOOK_MS);
+      ConvergenceWaiter.pause(LOOK_MS);
     }
   }
 
@@ -179,7 +179,7 @@ public final class Adoption {
   /** Returns the transient node attributes set by agents and users, such as promotion scores. */
   public static Map<String, Map<String, String>> attributes(Element cib) {
     Map<String, Map<String, String>> all = new LinkedHashMap<>();
-    for (Element state : cib.childOrNew("status").children("node_state")) {
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       String node = state.get("uname", state.id());
       Map<String, String> own = new LinkedHashMap<>(TransientAttributes.of(cib, node));
       own.keySet().removeIf(name -> name.matches("shutdown|terminate|probe_complete|#.*"));
@@ -195,7 +195,7 @@ public final class Adoption {
    * @param force whether to unfreeze even if these checks fail
    * @param seconds how long to wait for probes to find all active resources
    */
-  public static void finish(ActingSession session, Element former, boolean force, int seconds)
+  public static void finish(MutatingSession session, Element former, boolean force, int seconds)
       throws CommandFailure {
     Reply.State state = session.state();
     for (Map.Entry<String, Map<String, String>> node : attributes(former).entrySet()) {
@@ -225,7 +225,7 @@ public final class Adoption {
     lines.forEach(line -> session.line("  * " + line.strip()));
     if (!lines.isEmpty() && !force) {
       throw new CommandFailure(
-          ExitCodes.NOT_IN_ORDER,
+          ExitCodes.PROBLEM_FOUND,
           what + " (above): everything is held as it is; see why, or use --force");
     }
   }

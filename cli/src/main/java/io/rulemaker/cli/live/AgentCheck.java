@@ -26,10 +26,12 @@ final class AgentCheck {
   private static final long PATIENCE_MS = 10_000;
 
   /** The tracing parameters, which every OCF agent accepts without declaring them. */
-  private static final Set<String> OF_EVERY_AGENT = Set.of("trace_ra", "trace_file", "trace_dir");
+  private static final Set<String> COMMON_AGENT_PARAMETERS =
+      Set.of("trace_ra", "trace_file", "trace_dir");
 
   /** Parameters that the cluster itself passes to a fence agent. */
-  private static final Set<String> TOLD_BY_CLUSTER = Set.of("action", "nodename", "port", "plug");
+  private static final Set<String> CLUSTER_SUPPLIED_PARAMETERS =
+      Set.of("action", "nodename", "port", "plug");
 
   private final InstalledAgents agents;
   private final long deadlineNanos = System.nanoTime() + PATIENCE_MS * 1_000_000;
@@ -63,10 +65,10 @@ final class AgentCheck {
           "agent [%s] of resource [%s] is not installed on this node"
               .formatted(use.agent(), use.resource()),
           "install it on every node that is to run the resource");
-    } else if (agents.describes(use.agent())) {
+    } else if (agents.hasParameterMetadata(use.agent())) {
       known
           .computeIfAbsent(use.agent(), this::ask)
-          .ifPresent(metadata -> lookAtParameters(use, metadata));
+          .ifPresent(metadata -> checkAgentParameters(use, metadata));
     }
   }
 
@@ -84,10 +86,11 @@ final class AgentCheck {
     }
   }
 
-  private void lookAtParameters(AgentUse use, AgentMetadata metadata) {
+  private void checkAgentParameters(AgentUse use, AgentMetadata metadata) {
     boolean fences = use.agent().standard().equals("stonith");
     for (String name : use.own().stream().sorted().toList()) {
-      boolean everywhere = fences ? ofEveryDevice(name) : OF_EVERY_AGENT.contains(name);
+      boolean everywhere =
+          fences ? isCommonDeviceParameter(name) : COMMON_AGENT_PARAMETERS.contains(name);
       if (!everywhere && metadata.parameter(name).isEmpty()) {
         warn(
             "resource [%s] gives parameter [%s], which agent [%s] does not know"
@@ -101,7 +104,8 @@ final class AgentCheck {
       return; // missing parameters may come from the primitives or from the cluster
     }
     for (Parameter parameter : metadata.parameters()) {
-      if (isMissing(parameter, use) && !(fences && TOLD_BY_CLUSTER.contains(parameter.name()))) {
+      if (isMissing(parameter, use)
+          && !(fences && CLUSTER_SUPPLIED_PARAMETERS.contains(parameter.name()))) {
         warn(
             "resource [%s] lacks parameter [%s], which agent [%s] requires"
                 .formatted(use.resource(), parameter.name(), use.agent()),
@@ -110,7 +114,7 @@ final class AgentCheck {
     }
   }
 
-  private static boolean ofEveryDevice(String name) {
+  private static boolean isCommonDeviceParameter(String name) {
     return name.startsWith("pcmk_") || name.equals("provides") || name.equals("stonith-timeout");
   }
 

@@ -117,7 +117,7 @@ public final class AgentsCommand {
             ExitCodes.NO_SUCH_THING,
             "agent [" + agent + "] is not installed here; 'rulemaker agent list' shows what is");
       }
-      if (!agents.describes(agent)) {
+      if (!agents.hasParameterMetadata(agent)) {
         console.line(agent + " takes no parameters");
         return;
       }

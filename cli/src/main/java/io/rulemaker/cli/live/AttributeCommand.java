@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
       "Show or set node attributes; NAME= removes one. Without --permanent, uses"
           + " transient attributes, which are cleared when the node leaves."
     })
-public final class AttributeCommand extends ChangingCommand implements Callable<Integer> {
+public final class AttributeCommand extends ClusterChangeCommand implements Callable<Integer> {
   @Mixin private ChangeSession session;
   @Mixin private Output output;
 
@@ -42,24 +42,24 @@ public final class AttributeCommand extends ChangingCommand implements Callable<
   public Integer call() throws CommandFailure {
     return permanent
         ? ConfiguredValues.NODE_ATTRIBUTES.showOrSet(session, output, node, pairs)
-        : transientOnes();
+        : showOrSetTransient();
   }
 
   /**
    * Shows or sets transient attributes, which are stored in the status and cleared when the node
    * leaves.
    */
-  private int transientOnes() throws CommandFailure {
+  private int showOrSetTransient() throws CommandFailure {
     List<String> arguments = pairs == null ? List.of() : pairs;
     Reply.State state = session.state();
-    String name = LiveSession.nodeOrHere(node, state);
+    String name = LiveSession.nodeOrLocal(node, state);
     NodeCommand.requireNode(state, name);
-    if (!Pairs.set(arguments)) {
+    if (!NameValueArguments.set(arguments)) {
       Map<String, String> all = TransientAttributes.of(state.cib(), name);
-      Pairs.show(session, output, "node [" + name + "]", all, arguments);
+      NameValueArguments.show(session, output, "node [" + name + "]", all, arguments);
       return ExitCodes.OK;
     }
-    for (Map.Entry<String, String> value : Pairs.parse(arguments).entrySet()) {
+    for (Map.Entry<String, String> value : NameValueArguments.parse(arguments).entrySet()) {
       session.carryOut(
           new Happen(new Event.AttributeChanged(name, value.getKey(), value.getValue())),
           "node "

@@ -5,11 +5,11 @@ import io.rulemaker.cli.console.Console;
 import picocli.CommandLine.Mixin;
 
 /** The session of a command that changes the configuration. */
-final class ChangeSession extends ActingSession {
+final class ChangeSession extends MutatingSession {
   @Mixin final ChangeOptions options = new ChangeOptions();
 
   /** Called by the CLI's command factory. */
-  ChangeSession(Console console, LiveSource source) {
+  ChangeSession(Console console, LiveConnector source) {
     super(console, source);
   }
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     exitCodeList = {
       LiveExitCodes.DONE,
-      LiveExitCodes.NOT_SO,
+      LiveExitCodes.CONDITION_NOT_MET,
       LiveExitCodes.USAGE,
       LiveExitCodes.TEMPORARY,
       LiveExitCodes.DENIED,
@@ -80,7 +80,7 @@ final class ClusterPolicies {
   private static List<PolicySource> read(List<Path> files) throws CommandFailure {
     try {
       List<PolicySource> sources =
-          PolicySource.read(files).stream().map(ClusterPolicies::withoutFolder).toList();
+          PolicySource.read(files).stream().map(ClusterPolicies::withoutDirectory).toList();
       if (sources.isEmpty()) {
         throw new CommandFailure(
             ExitCodes.NO_SUCH_THING, "there is no policy (.drl) in " + files + ": name a file");
@@ -101,7 +101,7 @@ final class ClusterPolicies {
     }
   }
 
-  private static PolicySource withoutFolder(PolicySource policy) {
+  private static PolicySource withoutDirectory(PolicySource policy) {
     return new PolicySource(Path.of(policy.file()).getFileName().toString(), policy.text());
   }
 
@@ -134,13 +134,13 @@ final class ClusterPolicies {
     state.policies().stream()
         .filter(old -> tried.stream().noneMatch(each -> each.file().equals(old.file())))
         .forEach(all::add);
-    PolicyTrial trial =
-        new PolicyTrial(
+    PolicyComparison trial =
+        new PolicyComparison(
             session,
             EffectivePolicies.of(state.policies(), List.of()),
             EffectivePolicies.of(all, List.of()));
     if (inputs != null) {
-      trial.decideInputs(inputs);
+      trial.compareSavedInputs(inputs);
     }
     trial.decide("now", state.cib(), LiveSession.nowSeconds());
     trial.sum();
@@ -176,7 +176,8 @@ final class ClusterPolicies {
                     + (row.get("rules").equals(1) ? " rule" : " rules"));
             ((List<?>) row.get("changes")).forEach(change -> session.line("  " + change));
           }
-          ShadowText.inOne(state).ifPresent(text -> session.line("in shadow mode: " + text));
+          ShadowText.formatOneLine(state)
+              .ifPresent(text -> session.line("in shadow mode: " + text));
         },
         () -> rows,
         () -> ConfiguredPolicies.section(policies));
@@ -246,7 +247,7 @@ final class ClusterPolicies {
         same = false;
       }
     }
-    return same ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return same ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   @Command(
@@ -335,7 +336,7 @@ final class ClusterPolicies {
       @Parameters(arity = "0..1", paramLabel = "VERSION") String wanted)
       throws CommandFailure {
     List<PolicySource> now = ConfiguredPolicies.of(session.state().cib());
-    String version = wanted == null ? changedIn(session, now) : wanted;
+    String version = wanted == null ? lastDifferingVersion(session, now) : wanted;
     List<PolicySource> then = ConfiguredPolicies.in(ConfigureHistory.version(session, version));
     return session.change(
         (edit, state) -> {
@@ -348,7 +349,7 @@ final class ClusterPolicies {
   }
 
   /** Returns the newest configuration version whose policies differ from the current ones. */
-  private static String changedIn(LiveSession session, List<PolicySource> now)
+  private static String lastDifferingVersion(LiveSession session, List<PolicySource> now)
       throws CommandFailure {
     for (Reply.Past version : ConfigureHistory.versions(session)) {
       if (!version.policies().equals(now)) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         "Manage the witness, the third vote in a two-node cluster. It runs on a third"
             + " machine ('rulemaker witness run'). If the two nodes are partitioned, one of"
             + " them continues, never both. 'status' shows the witness.")
-public final class ClusterWitnessCommand extends ChangingCommand {
+public final class ClusterWitnessCommand extends ClusterChangeCommand {
   private static final String OPTION = "witness";
   private static final int LIMIT_MS = 5_000;
   private static final long VOTE_MS = 20_000;
@@ -125,7 +125,7 @@ public final class ClusterWitnessCommand extends ChangingCommand {
             "the witness has no vote yet: "
                 + witness.map(PeerLink::obstacle).orElse("no member asked it so far"));
       }
-      Settling.pause(PAUSE_MS);
+      ConvergenceWaiter.pause(PAUSE_MS);
     }
   }
 }

@@ -5,7 +5,7 @@ import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 
 /** Creates command objects, injecting the console and the cluster source. */
-public record CommandFactory(Console console, LiveSource live) implements CommandLine.IFactory {
+public record CommandFactory(Console console, LiveConnector live) implements CommandLine.IFactory {
   @Override
   public <K> K create(Class<K> type) throws Exception {
     for (Constructor<?> constructor : type.getDeclaredConstructors()) {

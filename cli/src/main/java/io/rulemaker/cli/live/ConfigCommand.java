@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "Show the configuration, or one section of it, in pcs format.",
       "Use 'rulemaker configure show' for crmsh syntax or XML."
     })
-public final class ConfigCommand extends AskingCommand implements Callable<Integer> {
+public final class ConfigCommand extends ClusterQueryCommand implements Callable<Integer> {
   @Mixin private LiveSession session;
 
   @Option(names = "--full", description = "Show constraint IDs.")

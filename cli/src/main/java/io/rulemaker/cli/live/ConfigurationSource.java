@@ -143,7 +143,7 @@ record ConfigurationSource(String name, String text) {
    * Describes what the XML covers: the whole configuration, one section or one element. Returns an
    * empty string for crmsh statements.
    */
-  String extent() throws CommandFailure {
+  String describeScope() throws CommandFailure {
     Element root = xml();
     if (root == null) {
       return "";

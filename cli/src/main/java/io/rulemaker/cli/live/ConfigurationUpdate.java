@@ -15,8 +15,8 @@ import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.model.Problem.Severity;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
-import io.rulemaker.engine.trial.Oscillation;
-import io.rulemaker.engine.verify.Verification;
+import io.rulemaker.engine.trial.OscillationDetector;
+import io.rulemaker.engine.verify.ConfigurationVerifier;
 import io.rulemaker.rules.PolicyFailure;
 import java.util.HashSet;
 import java.util.List;
@@ -34,11 +34,11 @@ final class ConfigurationUpdate {
    */
   private static final int ATTEMPTS = 10;
 
-  private final ActingSession session;
+  private final MutatingSession session;
   private final ChangeOptions options;
   private final String question;
 
-  ConfigurationUpdate(ActingSession session, ChangeOptions options) {
+  ConfigurationUpdate(MutatingSession session, ChangeOptions options) {
     this(session, options, null);
   }
 
@@ -47,7 +47,7 @@ final class ConfigurationUpdate {
    *
    * @param question the confirmation prompt; null to skip confirmation
    */
-  ConfigurationUpdate(ActingSession session, ChangeOptions options, String question) {
+  ConfigurationUpdate(MutatingSession session, ChangeOptions options, String question) {
     this.session = session;
     this.options = options;
     this.question = question;
@@ -95,7 +95,7 @@ final class ConfigurationUpdate {
       } catch (EditException e) {
         throw LiveSession.impossible(e);
       }
-      askBeforeAllIsRemoved(state.cib().child("configuration"), configuration);
+      rejectRemovalOfAllResources(state.cib().child("configuration"), configuration);
       if (send(state, configuration, what, Set.of(), attempt)) {
         return ExitCodes.OK;
       }
@@ -106,7 +106,8 @@ final class ConfigurationUpdate {
    * Rejects the removal of all resources unless forced, because an accidentally empty file would
    * stop every service.
    */
-  private void askBeforeAllIsRemoved(Element old, Element configuration) throws CommandFailure {
+  private void rejectRemovalOfAllResources(Element old, Element configuration)
+      throws CommandFailure {
     int resources = resources(old);
     if (resources > 0 && resources(configuration) == 0 && !options.force && !session.isPreview()) {
       throw new CommandFailure(
@@ -133,12 +134,12 @@ final class ConfigurationUpdate {
       return true;
     }
     Element changed = withConfiguration(state.cib(), configuration);
-    if (!session.asksDraft()) {
+    if (!session.isDraftSession()) {
       verify(session.console(), state.cib(), changed, options.force);
     }
     if (attempt == 1) {
       checkAgents(old, configuration);
-      tryPolicies(state, changed);
+      validatePolicies(state, changed);
     }
     CibVersion version = CibVersion.of(state.cib());
     Command.ChangeConfiguration change =
@@ -148,7 +149,7 @@ final class ConfigurationUpdate {
             what,
             origin(state),
             session.isPreview() ? 0 : options.undoAfterMs());
-    if (question != null && attempt == 1 && !session.asksDraft() && !session.isPreview()) {
+    if (question != null && attempt == 1 && !session.isDraftSession() && !session.isPreview()) {
       session.preview(change);
       session.console().confirm(question);
     }
@@ -178,24 +179,26 @@ final class ConfigurationUpdate {
    */
   private void settle(CibVersion version, ExpectedState asked) throws CommandFailure {
     if (options.wait) {
-      asked.require(new Settling(session, options.timeoutSeconds).after(version));
+      asked.require(new ConvergenceWaiter(session, options.timeoutSeconds).after(version));
     }
   }
 
   private static Element withConfiguration(Element cib, Element configuration)
       throws CommandFailure {
-    return LiveSession.upgraded(DocumentCluster.with(cib, configuration));
+    return LiveSession.upgraded(CibBackedCluster.with(cib, configuration));
   }
 
   /** Rejects a change that introduces errors. Pre-existing errors do not block other changes. */
   static void verify(Console console, Element before, Element after, boolean force)
       throws CommandFailure {
-    Set<Problem> known = new HashSet<>(Verification.verify(LiveSession.upgraded(before)));
+    Set<Problem> known = new HashSet<>(ConfigurationVerifier.verify(LiveSession.upgraded(before)));
     List<Problem> problems =
-        Verification.verify(after).stream().filter(problem -> !known.contains(problem)).toList();
-    Element options = before.childOrNew("configuration").child("crm_config");
-    Element changed = after.childOrNew("configuration").child("crm_config");
-    boolean sameOptions = options != null && changed != null && options.sameAs(changed);
+        ConfigurationVerifier.verify(after).stream()
+            .filter(problem -> !known.contains(problem))
+            .toList();
+    Element options = before.getOrCreateChild("configuration").child("crm_config");
+    Element changed = after.getOrCreateChild("configuration").child("crm_config");
+    boolean sameOptions = options != null && changed != null && options.contentEquals(changed);
     Problem worst = null;
     for (Problem problem : problems) {
       // Problems in unchanged cluster properties, such as those exposed by adding the first
@@ -223,7 +226,7 @@ final class ConfigurationUpdate {
    * cannot be inspected.
    */
   private void checkAgents(Element before, Element after) {
-    if (!session.asksThisMachine()) {
+    if (!session.isLocalMember()) {
       return;
     }
     try (InstalledAgents agents = InstalledAgents.standard()) {
@@ -233,16 +236,16 @@ final class ConfigurationUpdate {
   }
 
   /** Rejects policies that currently fail to produce a decision or that would never converge. */
-  private void tryPolicies(Reply.State state, Element changed) throws CommandFailure {
+  private void validatePolicies(Reply.State state, Element changed) throws CommandFailure {
     if (options.force
-        || session.asksDraft()
+        || session.isDraftSession()
         || ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
       return;
     }
     ClusterSnapshot snapshot =
         new ClusterSnapshot(LiveSession.upgraded(changed), LiveSession.nowSeconds());
     try {
-      Oscillation.check(
+      OscillationDetector.check(
           snapshot, new Scheduler(EffectivePolicies.after(state, changed)).schedule(snapshot));
     } catch (PolicyFailure e) {
       throw new CommandFailure(

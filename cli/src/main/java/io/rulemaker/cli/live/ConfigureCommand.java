@@ -3,23 +3,23 @@ package io.rulemaker.cli.live;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.OutputFile;
+import io.rulemaker.engine.admin.ChangeReverter;
 import io.rulemaker.engine.admin.ConfigurationEdit;
+import io.rulemaker.engine.admin.ConfigurationMerger;
 import io.rulemaker.engine.admin.ConfigurationTree;
 import io.rulemaker.engine.admin.EditException;
-import io.rulemaker.engine.admin.Merge;
-import io.rulemaker.engine.admin.Reversal;
 import io.rulemaker.engine.admin.XmlPatch;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.crmsh.CrmshLoader;
 import io.rulemaker.engine.crmsh.CrmshPrinter;
-import io.rulemaker.engine.crmsh.KeptIds;
+import io.rulemaker.engine.crmsh.IdPreserver;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.model.Problem.Severity;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
-import io.rulemaker.engine.verify.Verification;
+import io.rulemaker.engine.verify.ConfigurationVerifier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "configure",
     description = "Show and change the configuration, as XML or in crmsh syntax.")
-final class ConfigureCommand extends ChangingCommand {
+final class ConfigureCommand extends ClusterChangeCommand {
 
   @Command(
       name = "show",
@@ -138,7 +138,7 @@ final class ConfigureCommand extends ChangingCommand {
   private static Element empty(Element cib) {
     Element empty = new Element("configuration");
     ConfiguredPolicies.keep(configuration(cib), empty);
-    configuration(cib).children().forEach(section -> empty.childOrNew(section.name()));
+    configuration(cib).children().forEach(section -> empty.getOrCreateChild(section.name()));
     return empty;
   }
 
@@ -146,9 +146,9 @@ final class ConfigureCommand extends ChangingCommand {
   private static Element withPart(Element configuration, Element part, boolean section)
       throws EditException {
     if (section) {
-      configuration.childOrNew(part.children().get(0).name()).removeChildren(child -> true);
+      configuration.getOrCreateChild(part.children().get(0).name()).removeChildren(child -> true);
     }
-    Merge.into(configuration, part);
+    ConfigurationMerger.into(configuration, part);
     return configuration;
   }
 
@@ -182,7 +182,7 @@ final class ConfigureCommand extends ChangingCommand {
       Element given = xml.is("cib") ? source.configuration() : xml;
       return session.change(
           (edit, state) -> {
-            Merge.onto(edit.result(), given);
+            ConfigurationMerger.overlayOnto(edit.result(), given);
             return "changed by " + source.name();
           });
     }
@@ -192,7 +192,7 @@ final class ConfigureCommand extends ChangingCommand {
           if (loaded == null) {
             source.applyTo(edit.result());
           } else {
-            Merge.into(edit.result(), loaded);
+            ConfigurationMerger.into(edit.result(), loaded);
           }
           return "loaded " + source.name();
         });
@@ -234,7 +234,7 @@ final class ConfigureCommand extends ChangingCommand {
             return withPart(configuration(state.cib()), loaded, source.isSection());
           }
           Element fresh = loaded == null ? empty(state.cib()) : loaded.copy();
-          Merge.keepNodes(fresh, configuration(state.cib()));
+          ConfigurationMerger.keepNodes(fresh, configuration(state.cib()));
           if (loaded == null) {
             source.applyTo(fresh);
           }
@@ -247,11 +247,11 @@ final class ConfigureCommand extends ChangingCommand {
       throws CommandFailure {
     base.requireXml("--base", ExitCodes.USAGE);
     source.requireXml("--base", ExitCodes.USAGE);
-    if (!base.extent().equals(source.extent())) {
+    if (!base.describeScope().equals(source.describeScope())) {
       throw new CommandFailure(
           ExitCodes.USAGE,
           "[%s] covers %s and [%s] %s: give two files of the same extent"
-              .formatted(base.name(), base.extent(), source.name(), source.extent()));
+              .formatted(base.name(), base.describeScope(), source.name(), source.describeScope()));
     }
     Element before = base.configuration();
     Element after = source.configuration();
@@ -259,7 +259,7 @@ final class ConfigureCommand extends ChangingCommand {
         "what differs from " + base.name() + " was taken from " + source.name(),
         state -> {
           Element configuration = configuration(state.cib());
-          Reversal.apply(configuration, after, before);
+          ChangeReverter.apply(configuration, after, before);
           return configuration;
         });
   }
@@ -346,7 +346,7 @@ final class ConfigureCommand extends ChangingCommand {
     Reply.State state = session.state();
     Element before = configuration(state.cib());
     if (ids != null && !ids.isEmpty()) {
-      return editSome(session, state.cib(), ids);
+      return editSelected(session, state.cib(), ids);
     }
     String text = xml ? CibWriter.write(before) : new CrmshPrinter(before).all();
     String edited = Editor.edit(text, xml ? ".xml" : ".crmsh");
@@ -373,13 +373,13 @@ final class ConfigureCommand extends ChangingCommand {
           }
           if (!xml) {
             source.applyTo(fresh);
-            KeptIds.restore(fresh, before);
+            IdPreserver.restore(fresh, before);
           }
           return fresh;
         });
   }
 
-  private static int editSome(ChangeSession session, Element cib, List<String> ids)
+  private static int editSelected(ChangeSession session, Element cib, List<String> ids)
       throws CommandFailure {
     StringBuilder text = new StringBuilder();
     List<Element> printed = new ArrayList<>();
@@ -395,7 +395,7 @@ final class ConfigureCommand extends ChangingCommand {
     ConfigurationSource source = ConfigurationSource.of("what was edited", edited);
     return session.change(
         (edit, now) -> {
-          printed.forEach(edit::forgetOptions);
+          printed.forEach(edit::removePrintedOptions);
           source.applyTo(edit.result());
           return "edited " + String.join(", ", ids);
         });
@@ -405,12 +405,13 @@ final class ConfigureCommand extends ChangingCommand {
       name = "verify",
       description = "Validate the active configuration; exit with 1 if it has errors.")
   static int verify(@Mixin LiveSession session) throws CommandFailure {
-    List<Problem> problems = Verification.review(LiveSession.upgraded(session.state().cib()));
+    List<Problem> problems =
+        ConfigurationVerifier.review(LiveSession.upgraded(session.state().cib()));
     problems.forEach(problem -> session.line(problem.toString()));
     if (problems.isEmpty()) {
       session.line("Nothing is wrong with this configuration.");
     }
     boolean errors = problems.stream().anyMatch(p -> p.severity() == Severity.ERROR);
-    return errors ? ExitCodes.NOT_IN_ORDER : ExitCodes.OK;
+    return errors ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
   }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands for earlier configuration versions, as stored on the disk of the contacted member. */
 @Command(name = "configure")
-final class ConfigureHistory extends ChangingCommand {
+final class ConfigureHistory extends ClusterChangeCommand {
 
   @Command(
       name = "history",
@@ -137,7 +137,7 @@ final class ConfigureHistory extends ChangingCommand {
   @Command(
       name = "confirm",
       description = "Confirm a change made with --undo-after so that it is not reverted.")
-  static void confirm(@Mixin ActingSession session) throws CommandFailure {
+  static void confirm(@Mixin MutatingSession session) throws CommandFailure {
     session.carryOut(new ConfirmChange(), "the change stays");
   }
 

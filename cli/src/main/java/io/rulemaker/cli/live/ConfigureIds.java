@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 /** Configuration commands that address objects by ID alone. */
 @Command(name = "configure")
-final class ConfigureIds extends ChangingCommand {
+final class ConfigureIds extends ClusterChangeCommand {
   /** The sections that {@code erase} keeps: nodes are cluster members, not just configuration. */
   private static final Set<String> KEPT = Set.of("nodes");
 
@@ -85,7 +85,7 @@ final class ConfigureIds extends ChangingCommand {
     return session.replace(
         "the configuration is empty",
         state -> {
-          Element configuration = state.cib().copy().childOrNew("configuration");
+          Element configuration = state.cib().copy().getOrCreateChild("configuration");
           for (Element section : configuration.children()) {
             if (!KEPT.contains(section.name())) {
               section.removeChildren(child -> true);

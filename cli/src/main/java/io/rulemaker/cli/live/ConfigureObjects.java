@@ -3,8 +3,8 @@ package io.rulemaker.cli.live;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.admin.ConfigurationEdit;
+import io.rulemaker.engine.admin.ConfigurationMerger;
 import io.rulemaker.engine.admin.EditException;
-import io.rulemaker.engine.admin.Merge;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.crmsh.CrmshLoader;
 import java.util.List;
@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that change individual XML objects, as {@code cibadmin} does. */
 @Command(name = "configure")
-final class ConfigureObjects extends ChangingCommand {
+final class ConfigureObjects extends ClusterChangeCommand {
   private static final String CIBADMIN = "cibadmin";
 
   @Command(
@@ -31,7 +31,7 @@ final class ConfigureObjects extends ChangingCommand {
     Element given = source.requireXml(CIBADMIN, ExitCodes.USAGE);
     return session.change(
         (edit, state) -> {
-          put(edit, given, scope, Existing.REFUSE);
+          put(edit, given, scope, ExistingIdPolicy.REFUSE);
           return "created by " + source.name();
         });
   }
@@ -51,20 +51,21 @@ final class ConfigureObjects extends ChangingCommand {
     Element given = source.requireXml(CIBADMIN, ExitCodes.USAGE);
     return session.change(
         (edit, state) -> {
-          put(edit, given, scope, create ? Existing.CHANGE : Existing.REQUIRE);
+          put(edit, given, scope, create ? ExistingIdPolicy.CHANGE : ExistingIdPolicy.REQUIRE);
           return "changed by " + source.name();
         });
   }
 
   /** How to handle an object whose ID already exists. */
-  private enum Existing {
+  private enum ExistingIdPolicy {
     REFUSE,
     CHANGE,
     REQUIRE
   }
 
   /** Adds an object, or all objects in a section or CIB, to a configuration. */
-  private static void put(ConfigurationEdit edit, Element given, String scope, Existing existing)
+  private static void put(
+      ConfigurationEdit edit, Element given, String scope, ExistingIdPolicy existing)
       throws EditException {
     if (given.is("status")) {
       return; // every full CIB includes the status, which is not configuration
@@ -80,13 +81,13 @@ final class ConfigureObjects extends ChangingCommand {
         given.is("node")
             ? !MatchingObjects.like(edit.result(), node(given)).isEmpty()
             : edit.tree().find(given.id()) != null;
-    if (known && existing == Existing.REFUSE) {
+    if (known && existing == ExistingIdPolicy.REFUSE) {
       throw new EditException(
           EditException.Kind.EXISTS,
           given + " exists; 'cibadmin --modify' changes it, 'cibadmin --replace' replaces it");
     }
-    if (known || existing == Existing.REQUIRE) {
-      Merge.onto(edit.result(), given);
+    if (known || existing == ExistingIdPolicy.REQUIRE) {
+      ConfigurationMerger.overlayOnto(edit.result(), given);
       return;
     }
     String section = CrmshLoader.sectionOf(given.name());
@@ -96,7 +97,7 @@ final class ConfigureObjects extends ChangingCommand {
     }
     Element loaded = new Element("configuration");
     loaded.add(new Element(section)).add(given.copy());
-    Merge.into(edit.result(), loaded);
+    ConfigurationMerger.into(edit.result(), loaded);
   }
 
   private static Element node(Element given) {

@@ -43,20 +43,21 @@ enum ConfiguredValues {
   int showOrSet(ChangeSession session, Output output, String owner, List<String> pairs)
       throws CommandFailure {
     List<String> arguments = pairs == null ? List.of() : pairs;
-    if (!Pairs.set(arguments)) {
+    if (!NameValueArguments.set(arguments)) {
       Reply.State state = session.state();
-      String id = LiveSession.nodeOrHere(owner, state);
+      String id = LiveSession.nodeOrLocal(owner, state);
       Map<String, String> all = NameValueBlocks.all(element(state, id), block);
-      Pairs.show(session, output, kind + " [" + id + "]", all, arguments);
+      NameValueArguments.show(session, output, kind + " [" + id + "]", all, arguments);
       return ExitCodes.OK;
     }
-    Map<String, String> values = Pairs.parse(arguments);
+    Map<String, String> values = NameValueArguments.parse(arguments);
     // Omit parameter values: they may be passwords, and this text is visible to every user who can
     // read the status.
-    String what = this == PARAMETERS ? Pairs.names(values) : Pairs.text(values);
+    String what =
+        this == PARAMETERS ? NameValueArguments.names(values) : NameValueArguments.text(values);
     return session.change(
         (edit, state) -> {
-          String id = LiveSession.nodeOrHere(owner, state);
+          String id = LiveSession.nodeOrLocal(owner, state);
           for (Map.Entry<String, String> value : values.entrySet()) {
             setter.set(edit, id, value.getKey(), value.getValue());
           }

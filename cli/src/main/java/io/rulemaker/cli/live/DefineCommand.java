@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Runs one crmsh statement as a command, such as {@code configure primitive …} (L-40). */
-public final class DefineCommand extends ChangingCommand implements Callable<Integer> {
+public final class DefineCommand extends ClusterChangeCommand implements Callable<Integer> {
   private static final Map<String, String> FORMS =
       Map.ofEntries(
           Map.entry(

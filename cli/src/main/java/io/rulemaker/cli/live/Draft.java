@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Uncommitted configuration changes, which are accumulated and then sent as a single change. */
-public final class Draft extends DocumentCluster {
-  private final Live live;
+public final class Draft extends CibBackedCluster {
+  private final LiveConnection live;
   private Element held;
   private List<String> before;
   private boolean changed;
 
   /** Creates a draft of the active configuration. */
-  public Draft(Live live) throws CommandFailure {
+  public Draft(LiveConnection live) throws CommandFailure {
     super("what is to be committed");
     this.live = live;
     begin();

@@ -2,7 +2,7 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.report.Explained;
+import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.Reply;
@@ -75,26 +75,31 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
    * @param state the state of the cluster after it has converged
    */
   void require(Reply.State state) throws CommandFailure {
-    Explained explained =
-        Explained.of(
+    ExplainedDecision explained =
+        ExplainedDecision.of(
             LiveSession.upgraded(state.cib()),
             EffectivePolicies.of(state.policies(), List.of()),
             LiveSession.nowSeconds());
-    List<String> unmet = new ArrayList<>();
+    List<String> describeDeviation = new ArrayList<>();
     for (String id : resources) {
       Resource resource = explained.find(id);
       if (resource != null) {
-        add(unmet, unmet(explained, resource));
+        add(describeDeviation, describeDeviation(explained, resource));
       }
     }
-    if (unmet.isEmpty()) {
-      places.forEach(constraint -> add(unmet, misplaced(explained, constraint)));
-      nodes.forEach(node -> add(unmet, notEmpty(explained.decision().cluster(), node)));
+    if (describeDeviation.isEmpty()) {
+      places.forEach(
+          constraint -> add(describeDeviation, describeMisplacement(explained, constraint)));
+      nodes.forEach(
+          node ->
+              add(
+                  describeDeviation,
+                  describeRemainingResources(explained.decision().cluster(), node)));
     }
-    if (!unmet.isEmpty()) {
+    if (!describeDeviation.isEmpty()) {
       throw new CommandFailure(
-          ExitCodes.NOT_IN_ORDER,
-          "the cluster has nothing more to do, but " + String.join("; ", unmet));
+          ExitCodes.PROBLEM_FOUND,
+          "the cluster has nothing more to do, but " + String.join("; ", describeDeviation));
     }
   }
 
@@ -105,15 +110,15 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
   }
 
   /** Describes how a resource deviates from its expected state; returns null if it does not. */
-  private static String unmet(Explained explained, Resource resource) {
+  private static String describeDeviation(ExplainedDecision explained, Resource resource) {
     List<String> active = new ArrayList<>(ActiveNodes.of(resource).keySet());
-    if (resource.seen.removed() || toBeStopped(resource)) {
+    if (resource.seen.removed() || shouldBeStopped(resource)) {
       return active.isEmpty()
           ? null
           : "%s is to be stopped, and runs on %s%s"
               .formatted(resource.id, active, why(explained, resource, null));
     }
-    boolean runs = runs(resource) && !failedElsewhere(explained, resource, active);
+    boolean runs = runs(resource) && !hasFailedElsewhere(explained, resource, active);
     if (runs || !resource.config.managed()) {
       return null;
     }
@@ -122,8 +127,8 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
   }
 
   /** Returns whether a clone has failed on an online node where no instance is now active. */
-  private static boolean failedElsewhere(
-      Explained explained, Resource resource, List<String> active) {
+  private static boolean hasFailedElsewhere(
+      ExplainedDecision explained, Resource resource, List<String> active) {
     Cluster cluster = explained.decision().cluster();
     return resource instanceof Clone
         && failures(cluster, resource).stream()
@@ -131,7 +136,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
             .anyMatch(node -> node != null && node.online() && !active.contains(node.name));
   }
 
-  private static boolean toBeStopped(Resource resource) {
+  private static boolean shouldBeStopped(Resource resource) {
     for (Resource r = resource; r != null; r = r.parent) {
       if (r.config.requestedRole() == Role.STOPPED) {
         return true;
@@ -151,7 +156,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     if (resource instanceof Group) {
       // Group members after a stopped member do not run.
       return resource.children().stream()
-          .takeWhile(child -> !toBeStopped(child))
+          .takeWhile(child -> !shouldBeStopped(child))
           .allMatch(ExpectedState::runs);
     }
     boolean promoted =
@@ -164,7 +169,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
    * Describes how a resource violates a mandatory (INFINITY or -INFINITY) location constraint;
    * returns null if it does not.
    */
-  private static String misplaced(Explained explained, Element constraint) {
+  private static String describeMisplacement(ExplainedDecision explained, Element constraint) {
     Element rule = constraint.child("rule");
     Element expression = rule == null ? null : rule.child("expression");
     String name = expression == null ? constraint.get("node") : expression.get("value");
@@ -172,7 +177,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
     Node node = name == null ? null : explained.decision().cluster().nodes.named(name);
     Resource resource =
         constraint.has("rsc") && node != null ? explained.find(constraint.get("rsc")) : null;
-    if (resource == null || toBeStopped(resource)) {
+    if (resource == null || shouldBeStopped(resource)) {
       return null;
     }
     boolean promoted = "Promoted".equals(constraint.get("role"));
@@ -186,7 +191,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
         : null;
   }
 
-  private static String notEmpty(Cluster cluster, String name) {
+  private static String describeRemainingResources(Cluster cluster, String name) {
     Node node = cluster.nodes.named(name);
     return node == null || !node.standby() || node.active.isEmpty()
         ? null
@@ -194,7 +199,7 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
   }
 
   /** Returns the reason as a clause: the failed operations, or else the scheduler's explanation. */
-  private static String why(Explained explained, Resource resource, Node place) {
+  private static String why(ExplainedDecision explained, Resource resource, Node place) {
     List<String> reasons = texts(failures(explained.decision().cluster(), resource));
     if (reasons.isEmpty() && place != null) {
       reasons.addAll(explained.explainer().obstacles(resource, place));

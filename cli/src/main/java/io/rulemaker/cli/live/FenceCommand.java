@@ -4,7 +4,7 @@ import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
@@ -33,7 +33,7 @@ import picocli.CommandLine.ScopeType;
     description = "Show the fencing history, fence nodes, or confirm a node is down.",
     exitCodeList = {
       LiveExitCodes.DONE,
-      LiveExitCodes.NOT_SO,
+      LiveExitCodes.CONDITION_NOT_MET,
       LiveExitCodes.USAGE,
       LiveExitCodes.BAD_INPUT,
       LiveExitCodes.TEMPORARY,
@@ -49,7 +49,7 @@ final class FenceCommand {
   private static final long KILL_GRACE_MS = 5_000;
 
   /** How long the command waits for a new leader after the leader itself is fenced. */
-  private static final int NEXT_LEADER_SECONDS = 60;
+  private static final int NEW_LEADER_TIMEOUT_SECONDS = 60;
 
   private static final long PAUSE_MS = 200;
 
@@ -78,7 +78,7 @@ final class FenceCommand {
       name = "node",
       description = "Fence a node immediately, regardless of the policies.")
   static int node(
-      @Mixin ActingSession session,
+      @Mixin MutatingSession session,
       @Parameters(paramLabel = "NODE") String node,
       @Option(
               names = "--action",
@@ -90,7 +90,7 @@ final class FenceCommand {
     return fence(session, node, action);
   }
 
-  static int fence(ActingSession session, String node, String action) throws CommandFailure {
+  static int fence(MutatingSession session, String node, String action) throws CommandFailure {
     if (action != null && !ACTIONS.contains(action)) {
       throw new CommandFailure(
           ExitCodes.USAGE, "action [" + action + "] is none; write off, reboot or on");
@@ -103,7 +103,7 @@ final class FenceCommand {
     if (node.equals(state.leader())
         && reply instanceof Reply.Refused refused
         && refused.kind() == Reply.Kind.NO_LEADER) {
-      requireDone(session, node, state.fencings());
+      awaitLeaderFencingResult(session, node, state.fencings());
     } else if (!(reply instanceof Reply.Done)) {
       throw LiveSession.refused(reply);
     }
@@ -117,11 +117,11 @@ final class FenceCommand {
    *
    * @param before the fencing history before this request
    */
-  private static void requireDone(LiveSession session, String node, List<Reply.Fencing> before)
-      throws CommandFailure {
-    long deadline = System.nanoTime() + NEXT_LEADER_SECONDS * 1_000_000_000L;
+  private static void awaitLeaderFencingResult(
+      LiveSession session, String node, List<Reply.Fencing> before) throws CommandFailure {
+    long deadline = System.nanoTime() + NEW_LEADER_TIMEOUT_SECONDS * 1_000_000_000L;
     while (System.nanoTime() < deadline) {
-      Settling.pause(PAUSE_MS);
+      ConvergenceWaiter.pause(PAUSE_MS);
       for (Reply.Fencing fencing : session.state().fencings()) {
         if (!fencing.target().equals(node) || before.contains(fencing)) {
           continue;
@@ -138,7 +138,7 @@ final class FenceCommand {
         String.format(
             "[%s] was the leader, and the next one does not know the result after [%s] s;"
                 + " 'rulemaker fence history %s' shows it later",
-            node, NEXT_LEADER_SECONDS, node));
+            node, NEW_LEADER_TIMEOUT_SECONDS, node));
   }
 
   @picocli.CommandLine.Command(
@@ -151,7 +151,7 @@ final class FenceCommand {
       })
   static int check(@Mixin LiveSession session) throws CommandFailure {
     Reply.State state = session.state();
-    if (!session.asksThisMachine()) {
+    if (!session.isLocalMember()) {
       throw new CommandFailure(
           ExitCodes.USAGE, "devices are asked from the host of a member: run it there");
     }
@@ -159,9 +159,9 @@ final class FenceCommand {
     FencingConfiguration devices =
         FencingConfiguration.of(cluster, state.node(), session.console()::error);
     if (!cluster.fencingAvailable()) {
-      throw new CommandFailure(ExitCodes.NOT_IN_ORDER, "no fence device is configured");
+      throw new CommandFailure(ExitCodes.PROBLEM_FOUND, "no fence device is configured");
     }
-    DeviceReach reach = new DeviceReach(cluster);
+    FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
     boolean proven = true;
     try (ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1)) {
       SbdPrecondition sbd =
@@ -180,14 +180,15 @@ final class FenceCommand {
       for (Node node : nodes) {
         List<DeviceCheck.Answer> answers = check.ask(devices, node.name, node.online(), names);
         answers.forEach(answer -> session.line(line(node, answer)));
-        boolean possible = !reach.isOutOfReach(node);
+        boolean possible = !reach.isUnfenceable(node);
         boolean verified = possible && DeviceCheck.proves(devices, node.name, answers);
         // A host is usually banned from the device that fences it.
         boolean others = possible && answers.isEmpty() && node.name.equals(state.node());
         if (others) {
           session.line(node.name + ": its device is for the other hosts; check there, too");
         } else if (answers.isEmpty() || !possible) {
-          session.line(node.name + ": NO DEVICE, " + unreached(state.node(), node, reach));
+          session.line(
+              node.name + ": NO DEVICE, " + describeUnreachable(state.node(), node, reach));
         } else if (!verified && answers.stream().anyMatch(DeviceCheck.Answer::proves)) {
           session.line(node.name + ": NOT VERIFIED: no fencing level has all its devices verified");
         }
@@ -195,9 +196,10 @@ final class FenceCommand {
         if (node.online() && !answers.isEmpty()) {
           String value =
               verified
-                  ? FenceProofs.value(LiveSession.nowSeconds(), state.cib())
-                  : FenceProofs.failed(LiveSession.nowSeconds());
-          Event proof = new Event.AttributeChanged(node.name, FenceProofs.ATTRIBUTE, value);
+                  ? FenceVerificationHistory.value(LiveSession.nowSeconds(), state.cib())
+                  : FenceVerificationHistory.failed(LiveSession.nowSeconds());
+          Event proof =
+              new Event.AttributeChanged(node.name, FenceVerificationHistory.ATTRIBUTE, value);
           LiveSession.expect(Reply.Done.class, session.ask(new Command.Happen(proof)));
         }
       }
@@ -207,7 +209,7 @@ final class FenceCommand {
             .filter(warning -> warning.kind() != SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE)
             .toList();
     warnings.forEach(warning -> session.line(warning.line()));
-    return proven && warnings.isEmpty() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return proven && warnings.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private static String line(Node node, DeviceCheck.Answer answer) {
@@ -221,8 +223,8 @@ final class FenceCommand {
         : prefix + " answers; its agent cannot report the power state";
   }
 
-  private static String unreached(String here, Node node, DeviceReach reach) {
-    return reach.isOutOfReach(node)
+  private static String describeUnreachable(String here, Node node, FenceDeviceCoverage reach) {
+    return reach.isUnfenceable(node)
         ? "nothing can fence it: " + reach.remedy(node)
         : "none that " + here + " may use reaches it: check on another host, too";
   }
@@ -235,7 +237,7 @@ final class FenceCommand {
             + " twice and data will be lost."
       })
   static void confirm(
-      @Mixin ActingSession session,
+      @Mixin MutatingSession session,
       @Parameters(paramLabel = "NODE") String node,
       @Option(
               names = "--force",

@@ -15,7 +15,7 @@ import java.nio.file.Path;
  * A cluster backed by a CIB file, for {@code -f FILE} and the {@code CIB_file} environment
  * variable. Files in crmsh or pcs syntax can also be read, but not changed.
  */
-public final class FileCluster extends DocumentCluster {
+public final class FileCluster extends CibBackedCluster {
   private final Path file;
 
   /** Reads the file. */

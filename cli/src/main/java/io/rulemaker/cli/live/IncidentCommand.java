@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
       "Show recent incidents: failures, downtime and the cluster's response. Each"
           + " member keeps the last 100 incidents."
     })
-final class IncidentCommand extends AskingCommand {
+final class IncidentCommand extends ClusterQueryCommand {
 
   @picocli.CommandLine.Command(
       name = "list",

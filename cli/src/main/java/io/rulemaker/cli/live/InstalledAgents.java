@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** The OCF, LSB and fence agents installed on this machine, for use by configuration commands. */
 public final class InstalledAgents implements AutoCloseable {
   /** The timeout in milliseconds for fetching one agent's metadata. */
-  private static final long METADATA_MS = 5_000;
+  private static final long METADATA_TIMEOUT_MS = 5_000;
 
   private static final long KILL_GRACE_MS = 1_000;
 
@@ -33,7 +33,7 @@ public final class InstalledAgents implements AutoCloseable {
       List.of(Path.of("/etc/systemd/system"), Path.of("/usr/lib/systemd/system"));
 
   private final AgentSettings settings;
-  private final Path fenceFolder;
+  private final Path fenceAgentDirectory;
   private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
   private final AgentMetadataSource scripts;
   private final FenceAgents fenceAgents;
@@ -45,8 +45,8 @@ public final class InstalledAgents implements AutoCloseable {
    */
   InstalledAgents(AgentSettings settings, Path fenceAgents) {
     this.settings = settings;
-    this.fenceFolder = fenceAgents;
-    this.scripts = AgentMetadataSource.ofScripts(settings, processes, METADATA_MS);
+    this.fenceAgentDirectory = fenceAgents;
+    this.scripts = AgentMetadataSource.forOcfAgents(settings, processes, METADATA_TIMEOUT_MS);
     this.fenceAgents = new FenceAgents(fenceAgents, processes);
   }
 
@@ -73,11 +73,11 @@ public final class InstalledAgents implements AutoCloseable {
       case "lsb" -> names(settings.initDirectory(), AgentSettings::isProgram);
       case "stonith" ->
           Stream.concat(
-                  names(fenceFolder, AgentSettings::isProgram).stream()
+                  names(fenceAgentDirectory, AgentSettings::isProgram).stream()
                       .filter(name -> name.startsWith("fence_")),
                   GlueAgents.SCRIPT_DIRECTORIES.stream()
                       .flatMap(folder -> names(folder, AgentSettings::isProgram).stream())
-                      .map(name -> GlueAgents.EXTERNAL + name)
+                      .map(name -> GlueAgents.EXTERNAL_PREFIX + name)
                       .filter(fenceAgents::has))
               .distinct()
               .toList();
@@ -120,7 +120,7 @@ public final class InstalledAgents implements AutoCloseable {
   }
 
   /** Returns whether the agent's class has metadata that declares parameters. */
-  boolean describes(AgentId agent) {
+  boolean hasParameterMetadata(AgentId agent) {
     return agent.standard().equals("ocf") || agent.standard().equals("stonith");
   }
 
@@ -134,7 +134,7 @@ public final class InstalledAgents implements AutoCloseable {
     CompletableFuture<AgentMetadata> answer =
         agent.standard().equals("stonith") ? fenceAgents.metadata(agent.type()) : scripts.of(agent);
     try {
-      return answer.get(METADATA_MS + KILL_GRACE_MS, TimeUnit.MILLISECONDS);
+      return answer.get(METADATA_TIMEOUT_MS + KILL_GRACE_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw new MetadataException(e.getCause().getMessage(), e);
     } catch (TimeoutException e) {

@@ -7,7 +7,7 @@ import io.rulemaker.cli.integration.Integrations;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.engine.member.Reply;
-import io.rulemaker.transport.integration.Components;
+import io.rulemaker.transport.integration.CamelComponentLoader;
 import io.rulemaker.transport.integration.IntegrationLink;
 import java.io.IOException;
 import java.time.Instant;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "Manage integrations with external systems. They receive failures, decisions"
           + " and incidents, or send messages that become node attributes."
     })
-final class IntegrationCommand extends ChangingCommand {
+final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
       name = "add",
@@ -56,7 +56,7 @@ final class IntegrationCommand extends ChangingCommand {
       @Parameters(index = "1", paramLabel = "KIND") String kind,
       @Parameters(index = "2..*", arity = "0..*", paramLabel = "NAME=VALUE") List<String> pairs)
       throws CommandFailure {
-    Map<String, String> parameters = Pairs.parse(pairs == null ? List.of() : pairs);
+    Map<String, String> parameters = NameValueArguments.parse(pairs == null ? List.of() : pairs);
     parameters.values().removeIf(value -> value == null);
     Integration integration =
         new Integration(
@@ -165,7 +165,7 @@ final class IntegrationCommand extends ChangingCommand {
             + "\",\"text\":\"a test of integration "
             + id
             + "\"}";
-    try (IntegrationLink link = new IntegrationLink(integration, Components.loader())) {
+    try (IntegrationLink link = new IntegrationLink(integration, CamelComponentLoader.loader())) {
       link.open();
       link.send("a test of integration " + id, json);
     } catch (IOException e) {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
       "For a member that is not connected, shows the address at which it is expected"
           + " and the result of the last connection attempt."
     })
-public final class LinksCommand extends AskingCommand implements Callable<Integer> {
+public final class LinksCommand extends ClusterQueryCommand implements Callable<Integer> {
   @Mixin private LiveSession session;
   @Mixin private Output output;
 
@@ -28,8 +28,8 @@ public final class LinksCommand extends AskingCommand implements Callable<Intege
     output.show(
         session.console(),
         () -> show(state),
-        () -> LinkLines.json(Output.mapper(), state.links()),
-        () -> LinkLines.xml(state));
+        () -> PeerLinkFormatter.json(Output.mapper(), state.links()),
+        () -> PeerLinkFormatter.xml(state));
     return ExitCodes.OK;
   }
 
@@ -38,7 +38,7 @@ public final class LinksCommand extends AskingCommand implements Callable<Intege
       session.line("One link only: in touch are " + String.join(", ", state.members()) + ".");
     }
     if (!state.links().isEmpty()) {
-      LinkLines.table(state).forEach(session::line);
+      PeerLinkFormatter.table(state).forEach(session::line);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.rulemaker.cli.live;
 
+import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.Execution;
 import io.rulemaker.engine.crmsh.CrmshLoader;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class LiveCommands {
         command.addSubcommand(sub);
       }
     }
-    addMore(command, factory);
+    addClassSubcommands(command, factory);
     return command;
   }
 
@@ -104,18 +104,18 @@ public final class LiveCommands {
    * @param live the member to use, regardless of any member specified in the arguments
    * @return the exit code
    */
-  public static int run(List<String> words, Console console, Live live) {
+  public static int run(List<String> words, Console console, LiveConnection live) {
     IFactory factory = new CommandFactory(console, whom -> live);
     CommandLine command = assemble(classes(words.get(0)), factory);
     int exitCode =
-        Execution.prepare(command, console)
+        CommandErrorHandling.prepare(command, console)
             .execute(words.subList(1, words.size()).toArray(String[]::new));
     console.flush();
     return exitCode;
   }
 
   /** Adds the subcommands that are not methods. */
-  private static void addMore(CommandLine command, IFactory factory) {
+  private static void addClassSubcommands(CommandLine command, IFactory factory) {
     if (command.getCommandName().equals("resource")) {
       PcsCommand.addTo(command, factory);
     }

@@ -3,7 +3,7 @@ package io.rulemaker.cli.live;
 /** The help texts for the exit codes of live-cluster commands. */
 final class LiveExitCodes {
   static final String DONE = "0:done";
-  static final String NOT_SO =
+  static final String CONDITION_NOT_MET =
       "1:what was asked is not so, or with --wait did not come about; it says why";
   static final String USAGE = "64:wrong option or argument";
   static final String BAD_INPUT = "65:the input cannot be read, or the request makes no sense";

@@ -19,13 +19,13 @@ import picocli.CommandLine.Mixin;
 /** The session of a live-cluster command: a connection to a member, and a console. */
 public class LiveSession {
   private final Console console;
-  private final LiveSource source;
-  private Live live;
+  private final LiveConnector source;
+  private LiveConnection live;
 
   @Mixin private final MemberOptions whom = new MemberOptions();
 
   /** Called by the CLI's command factory. */
-  public LiveSession(Console console, LiveSource source) {
+  public LiveSession(Console console, LiveConnector source) {
     this.console = console;
     this.source = source;
   }
@@ -73,22 +73,22 @@ public class LiveSession {
   }
 
   /** Connects to the member specified on the command line. */
-  Live open() throws CommandFailure {
+  LiveConnection open() throws CommandFailure {
     return source.open(whom);
   }
 
   /** Returns the current connection to the member, or null if there is none. */
-  final Live live() {
+  final LiveConnection live() {
     return live;
   }
 
   /** Returns whether the connected member runs on this machine. */
-  boolean asksThisMachine() {
+  boolean isLocalMember() {
     return live != null && live.isOnThisMachine();
   }
 
   /** Returns whether changes are only accumulated in a draft, to be sent later. */
-  boolean asksDraft() {
+  boolean isDraftSession() {
     return live != null && live.isDraft();
   }
 
@@ -158,7 +158,7 @@ public class LiveSession {
 
   /** The configured nodes. */
   public static List<Element> nodes(Element cib) {
-    return cib.childOrNew("configuration").childOrNew("nodes").children("node");
+    return cib.getOrCreateChild("configuration").getOrCreateChild("nodes").children("node");
   }
 
   static long nowSeconds() {
@@ -166,7 +166,7 @@ public class LiveSession {
   }
 
   /** Returns the given node name or, if it is null, the node of the contacted member. */
-  static String nodeOrHere(String node, Reply.State state) {
+  static String nodeOrLocal(String node, Reply.State state) {
     return node == null ? state.node() : node;
   }
 }

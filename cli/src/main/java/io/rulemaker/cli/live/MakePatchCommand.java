@@ -62,7 +62,7 @@ public final class MakePatchCommand implements Callable<Integer> {
       return ExitCodes.OK;
     }
     console.line(CibWriter.write(patch).stripTrailing());
-    return ExitCodes.NOT_IN_ORDER;
+    return ExitCodes.PROBLEM_FOUND;
   }
 
   private static Element read(String fileOrXml) throws CommandFailure {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
           + " no other service is restarted.",
       "A failed host must be fenced or confirmed to be off: rulemaker fence confirm NODE."
     })
-public final class MemberRemovalCommand extends ChangingCommand implements Callable<Integer> {
+public final class MemberRemovalCommand extends ClusterChangeCommand implements Callable<Integer> {
   private static final long PAUSE_MS = 500;
 
   @Mixin private ChangeSession session;
@@ -54,7 +54,7 @@ public final class MemberRemovalCommand extends ChangingCommand implements Calla
     }
     await();
     session.line("[" + node + "] is no member any more.");
-    warnOfTwo(session.state());
+    warnIfTwoMembersRemain(session.state());
     return replace || !isConfigured()
         ? ExitCodes.OK
         : session.change(
@@ -68,7 +68,7 @@ public final class MemberRemovalCommand extends ChangingCommand implements Calla
    * Warns if two members remain without {@code two_node} or a witness, because then nothing runs if
    * either is down.
    */
-  private void warnOfTwo(Reply.State state) {
+  private void warnIfTwoMembersRemain(Reply.State state) {
     boolean strict =
         Members.of(state.cib())
             .filter(all -> all.names().size() == 2 && !all.twoNode())
@@ -106,7 +106,7 @@ public final class MemberRemovalCommand extends ChangingCommand implements Calla
             ExitCodes.TIMEOUT,
             "[" + node + "] still leaves; see 'rulemaker status' for what keeps it");
       }
-      Settling.pause(PAUSE_MS);
+      ConvergenceWaiter.pause(PAUSE_MS);
     }
   }
 

@@ -10,7 +10,7 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
-import io.rulemaker.engine.report.NodeLines;
+import io.rulemaker.engine.report.NodeListFormatter;
 import io.rulemaker.engine.report.StatusXml;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,14 +25,14 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     name = "node",
     description = "Show cluster nodes and manage their state and attributes.")
-final class NodeCommand extends ChangingCommand {
+final class NodeCommand extends ClusterChangeCommand {
 
   @picocli.CommandLine.Command(name = "list", description = "List all nodes with their state.")
   static void list(
       @Mixin LiveSession session,
       @Mixin Output output,
       @Option(names = "--by-state", description = "Group the nodes by state, as pcs does.")
-          boolean byState,
+          boolean printNodesByState,
       @Option(names = "--names", description = "Show only the node names.") boolean names)
       throws CommandFailure {
     Cluster cluster = LiveSession.observe(session.state().cib());
@@ -40,20 +40,23 @@ final class NodeCommand extends ChangingCommand {
       cluster.nodes.forEach(node -> session.line(node.name));
       return;
     }
-    if (byState) {
-      byState("Pacemaker Nodes", session, cluster.nodes.stream().filter(n -> !n.remote).toList());
-      byState(
+    if (printNodesByState) {
+      printNodesByState(
+          "Pacemaker Nodes", session, cluster.nodes.stream().filter(n -> !n.remote).toList());
+      printNodesByState(
           "Pacemaker Remote Nodes", session, cluster.nodes.stream().filter(n -> n.remote).toList());
       return;
     }
     output.show(
         session.console(),
-        () -> cluster.nodes.forEach(node -> session.line(node.name + ": " + NodeLines.state(node))),
+        () ->
+            cluster.nodes.forEach(
+                node -> session.line(node.name + ": " + NodeListFormatter.state(node))),
         () -> new StatusJson(Output.mapper()).of(cluster).get("nodes"),
         () -> StatusXml.nodes(cluster));
   }
 
-  private static void byState(String heading, LiveSession session, List<Node> nodes) {
+  private static void printNodesByState(String heading, LiveSession session, List<Node> nodes) {
     Map<String, Predicate<Node>> states = new LinkedHashMap<>();
     states.put("Online", node -> node.online() && !node.standby() && !node.maintenance());
     states.put("Standby", node -> node.online() && node.standby() && node.active.isEmpty());
@@ -186,7 +189,7 @@ final class NodeCommand extends ChangingCommand {
       name = "fence",
       description = "Fence a node immediately, regardless of the policies.")
   static int fence(
-      @Mixin ActingSession session,
+      @Mixin MutatingSession session,
       @Parameters(paramLabel = "NODE") String node,
       @Option(
               names = "--action",
@@ -209,14 +212,14 @@ final class NodeCommand extends ChangingCommand {
   /** Fails if the node does not exist. */
   static void requireNode(Reply.State state, String node) throws CommandFailure {
     try {
-      new ConfigurationEdit(state.cib()).tree().requirePlace(node);
+      new ConfigurationEdit(state.cib()).tree().requireRunnableNode(node);
     } catch (EditException e) {
       throw LiveSession.impossible(e);
     }
   }
 
   private static void transientAttribute(
-      ActingSession session, String node, String name, String value) throws CommandFailure {
+      MutatingSession session, String node, String name, String value) throws CommandFailure {
     session.carryOut(
         new Command.Happen(new Event.AttributeChanged(node, name, value)),
         node

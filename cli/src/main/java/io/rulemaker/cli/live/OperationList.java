@@ -3,7 +3,7 @@ package io.rulemaker.cli.live;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Primitive;
-import io.rulemaker.engine.report.Outline;
+import io.rulemaker.engine.report.OutlineWriter;
 import java.util.Comparator;
 import java.util.List;
 
@@ -16,7 +16,7 @@ final class OperationList {
    *
    * @param status the {@code <status>} element
    */
-  static void write(Element status, Cluster cluster, Outline out) {
+  static void write(Element status, Cluster cluster, OutlineWriter out) {
     out.spacer();
     out.begin("Operations");
     for (Element node : status.children("node_state")) {
@@ -32,7 +32,7 @@ final class OperationList {
     out.end();
   }
 
-  private static void history(Element history, Cluster cluster, Outline out) {
+  private static void history(Element history, Cluster cluster, OutlineWriter out) {
     List<Element> operations =
         history.children("lrm_rsc_op").stream()
             .filter(each -> !isProbe(each))

@@ -16,7 +16,7 @@ import java.util.List;
  * The Pacemaker cluster running on this host. It is read-only: Rulemaker can analyze it, but
  * changes require Pacemaker's own tools.
  */
-public final class PacemakerCluster extends DocumentCluster {
+public final class PacemakerCluster extends CibBackedCluster {
   private static final Path PROGRAM = Path.of("/usr/sbin/cibadmin");
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
 

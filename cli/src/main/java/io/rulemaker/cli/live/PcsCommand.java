@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** A configuration change in pcs syntax, such as {@code resource create …}. */
-public final class PcsCommand extends ChangingCommand implements Callable<Integer> {
+public final class PcsCommand extends ClusterChangeCommand implements Callable<Integer> {
   /** The pcs-style subcommands of {@code resource}, with their syntax descriptions. */
   private static final Map<String, String> RESOURCE = new LinkedHashMap<>();
 
@@ -98,7 +98,7 @@ public final class PcsCommand extends ChangingCommand implements Callable<Intege
         (edit, state) -> {
           String said = PcsChange.apply(edit, all);
           boolean created = all.subList(0, Math.min(2, all.size())).equals(CREATE);
-          if (created && !all.contains("--no-default-ops") && session.asksThisMachine()) {
+          if (created && !all.contains("--no-default-ops") && session.isLocalMember()) {
             advise(edit, new ConfigurationEdit(state.cib()));
           }
           return said;
@@ -113,7 +113,7 @@ public final class PcsCommand extends ChangingCommand implements Callable<Intege
           .map(edit.tree()::findResource)
           .filter(found -> found != null && found.is("primitive"))
           .findFirst()
-          .ifPresent(resource -> AdvisedOperations.complete(agents, resource, words));
+          .ifPresent(resource -> RecommendedOperations.complete(agents, resource, words));
     }
   }
 }

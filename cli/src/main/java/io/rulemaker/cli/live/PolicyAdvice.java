@@ -8,7 +8,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.simulate.EffectiveTime;
 import io.rulemaker.engine.simulate.SimulationListener;
-import io.rulemaker.engine.trial.Oscillation;
+import io.rulemaker.engine.trial.OscillationDetector;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.UserPolicies;
 import java.util.List;
@@ -23,11 +23,11 @@ public record PolicyAdvice(Console console) implements SimulationListener {
   @Override
   public void decided(Decision decision) {
     decision.cluster().problems.stream()
-        .filter(Problem::ofPolicy)
+        .filter(Problem::isCausedByPolicy)
         .forEach(problem -> console.error(problem.toString()));
     try {
       Cluster cluster = decision.cluster();
-      Oscillation.check(new ClusterSnapshot(cluster.cib, cluster.now), decision);
+      OscillationDetector.check(new ClusterSnapshot(cluster.cib, cluster.now), decision);
     } catch (PolicyFailure e) {
       console.error(e.getMessage());
     }

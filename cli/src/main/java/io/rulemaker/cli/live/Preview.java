@@ -15,8 +15,8 @@ import java.util.List;
  * Simulates commands on a copy of the member's state. Only read-only requests reach the member, so
  * a preview cannot change anything.
  */
-public final class Preview implements Live {
-  private final Live live;
+public final class Preview implements LiveConnection {
+  private final LiveConnection live;
   private Reply.State state;
   private ChangeSimulation changeSimulation;
   private int told;
@@ -27,7 +27,7 @@ public final class Preview implements Live {
    *
    * @param live the member whose state is read
    */
-  public Preview(Live live) {
+  public Preview(LiveConnection live) {
     this.live = live;
   }
 
@@ -114,7 +114,7 @@ public final class Preview implements Live {
         event,
         event instanceof Event.ConfigurationChanged change
             ? EffectivePolicies.after(
-                state, DocumentCluster.with(changeSimulation.cib(), change.configuration()))
+                state, CibBackedCluster.with(changeSimulation.cib(), change.configuration()))
             : EffectivePolicies.after(state, changeSimulation.cib()));
     return new Reply.Done("");
   }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "property",
     description = "Show and set cluster properties, such as stonith-enabled.")
-final class PropertyCommand extends ChangingCommand {
+final class PropertyCommand extends ClusterChangeCommand {
 
   @Command(
       name = "list",
@@ -30,7 +30,7 @@ final class PropertyCommand extends ChangingCommand {
     Element options = configuration == null ? null : configuration.child("crm_config");
     Map<String, String> all =
         options == null ? Map.of() : NameValueBlocks.all(options, "cluster_property_set");
-    Pairs.show(session, output, "the cluster", all, names == null ? List.of() : names);
+    NameValueArguments.show(session, output, "the cluster", all, names == null ? List.of() : names);
   }
 
   @Command(name = "set", description = "Set cluster properties.")
@@ -38,11 +38,11 @@ final class PropertyCommand extends ChangingCommand {
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "NAME=VALUE") List<String> pairs)
       throws CommandFailure {
-    Map<String, String> values = Pairs.parse(pairs);
+    Map<String, String> values = NameValueArguments.parse(pairs);
     return session.change(
         (edit, state) -> {
           values.forEach(edit::property);
-          return "the cluster has " + Pairs.text(values);
+          return "the cluster has " + NameValueArguments.text(values);
         });
   }
 

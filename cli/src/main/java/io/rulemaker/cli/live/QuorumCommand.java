@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "quorum",
     description = "Show the connected members, the leader and the quorum state.")
-public final class QuorumCommand extends AskingCommand implements Callable<Integer> {
+public final class QuorumCommand extends ClusterQueryCommand implements Callable<Integer> {
   @Mixin private LiveSession session;
 
   @Override
@@ -49,7 +49,7 @@ public final class QuorumCommand extends AskingCommand implements Callable<Integ
 
   /** Prints the vote counts in the format of corosync-quorumtool. */
   private void votes(Reply.State state) {
-    Element nodes = state.cib().childOrNew("configuration").childOrNew("nodes");
+    Element nodes = state.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
     Set<String> known = new TreeSet<>();
     nodes.children("node").forEach(node -> known.add(node.get("uname")));
     Set<String> voters = Voters.of(state.cib(), known).members();
@@ -59,7 +59,7 @@ public final class QuorumCommand extends AskingCommand implements Callable<Integ
     boolean witness = voters.stream().anyMatch(Voters::isWitness);
     if (witness
         && state.voting().witness() == Voting.WitnessVerdict.WOULD_GRANT
-        && state.links().stream().anyMatch(QuorumCommand::isWitnessHeard)) {
+        && state.links().stream().anyMatch(QuorumCommand::isWitnessConnected)) {
       present.add(PeerLink.WITNESS);
     }
     session.line("");
@@ -75,7 +75,7 @@ public final class QuorumCommand extends AskingCommand implements Callable<Integ
             .stripTrailing());
   }
 
-  private static boolean isWitnessHeard(PeerLink link) {
+  private static boolean isWitnessConnected(PeerLink link) {
     return link.node().equals(PeerLink.WITNESS) && link.up();
   }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.ScopeType;
     description = "Configure a common application from a recipe and a few values.",
     exitCodeList = {
       LiveExitCodes.DONE,
-      LiveExitCodes.NOT_SO,
+      LiveExitCodes.CONDITION_NOT_MET,
       "64:no such recipe, or a value that is missing, unknown or wrong",
       LiveExitCodes.TEMPORARY,
       LiveExitCodes.DENIED,

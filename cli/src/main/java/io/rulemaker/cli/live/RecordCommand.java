@@ -179,7 +179,8 @@ final class RecordCommand implements Callable<Integer> {
     try {
       reply = session.ask(new Command.Record(epoch, last));
     } catch (CommandFailure e) {
-      complain(e.getMessage()); // the local service may be back soon, and the cluster keeps running
+      reportProblem(
+          e.getMessage()); // the local service may be back soon, and the cluster keeps running
       return null;
     }
     if (reply instanceof Reply.Recorded page) {
@@ -189,13 +190,13 @@ final class RecordCommand implements Callable<Integer> {
       return page;
     }
     if (reply instanceof Reply.Refused refused && refused.kind() == Reply.Kind.NO_LEADER) {
-      complain("no leader now; the recording continues with the next one");
+      reportProblem("no leader now; the recording continues with the next one");
       return null;
     }
     throw LiveSession.refused(reply);
   }
 
-  private void complain(String text) {
+  private void reportProblem(String text) {
     if (!silent) {
       silent = true;
       session.console().error("rulemaker: " + text);
@@ -221,7 +222,7 @@ final class RecordCommand implements Callable<Integer> {
   }
 
   private static String cluster(Element cib) {
-    Element options = cib.childOrNew("configuration").childOrNew("crm_config");
+    Element options = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
     return NameValueBlocks.all(options, "cluster_property_set").getOrDefault("cluster-name", "");
   }
 

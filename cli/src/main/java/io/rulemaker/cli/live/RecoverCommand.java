@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
       "Continue from this member's configuration after most or all members were restored from a backup or lost their data.",
       "Start every surviving and restored member first, then run this command on one of them. Changes that none of the connected members has stored are lost."
     })
-public final class RecoverCommand extends AskingCommand implements Callable<Integer> {
+public final class RecoverCommand extends ClusterQueryCommand implements Callable<Integer> {
   private static final long QUORUM_TIMEOUT_MS = 60_000;
   private static final long POLL_MS = 250;
 
@@ -64,7 +64,7 @@ public final class RecoverCommand extends AskingCommand implements Callable<Inte
             ExitCodes.TIMEOUT,
             "The cluster has no quorum yet. Run 'rulemaker status' to see which members it waits for.");
       }
-      Settling.pause(POLL_MS);
+      ConvergenceWaiter.pause(POLL_MS);
     }
   }
 }

@@ -110,7 +110,7 @@ final class ReportCommand implements Callable<Integer> {
           ExitCodes.CANNOT_WRITE, "[" + archive + "] cannot be written: " + e, e);
     }
     session.line("written to " + archive);
-    return missing.isEmpty() ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+    return missing.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   /** Returns the hosts that are up. */

@@ -13,7 +13,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
-import io.rulemaker.engine.report.Outline;
+import io.rulemaker.engine.report.OutlineWriter;
 import io.rulemaker.engine.report.StatusReport;
 import io.rulemaker.engine.report.StatusXml;
 import io.rulemaker.engine.status.FailCounts;
@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resource",
     description = "Show, move, start, stop and configure cluster resources.")
-final class ResourceCommand extends ChangingCommand {
+final class ResourceCommand extends ClusterChangeCommand {
 
   @Command(name = "list", description = "List all resources with their state.")
   static void list(
@@ -47,7 +47,7 @@ final class ResourceCommand extends ChangingCommand {
     Cluster cluster = LiveSession.observe(session.state().cib());
     if (services || devices) {
       new StatusReport(cluster, true, Set.of())
-          .writeResources(new Outline(session::line), each -> isDevice(each) == devices);
+          .writeResources(new OutlineWriter(session::line), each -> isDevice(each) == devices);
       return;
     }
     if (ids) {
@@ -58,7 +58,9 @@ final class ResourceCommand extends ChangingCommand {
     }
     output.show(
         session.console(),
-        () -> new StatusReport(cluster, true, Set.of()).writeResources(new Outline(session::line)),
+        () ->
+            new StatusReport(cluster, true, Set.of())
+                .writeResources(new OutlineWriter(session::line)),
         () -> new StatusJson(Output.mapper()).of(cluster).get("resources"),
         () -> StatusXml.resources(cluster));
   }
@@ -96,7 +98,7 @@ final class ResourceCommand extends ChangingCommand {
     Resource resource = ActiveNodes.require(LiveSession.observe(state.cib()), id);
     if (here || on != null) {
       String node = here ? state.node() : on;
-      return ActiveNodes.runsOn(resource, node, promoted) ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+      return ActiveNodes.runsOn(resource, node, promoted) ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
     Map<String, Role> places = ActiveNodes.of(resource);
     if (promoted) {

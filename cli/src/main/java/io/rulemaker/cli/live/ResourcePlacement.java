@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * recognize (L-39).
  */
 @Command(name = "resource")
-final class ResourcePlacement extends ChangingCommand {
+final class ResourcePlacement extends ClusterChangeCommand {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -54,7 +54,7 @@ final class ResourcePlacement extends ChangingCommand {
     return session.change(
         (edit, state) -> {
           if (node != null) {
-            refuseIfThere(state.cib(), id, node, promoted);
+            rejectIfAlreadyOnNode(state.cib(), id, node, promoted);
             edit.move(id, new MoveTarget(node, role(promoted), until));
             return id + " prefers " + node + until(" until ", until, id);
           }
@@ -66,7 +66,7 @@ final class ResourcePlacement extends ChangingCommand {
         });
   }
 
-  private static void refuseIfThere(Element cib, String id, String node, boolean promoted)
+  private static void rejectIfAlreadyOnNode(Element cib, String id, String node, boolean promoted)
       throws CommandFailure {
     Resource resource = ActiveNodes.find(LiveSession.observe(cib), id);
     boolean there =

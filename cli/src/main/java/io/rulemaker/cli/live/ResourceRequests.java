@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that request a resource state: start, stop, promote, unmanage, refresh and so on. */
 @picocli.CommandLine.Command(name = "resource")
-final class ResourceRequests extends ChangingCommand {
+final class ResourceRequests extends ClusterChangeCommand {
   private static final String TARGET_ROLE = "target-role";
   private static final String META = "meta_attributes";
 
@@ -211,25 +211,27 @@ final class ResourceRequests extends ChangingCommand {
       @Mixin LiveSession session,
       @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "3600") int seconds)
       throws CommandFailure {
-    new Settling(session, seconds).after(CibVersion.of(session.state().cib()));
+    new ConvergenceWaiter(session, seconds).after(CibVersion.of(session.state().cib()));
   }
 
   @picocli.CommandLine.Command(
       name = "cleanup",
       description = "Clear failures so that a resource is retried where it failed.")
-  static int cleanup(@Mixin ActingSession session, @Mixin Forgotten what) throws CommandFailure {
+  static int cleanup(@Mixin MutatingSession session, @Mixin CleanupOptions what)
+      throws CommandFailure {
     return forget(session, what, true);
   }
 
   @picocli.CommandLine.Command(
       name = "refresh",
       description = "Clear the operation history so that resources are probed again.")
-  static int refresh(@Mixin ActingSession session, @Mixin Forgotten what) throws CommandFailure {
+  static int refresh(@Mixin MutatingSession session, @Mixin CleanupOptions what)
+      throws CommandFailure {
     return forget(session, what, false);
   }
 
   /** Options that select the history to clear. */
-  static final class Forgotten {
+  static final class CleanupOptions {
     @Parameters(
         index = "0",
         arity = "0..1",
@@ -277,7 +279,7 @@ final class ResourceRequests extends ChangingCommand {
     }
   }
 
-  private static int forget(ActingSession session, Forgotten what, boolean failuresOnly)
+  private static int forget(MutatingSession session, CleanupOptions what, boolean failuresOnly)
       throws CommandFailure {
     String id = what.id;
     String node = what.node();
@@ -288,7 +290,7 @@ final class ResourceRequests extends ChangingCommand {
         edit.tree().resource(id);
       }
       if (node != null) {
-        edit.tree().requirePlace(node);
+        edit.tree().requireRunnableNode(node);
       }
     } catch (EditException e) {
       throw LiveSession.impossible(e);
@@ -302,7 +304,9 @@ final class ResourceRequests extends ChangingCommand {
     if (what.wait) {
       Set<String> asked = id == null ? failed(state.cib()) : Set.of(id);
       ExpectedState.of(asked)
-          .require(new Settling(session, what.timeoutSeconds).after(CibVersion.of(state.cib())));
+          .require(
+              new ConvergenceWaiter(session, what.timeoutSeconds)
+                  .after(CibVersion.of(state.cib())));
     }
     return ExitCodes.OK;
   }

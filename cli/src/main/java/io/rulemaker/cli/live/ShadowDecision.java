@@ -10,7 +10,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.engine.text.ClusterReader.Status;
-import io.rulemaker.engine.trial.Oscillation;
+import io.rulemaker.engine.trial.OscillationDetector;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
@@ -71,7 +71,7 @@ public final class ShadowDecision {
       DecisionDifference difference = DecisionDifference.of(real, shadow.summary().lines());
       difference.onlyThen().forEach(line -> lines.add("- " + line));
       difference.onlyNow().forEach(line -> lines.add("+ " + line));
-      Oscillation.check(snapshot, shadow);
+      OscillationDetector.check(snapshot, shadow);
     } catch (PolicyException e) {
       lines.add("would be refused: " + String.join("; ", e.problems()));
     } catch (PolicyFailure e) {

@@ -18,7 +18,7 @@ final class ShadowText {
    * Returns one line that names the shadow policies and how often their decisions differed; empty
    * if there are none.
    */
-  static Optional<String> inOne(Reply.State state) {
+  static Optional<String> formatOneLine(Reply.State state) {
     List<PolicySource> shadows = ConfiguredPolicies.shadows(state.cib());
     if (shadows.isEmpty()) {
       return Optional.empty();
@@ -41,7 +41,7 @@ final class ShadowText {
    */
   static List<String> lines(Reply.State state) {
     List<String> lines = new ArrayList<>();
-    lines.add(inOne(state).orElse("no policy is in shadow mode"));
+    lines.add(formatOneLine(state).orElse("no policy is in shadow mode"));
     Reply.Shadow known = known(state, ConfiguredPolicies.shadows(state.cib()));
     if (known != null) {
       for (Reply.ShadowDifference each : known.last()) {

@@ -4,7 +4,7 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.report.Outline;
+import io.rulemaker.engine.report.OutlineWriter;
 import io.rulemaker.engine.report.StatusReport.Section;
 import io.rulemaker.rules.PolicySet;
 import java.util.EnumSet;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
       "Show the status of the running cluster. Includes the leader, quorum, nodes,"
           + " resources, failed actions and fencing history."
     })
-public final class StatusCommand extends AskingCommand implements Callable<Integer> {
+public final class StatusCommand extends ClusterQueryCommand implements Callable<Integer> {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
   @Mixin private LiveSession session;
@@ -71,7 +71,7 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
       Reply.State state = session.state();
       String line = StatusText.simple(state, StatusView.of(state, PolicySet.builtIn()).cluster());
       session.line(line);
-      return line.startsWith(StatusText.WELL) ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+      return line.startsWith(StatusText.HEALTHY_PREFIX) ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
     if (watchSeconds == null) {
       showOnce();
@@ -92,7 +92,8 @@ public final class StatusCommand extends AskingCommand implements Callable<Integ
         () -> {
           new StatusText(state, cluster, sections(), notes, byNode).write(session::line);
           if (operations && state.cib().child("status") != null) {
-            OperationList.write(state.cib().child("status"), cluster, new Outline(session::line));
+            OperationList.write(
+                state.cib().child("status"), cluster, new OutlineWriter(session::line));
           }
         },
         () -> StatusDocuments.json(state, cluster),

@@ -12,7 +12,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.place.LocationBan;
 import io.rulemaker.engine.report.InstanceCounts;
 import io.rulemaker.engine.report.StatusXml;
-import io.rulemaker.engine.survive.Survival;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import java.time.Instant;
 import java.util.List;
 
@@ -64,8 +64,8 @@ final class StatusDocuments {
     ArrayNode notes = json.putArray("notes");
     state.notes().forEach(notes::add);
     json.set("voting", mapper.valueToTree(state.voting()));
-    json.set("links", LinkLines.json(mapper, state.links()));
-    Survival survival = state.findings().survival();
+    json.set("links", PeerLinkFormatter.json(mapper, state.links()));
+    ResilienceSummary survival = state.findings().survival();
     if (survival != null) {
       json.putObject("survival")
           .put("version", survival.version())
@@ -85,7 +85,7 @@ final class StatusDocuments {
     root.add(fencings(state.fencings()));
     root.add(bans(cluster));
     if (!state.links().isEmpty()) {
-      root.add(LinkLines.xml(state));
+      root.add(PeerLinkFormatter.xml(state));
     }
     root.add(new Element("status").set("code", "0").set("message", "OK"));
     return root;

@@ -11,12 +11,12 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.engine.port.PeerLink;
-import io.rulemaker.engine.report.Hints;
 import io.rulemaker.engine.report.InstanceCounts;
-import io.rulemaker.engine.report.Outline;
+import io.rulemaker.engine.report.OperatorHints;
+import io.rulemaker.engine.report.OutlineWriter;
 import io.rulemaker.engine.report.StatusReport;
 import io.rulemaker.engine.report.StatusReport.Section;
-import io.rulemaker.engine.survive.Survival;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
@@ -44,13 +44,13 @@ import java.util.function.Consumer;
 record StatusText(
     Reply.State state, Cluster cluster, Set<Section> sections, boolean notes, boolean byNode) {
   /** The prefix of the {@link #simple} line when the cluster is healthy. */
-  static final String WELL = "CLUSTER OK: ";
+  static final String HEALTHY_PREFIX = "CLUSTER OK: ";
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   void write(Consumer<String> lines) {
-    Outline out = new Outline(lines);
+    OutlineWriter out = new OutlineWriter(lines);
     List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
     if (!warnings.isEmpty()) {
       warnings.forEach(warning -> lines.accept(warning.line()));
@@ -61,13 +61,13 @@ record StatusText(
     out.end();
     out.spacer();
     StatusReport report = new StatusReport(cluster, true, sections);
-    report.writeHead(out);
+    report.writeHeader(out);
     if (byNode) {
       report.writeByNode(out);
     } else {
       report.write(out);
     }
-    List<String> hints = new ArrayList<>(Hints.of(cluster));
+    List<String> hints = new ArrayList<>(OperatorHints.of(cluster));
     awaited().ifPresent(hints::add);
     hints.addAll(new VotingText(state).problems());
     hints.addAll(unfenced());
@@ -113,7 +113,7 @@ record StatusText(
       return Optional.empty();
     }
     String names = String.join(", ", away);
-    String off = "switch on what is off" + powerCheck() + ", or mend the";
+    String off = "switch on what is off" + powerCheckHint() + ", or mend the";
     if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
       return Optional.of(
           "there is no quorum without "
@@ -139,7 +139,7 @@ record StatusText(
    * Returns a hint on how to check which hosts are powered on; empty if no fence device is
    * configured.
    */
-  private String powerCheck() {
+  private String powerCheckHint() {
     boolean device =
         cluster.resources.stream()
             .flatMap(top -> top.primitives().stream())
@@ -170,7 +170,7 @@ record StatusText(
     return hints;
   }
 
-  private void summary(Outline out) {
+  private void summary(OutlineWriter out) {
     if (cluster.options().clusterName != null) {
       out.item("Cluster name", cluster.options().clusterName);
     }
@@ -199,23 +199,24 @@ record StatusText(
                 out.item(
                     "Policies REFUSED by " + node + ", where the last good ones would decide",
                     why));
-    ShadowText.inOne(state).ifPresent(text -> out.item("Policies in shadow mode", text));
-    for (String rule : endangering(state)) {
+    ShadowText.formatOneLine(state).ifPresent(text -> out.item("Policies in shadow mode", text));
+    for (String rule : unsafeRuleOverrides(state)) {
       out.item("DATA AT RISK, because a rule that protects it is changed", rule);
     }
-    Survival survival = state.findings().survival();
+    ResilienceSummary survival = state.findings().survival();
     if (survival != null) {
       out.item("Survives any single loss", survival.answer());
     }
     out.item("Last updated", TIME.format(Instant.now()));
     out.item("Last change", lastChange(state.cib()));
-    Map<String, Long> proofs = FenceProofs.of(state, cluster);
+    Map<String, Long> proofs = FenceVerificationHistory.of(state, cluster);
     if (!proofs.isEmpty()) {
       List<String> ages = new ArrayList<>();
-      proofs.forEach((node, at) -> ages.add(node + " " + FenceProofs.age(at, cluster.now)));
+      proofs.forEach(
+          (node, at) -> ages.add(node + " " + FenceVerificationHistory.age(at, cluster.now)));
       out.item("Fencing proven (fence check)", String.join(", ", ages));
     }
-    LinkLines.awaited(state).forEach(line -> out.item("Waits for", line));
+    PeerLinkFormatter.awaited(state).forEach(line -> out.item("Waits for", line));
     state.links().stream()
         .filter(link -> link.node().equals(PeerLink.WITNESS) && link.up())
         .forEach(
@@ -225,7 +226,7 @@ record StatusText(
     }
     List<PeerLink> down = state.links().stream().filter(PeerLink::down).toList();
     if (!down.isEmpty()) {
-      out.item("Links DOWN, as " + state.node() + " sees", LinkLines.inOne(down));
+      out.item("Links DOWN, as " + state.node() + " sees", PeerLinkFormatter.formatOneLine(down));
     }
     int nodes = cluster.nodes.size();
     out.item(nodes + (nodes == 1 ? " node configured" : " nodes configured"));
@@ -261,7 +262,7 @@ record StatusText(
     // Existing monitoring checks expect OK from a cluster that deliberately runs without fencing.
     String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
     return wrong.isEmpty()
-        ? WELL
+        ? HEALTHY_PREFIX
             + cluster.nodes.size()
             + " nodes online, "
             + InstanceCounts.of(cluster).total()
@@ -271,7 +272,7 @@ record StatusText(
   }
 
   /** Returns the overrides of data-protecting built-in rules in the active policies. */
-  private static List<String> endangering(Reply.State state) {
+  private static List<String> unsafeRuleOverrides(Reply.State state) {
     List<PolicySource> policies = new ArrayList<>(ConfiguredPolicies.of(state.cib()));
     state.policies().stream().filter(each -> !policies.contains(each)).forEach(policies::add);
     if (policies.stream().noneMatch(each -> each.text().contains("@EndangersData"))) {
@@ -298,7 +299,7 @@ record StatusText(
    * Writes the fencing history section, newest first, or nothing if it is empty. Consecutive
    * identical failures, as from a broken device, are collapsed into one line.
    */
-  static void fencings(List<Reply.Fencing> fencings, Outline out) {
+  static void fencings(List<Reply.Fencing> fencings, OutlineWriter out) {
     if (fencings.isEmpty()) {
       return;
     }

@@ -4,8 +4,8 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.survive.FailureForecast;
 import io.rulemaker.engine.survive.FailureReport;
-import io.rulemaker.engine.survive.Forecast;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +17,11 @@ public final class SurvivalWarnings {
    * The maximum number of failures to simulate while the user waits. The leader simulates the rest
    * later, and the status shows the result.
    */
-  private static final int MOST_LOSSES = 100;
+  private static final int MAX_SIMULATED_FAILURES = 100;
 
-  private static final long MOST_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long MAX_SIMULATION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final int MOST_LINES = 3;
+  private static final int MAX_LINES = 3;
 
   private SurvivalWarnings() {}
 
@@ -33,7 +33,7 @@ public final class SurvivalWarnings {
    * @return warnings about the failures whose impact is worse than before, most severe first
    */
   public static List<String> after(Reply.State state, Element configuration) throws CommandFailure {
-    return between(state, LiveSession.upgraded(DocumentCluster.with(state.cib(), configuration)));
+    return between(state, LiveSession.upgraded(CibBackedCluster.with(state.cib(), configuration)));
   }
 
   /**
@@ -50,12 +50,13 @@ public final class SurvivalWarnings {
         report(
             state, LiveSession.upgraded(state.cib()),
             now, EffectivePolicies.of(state.policies(), List.of()));
-    List<Forecast> worse =
-        after.worseThan(before, MOST_LOSSES, () -> System.nanoTime() - begin < MOST_NANOS);
+    List<FailureForecast> worse =
+        after.findRegressions(
+            before, MAX_SIMULATED_FAILURES, () -> System.nanoTime() - begin < MAX_SIMULATION_NANOS);
     List<String> lines =
-        new ArrayList<>(worse.stream().limit(MOST_LINES).map(SurvivalWarnings::line).toList());
-    if (worse.size() > MOST_LINES) {
-      int more = worse.size() - MOST_LINES;
+        new ArrayList<>(worse.stream().limit(MAX_LINES).map(SurvivalWarnings::line).toList());
+    if (worse.size() > MAX_LINES) {
+      int more = worse.size() - MAX_LINES;
       lines.add(
           "["
               + more
@@ -74,7 +75,7 @@ public final class SurvivalWarnings {
     }
   }
 
-  private static String line(Forecast forecast) {
+  private static String line(FailureForecast forecast) {
     boolean stops = !forecast.stops().isEmpty();
     return "after this, "
         + String.join(", ", stops ? forecast.stops() : forecast.twice())

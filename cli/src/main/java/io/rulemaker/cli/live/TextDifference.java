@@ -2,7 +2,7 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.transport.TemporaryFolder;
+import io.rulemaker.transport.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ final class TextDifference {
     if (first.equals(second)) {
       return "";
     }
-    try (TemporaryFolder folder = new TemporaryFolder()) {
+    try (TemporaryDirectory folder = new TemporaryDirectory()) {
       Path one = Files.writeString(folder.file("1"), first);
       Path other = Files.writeString(folder.file("2"), second);
       List<String> command =

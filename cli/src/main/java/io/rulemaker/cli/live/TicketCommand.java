@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     name = "ticket",
     description = "Manage tickets, which authorize this site to run dependent resources.")
-final class TicketCommand extends AskingCommand {
+final class TicketCommand extends ClusterQueryCommand {
 
   @picocli.CommandLine.Command(name = "list", description = "List all tickets.")
   static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
@@ -62,7 +62,7 @@ final class TicketCommand extends AskingCommand {
   }
 
   /** Options that select the ticket to change. */
-  static final class Changed {
+  static final class TicketSelection {
     @Parameters(paramLabel = "TICKET")
     private String ticket;
 
@@ -73,29 +73,37 @@ final class TicketCommand extends AskingCommand {
   }
 
   @picocli.CommandLine.Command(name = "grant", description = "Grant a ticket to this site.")
-  static int grant(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
+  static int grant(@Mixin MutatingSession session, @Mixin TicketSelection ticket)
+      throws CommandFailure {
     return change(session, ticket, true, null, " is granted");
   }
 
   @picocli.CommandLine.Command(name = "revoke", description = "Revoke a ticket from this site.")
-  static int revoke(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
+  static int revoke(@Mixin MutatingSession session, @Mixin TicketSelection ticket)
+      throws CommandFailure {
     return change(session, ticket, false, null, " is revoked");
   }
 
   @picocli.CommandLine.Command(
       name = "standby",
       description = "Gracefully stop a ticket's resources without revoking the ticket.")
-  static int standby(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
+  static int standby(@Mixin MutatingSession session, @Mixin TicketSelection ticket)
+      throws CommandFailure {
     return change(session, ticket, null, true, " is in standby");
   }
 
   @picocli.CommandLine.Command(name = "activate", description = "Take a ticket out of standby.")
-  static int activate(@Mixin ActingSession session, @Mixin Changed ticket) throws CommandFailure {
+  static int activate(@Mixin MutatingSession session, @Mixin TicketSelection ticket)
+      throws CommandFailure {
     return change(session, ticket, null, false, " is active");
   }
 
   private static int change(
-      ActingSession session, Changed changed, Boolean granted, Boolean standby, String becomes)
+      MutatingSession session,
+      TicketSelection changed,
+      Boolean granted,
+      Boolean standby,
+      String becomes)
       throws CommandFailure {
     String ticket = changed.ticket;
     Cluster cluster = LiveSession.observe(session.state().cib());

@@ -1,7 +1,7 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.channel.LocalServer;
-import io.rulemaker.cli.https.MemberRequests;
+import io.rulemaker.cli.https.MemberCommandSubmitter;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.acl.AccessControl;
 import io.rulemaker.engine.cib.CibException;
@@ -33,16 +33,17 @@ final class AccessGate {
   /** The attributes that hold digests of all parameters, including hidden ones. */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
-  private final MemberRequests member;
+  private final MemberCommandSubmitter member;
   private final Clock clock;
   private final Function<String, Collection<String>> groups;
 
   /** Creates a gate in front of a member, looking up user groups on this machine. */
-  AccessGate(MemberRequests member, Clock clock) {
+  AccessGate(MemberCommandSubmitter member, Clock clock) {
     this(member, clock, UserGroups::of);
   }
 
-  AccessGate(MemberRequests member, Clock clock, Function<String, Collection<String>> groups) {
+  AccessGate(
+      MemberCommandSubmitter member, Clock clock, Function<String, Collection<String>> groups) {
     this.member = member;
     this.clock = clock;
     this.groups = groups;
@@ -66,7 +67,7 @@ final class AccessGate {
    *
    * @param who the description of the user in messages; null if it is obvious
    */
-  LocalServer.Asking of(String user, String who) {
+  LocalServer.ClientCommandHandler of(String user, String who) {
     return (command, answer) -> {
       if (command instanceof Command.AskedBy) {
         answer.accept(denied("a client cannot name another user"));
@@ -96,7 +97,7 @@ final class AccessGate {
       } else {
         Command signed =
             command instanceof Command.ChangeConfiguration change && who == null
-                ? change.signedBy(user)
+                ? change.withOriginUser(user)
                 : command;
         member.ask(who, new Command.AskedBy(user, List.copyOf(known), signed), answer);
       }
@@ -112,7 +113,7 @@ final class AccessGate {
    */
   private void history(String who, Command command, Reply reply, Consumer<Reply> answer) {
     try {
-      if (reply instanceof Reply.State state && state.cib() != null && !listsApply(state.cib())) {
+      if (reply instanceof Reply.State state && state.cib() != null && !isAclEnabled(state.cib())) {
         member.ask(who, command, answer);
         return;
       }
@@ -122,7 +123,7 @@ final class AccessGate {
     answer.accept(denied("with access control lists only root sees the history"));
   }
 
-  private boolean listsApply(Element document) throws CibException {
+  private boolean isAclEnabled(Element document) throws CibException {
     Element cib = document.copy();
     SchemaUpgrade.upgrade(cib, notice -> {});
     return AccessControl.enabled(new ClusterSnapshot(cib, clock.nowSeconds()));
@@ -141,7 +142,7 @@ final class AccessGate {
       }
       return AccessControl.of(cib, user, known)
           .readable(cib)
-          .<Reply>map(part -> seen(state, part, part.sameAs(cib)))
+          .<Reply>map(part -> seen(state, part, part.contentEquals(cib)))
           .orElseGet(
               () ->
                   denied(
@@ -164,9 +165,9 @@ final class AccessGate {
    * confirm a guess.
    */
   private static Reply seen(Reply.State state, Element part, boolean all) {
-    Element configuration = part.childOrNew("configuration");
-    SECTIONS.forEach(configuration::childOrNew);
-    Element status = part.childOrNew("status");
+    Element configuration = part.getOrCreateChild("configuration");
+    SECTIONS.forEach(configuration::getOrCreateChild);
+    Element status = part.getOrCreateChild("status");
     if (all) {
       return state.with(part, state.notes());
     }

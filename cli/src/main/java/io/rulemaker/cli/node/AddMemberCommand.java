@@ -3,7 +3,7 @@ package io.rulemaker.cli.node;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.ActingSession;
+import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.member.Command.AddMembers;
 import io.rulemaker.engine.member.Command.Place;
@@ -28,8 +28,8 @@ import picocli.CommandLine.Parameters;
       "For an existing member, updates its addresses; they take effect when its"
           + " service is restarted."
     })
-public final class AddMemberCommand extends Inviting {
-  @Mixin private ActingSession session;
+public final class AddMemberCommand extends InvitationCommand {
+  @Mixin private MutatingSession session;
 
   @Parameters(
       arity = "1..*",
@@ -63,7 +63,7 @@ public final class AddMemberCommand extends Inviting {
     List<String> done = new ArrayList<>();
     for (Map.Entry<String, String> member : new TreeMap<>(members).entrySet()) {
       String name = member.getKey();
-      List<String> addresses = TypedAddresses.read(name, member.getValue(), port(config));
+      List<String> addresses = AddressArgumentParser.read(name, member.getValue(), port(config));
       places.add(new Place(name, addresses));
       if (before.contains(name)) {
         done.add(name + " listens at " + addresses + " from its next start on");

@@ -1,12 +1,12 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.adopt.AdoptionPlan;
-import io.rulemaker.cli.adopt.FormerCluster;
+import io.rulemaker.cli.adopt.PreviousClusterSettings;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.ActingSession;
 import io.rulemaker.cli.live.Adoption;
 import io.rulemaker.cli.live.InstalledAgents;
+import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.admin.NameValueBlocks;
@@ -58,16 +58,16 @@ public final class AdoptCommand implements Callable<Integer> {
   private static final String FORMER = "pacemaker.xml";
 
   /** The file next to node.yaml that stores this cluster's CIB from when it was handed back. */
-  private static final String LEFT = "handed-back.xml";
+  private static final String HANDBACK_CIB_FILE = "handed-back.xml";
 
   private static final List<Path> SBD_SETTINGS =
       List.of(Path.of("/etc/default/sbd"), Path.of("/etc/sysconfig/sbd"));
 
   /** The time in seconds allowed for the new cluster manager to probe the running resources. */
-  private static final int PATIENCE_S = 60;
+  private static final int TIMEOUT_SECONDS = 60;
 
   @ParentCommand private ClusterCommand cluster;
-  @Mixin private ActingSession session;
+  @Mixin private MutatingSession session;
 
   @ArgGroup private Step step = new Step();
 
@@ -172,17 +172,17 @@ public final class AdoptCommand implements Callable<Integer> {
       return back ? switchBack() : switchOver();
     }
     if (step.finish) {
-      return back ? finishBack() : finish();
+      return back ? finishSwitchBack() : finish();
     }
     Element cib = running();
     AdoptionPlan plan = plan(cib);
     boolean possible = check(cib, plan);
     if (step.check) {
-      return possible ? ExitCodes.OK : ExitCodes.NOT_IN_ORDER;
+      return possible ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
     if (!possible && !force) {
       throw new CommandFailure(
-          ExitCodes.NOT_IN_ORDER,
+          ExitCodes.PROBLEM_FOUND,
           "adoption would break this cluster (see above); fix the causes, or use --force");
     }
     prepare(cib, plan);
@@ -210,7 +210,7 @@ public final class AdoptCommand implements Callable<Integer> {
   /** Prints what will differ after adoption, and returns whether the takeover can proceed. */
   private boolean check(Element cib, AdoptionPlan plan) throws CommandFailure {
     line("Members of " + plan.former().name() + ": " + plan.former().members());
-    plan.carriedOver().forEach(each -> line("carried over: " + each));
+    plan.adoptedSettings().forEach(each -> line("carried over: " + each));
     plan.findings().differences().forEach(each -> line("differs: " + each));
     List<String> blockers = plan.findings().blockers();
     blockers.forEach(each -> line("cannot go on: " + each));
@@ -223,7 +223,7 @@ public final class AdoptCommand implements Callable<Integer> {
   }
 
   private void prepare(Element cib, AdoptionPlan plan) throws CommandFailure {
-    FormerCluster former = plan.former();
+    PreviousClusterSettings former = plan.former();
     Map<String, String> members = new LinkedHashMap<>();
     former
         .members()
@@ -265,7 +265,7 @@ public final class AdoptCommand implements Callable<Integer> {
             .result();
     document.removeChildren(child -> true);
     document.add(configuration.copy());
-    return document.set("validate-with", SchemaUpgrade.NEWEST);
+    return document.set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
   }
 
   private int switchOver() throws CommandFailure {
@@ -284,13 +284,13 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private int finish() throws CommandFailure {
     Path kept = cluster.beside(FORMER);
-    Adoption.finish(session, read(kept), force, PATIENCE_S);
+    Adoption.finish(session, read(kept), force, TIMEOUT_SECONDS);
     line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
     return ExitCodes.OK;
   }
 
   private int switchBack() throws CommandFailure {
-    Path kept = cluster.beside(LEFT);
+    Path kept = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(kept)) {
       Adoption.hold(session);
       keep(kept, session.state().cib());
@@ -301,9 +301,9 @@ public final class AdoptCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  private int finishBack() throws CommandFailure {
+  private int finishSwitchBack() throws CommandFailure {
     run("crm_resource", "--wait", "--timeout=60s");
-    Element left = read(cluster.beside(LEFT));
+    Element left = read(cluster.beside(HANDBACK_CIB_FILE));
     for (Map.Entry<String, Map<String, String>> each : Adoption.attributes(left).entrySet()) {
       for (Map.Entry<String, String> attribute : each.getValue().entrySet()) {
         run(
@@ -313,11 +313,11 @@ public final class AdoptCommand implements Callable<Integer> {
             "--update=" + attribute.getValue());
       }
     }
-    List<String> moved = Adoption.moved(left, this::running, PATIENCE_S);
+    List<String> moved = Adoption.moved(left, this::running, TIMEOUT_SECONDS);
     moved.forEach(this::line);
     if (!moved.isEmpty() && !force) {
       throw new CommandFailure(
-          ExitCodes.NOT_IN_ORDER, "not all is where it was (above): Pacemaker holds all as it is");
+          ExitCodes.PROBLEM_FOUND, "not all is where it was (above): Pacemaker holds all as it is");
     }
     String former = former();
     if (former.isEmpty()) {
@@ -326,7 +326,7 @@ public final class AdoptCommand implements Callable<Integer> {
       maintenance("--update", former);
     }
     try {
-      Files.deleteIfExists(cluster.beside(LEFT));
+      Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
       Files.deleteIfExists(cluster.beside(FORMER));
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.toString(), e);
@@ -346,7 +346,9 @@ public final class AdoptCommand implements Callable<Integer> {
   private String former() throws CommandFailure {
     String name = "before-adoption-" + MAINTENANCE;
     Element options =
-        read(cluster.beside(LEFT)).childOrNew("configuration").childOrNew("crm_config");
+        read(cluster.beside(HANDBACK_CIB_FILE))
+            .getOrCreateChild("configuration")
+            .getOrCreateChild("crm_config");
     return NameValueBlocks.all(options, "cluster_property_set").getOrDefault(name, "");
   }
 

@@ -59,14 +59,14 @@ final class AgentLog implements Executor {
     agents.perform(
         request,
         result -> {
-          if (isNews(request, result)) {
+          if (shouldReportResult(request, result)) {
             keep(request, result);
           }
           whenDone.accept(result);
         });
   }
 
-  private boolean isNews(OperationRequest request, OperationResult result) {
+  private boolean shouldReportResult(OperationRequest request, OperationResult result) {
     if (request.is(Task.META_DATA)) {
       return false;
     }

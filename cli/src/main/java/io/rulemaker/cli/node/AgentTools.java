@@ -36,7 +36,7 @@ final class AgentTools implements AutoCloseable {
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** The maximum size of an atomic pipe write; writes up to this size are not interleaved. */
-  private static final int PIECE_BYTES = 4096;
+  private static final int ATOMIC_WRITE_BYTES = 4096;
 
   private final Path programs;
 
@@ -63,7 +63,7 @@ final class AgentTools implements AutoCloseable {
     this.pipes = pipes.toAbsolutePath();
     this.handler = handler;
     writePrograms();
-    renew(this.pipes);
+    recreateDirectory(this.pipes);
     Path ask = this.pipes.resolve("ask");
     makePipe(ask);
     // Opened read-write so that the reader gets no EOF when the last caller closes the pipe.
@@ -71,7 +71,7 @@ final class AgentTools implements AutoCloseable {
   }
 
   private void writePrograms() throws IOException {
-    renew(programs);
+    recreateDirectory(programs);
     String text;
     try (InputStream script = AgentTools.class.getResourceAsStream(SCRIPT)) {
       text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
@@ -85,7 +85,7 @@ final class AgentTools implements AutoCloseable {
   }
 
   /** Recreates a directory as empty and accessible to root only. */
-  private static void renew(Path folder) throws IOException {
+  private static void recreateDirectory(Path folder) throws IOException {
     PrivateFiles.delete(folder);
     Files.createDirectories(folder, PrivateFiles.FOLDER);
   }
@@ -170,7 +170,7 @@ final class AgentTools implements AutoCloseable {
     byte[] output = result.output().getBytes(StandardCharsets.UTF_8);
     try {
       String head = result.exitCode() + " ";
-      if (output.length + 16 > PIECE_BYTES || result.output().indexOf('\n') >= 0) {
+      if (output.length + 16 > ATOMIC_WRITE_BYTES || result.output().indexOf('\n') >= 0) {
         Files.write(pipes.resolve("reply-" + process + ".out"), output);
         head += "file\n";
       } else {

@@ -29,7 +29,7 @@ final class AlertRunner implements AutoCloseable {
   private static final long KILL_GRACE_MS = 2_000;
 
   /** The maximum number of concurrent agent processes per recipient. */
-  static final int AT_ONCE = 4;
+  static final int MAX_CONCURRENT_AGENTS = 4;
 
   /** The maximum number of queued events per recipient; further events are dropped. */
   static final int WAITING = 500;
@@ -38,13 +38,13 @@ final class AlertRunner implements AutoCloseable {
 
   private final Supplier<List<Alert>> alerts;
   private final String version;
-  private final Map<String, Lane> lanes = new HashMap<>();
+  private final Map<String, RecipientQueue> lanes = new HashMap<>();
   private ProcessRunner processes;
   private long sequence;
   private boolean closed;
 
   /** The queued events and running agents of one recipient. */
-  private static final class Lane {
+  private static final class RecipientQueue {
     final Queue<ProcessSpec> waiting = new ArrayDeque<>();
     int running;
     long dropped;
@@ -72,7 +72,7 @@ final class AlertRunner implements AutoCloseable {
     }
     sequence++;
     for (Alert alert : interested) {
-      Lane lane = lanes.computeIfAbsent(alert.id(), id -> new Lane());
+      RecipientQueue lane = lanes.computeIfAbsent(alert.id(), id -> new RecipientQueue());
       if (lane.waiting.size() >= WAITING) {
         if (lane.dropped++ == 0) {
           LOG.warn(
@@ -105,8 +105,8 @@ final class AlertRunner implements AutoCloseable {
     return environment;
   }
 
-  private void next(String id, Lane lane) {
-    while (!closed && lane.running < AT_ONCE && !lane.waiting.isEmpty()) {
+  private void next(String id, RecipientQueue lane) {
+    while (!closed && lane.running < MAX_CONCURRENT_AGENTS && !lane.waiting.isEmpty()) {
       if (processes == null) {
         processes = new ProcessRunner(KILL_GRACE_MS, 1);
       }
@@ -116,10 +116,11 @@ final class AlertRunner implements AutoCloseable {
     }
   }
 
-  private synchronized void ended(String id, Lane lane, ProcessSpec spec, ProcessOutcome outcome) {
+  private synchronized void ended(
+      String id, RecipientQueue lane, ProcessSpec spec, ProcessOutcome outcome) {
     lane.running--;
     if (!outcome.succeeded()) {
-      LOG.warn("Alert [{}]: [{}] {}", id, spec.command().get(0), complaint(spec, outcome));
+      LOG.warn("Alert [{}]: [{}] {}", id, spec.command().get(0), failureMessage(spec, outcome));
     }
     if (lane.dropped > 0 && lane.waiting.isEmpty()) {
       LOG.warn("Alert [{}]: dropped {} events", id, lane.dropped);
@@ -128,7 +129,7 @@ final class AlertRunner implements AutoCloseable {
     next(id, lane);
   }
 
-  private static String complaint(ProcessSpec spec, ProcessOutcome outcome) {
+  private static String failureMessage(ProcessSpec spec, ProcessOutcome outcome) {
     String said = outcome.errors().strip();
     String last = said.substring(said.lastIndexOf('\n') + 1);
     return switch (outcome.ending()) {

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * replace it. A change is retried while there is no leader. Thread-safe.
  */
 final class AttributeChanges {
-  private static final long AGAIN_MS = 500;
+  private static final long RETRY_DELAY_MS = 500;
   private static final int ATTEMPTS = 20;
   private static final Pattern SUM = Pattern.compile("value(?:\\+\\+|\\+=(-?\\w+))");
 
@@ -126,14 +126,14 @@ final class AttributeChanges {
           if (attempt >= ATTEMPTS || outdated.getAsBoolean()) {
             done.accept(failure);
           } else {
-            timers.after(AGAIN_MS, () -> ask(wish, attempt + 1, outdated, done));
+            timers.after(RETRY_DELAY_MS, () -> ask(wish, attempt + 1, outdated, done));
           }
         };
     member.accept(
         new Command.Query(),
         reply -> {
           if (!(reply instanceof Reply.State state) || state.cib() == null) {
-            failed.accept(ToolCommands.NOTHING_KNOWN);
+            failed.accept(ToolCommands.STATE_UNAVAILABLE);
             return;
           }
           Command command;
@@ -182,7 +182,7 @@ final class AttributeChanges {
   private Command command(String what, Edit change, Reply.State state) throws EditException {
     ConfigurationEdit edit = new ConfigurationEdit(state.cib());
     change.apply(edit);
-    if (edit.result().sameAs(state.cib().child("configuration"))) {
+    if (edit.result().contentEquals(state.cib().child("configuration"))) {
       return null;
     }
     return Command.ChangeConfiguration.of(state.cib(), edit.result(), what, origin, 0);

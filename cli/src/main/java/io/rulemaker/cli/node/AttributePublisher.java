@@ -10,7 +10,7 @@ import java.util.Objects;
 /** Keeps a private attribute of this node up to date on all members. Thread-safe. */
 final class AttributePublisher {
   /** The interval in milliseconds at which {@link #reconcile} should be called. */
-  static final long RECONCILE_MS = 3_000;
+  static final long RECONCILE_INTERVAL_MS = 3_000;
 
   private final String node;
   private final String name;

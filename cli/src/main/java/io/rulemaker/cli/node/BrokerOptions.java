@@ -17,7 +17,7 @@ final class BrokerOptions {
 
   @Option(
       names = "--replication",
-      defaultValue = "" + KafkaSettings.REPLICATION,
+      defaultValue = "" + KafkaSettings.DEFAULT_REPLICATION_FACTOR,
       paramLabel = "N",
       description = "Replication factor of each topic (default: ${DEFAULT-VALUE}).")
   private int replication;

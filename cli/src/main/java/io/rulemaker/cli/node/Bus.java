@@ -22,7 +22,7 @@ public sealed interface Bus {
   int lossDetectionMs();
 
   /** Returns the minimum configurable failure detection timeout in milliseconds. */
-  int leastLossDetectionMs();
+  int minFailureDetectionMs();
 
   /** A bus with direct connections between members. */
   record JGroups() implements Bus {
@@ -40,12 +40,12 @@ public sealed interface Bus {
 
     @Override
     public int lossDetectionMs() {
-      return LinkSettings.LOSS_DETECTION_MS;
+      return LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
     }
 
     @Override
-    public int leastLossDetectionMs() {
-      return LinkSettings.LEAST_LOSS_DETECTION_MS;
+    public int minFailureDetectionMs() {
+      return LinkSettings.MIN_FAILURE_TIMEOUT_MS;
     }
   }
 
@@ -77,12 +77,12 @@ public sealed interface Bus {
 
     @Override
     public int lossDetectionMs() {
-      return KafkaSettings.LOSS_DETECTION_MS;
+      return KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
     }
 
     @Override
-    public int leastLossDetectionMs() {
-      return KafkaSettings.LEAST_LOSS_DETECTION_MS;
+    public int minFailureDetectionMs() {
+      return KafkaSettings.MIN_FAILURE_TIMEOUT_MS;
     }
   }
 }

@@ -59,7 +59,7 @@ public final class CertificateCommand {
           ExitCodes.EXISTS, "certificate [" + file + "] exists already; remove it to make another");
     }
     Set<String> all = new LinkedHashSet<>(names == null ? List.of() : names);
-    all.addAll(ownNames());
+    all.addAll(localHostNames());
     for (String name : all) {
       if (!name.matches("[A-Za-z0-9._:-]+")) {
         throw new CommandFailure(ExitCodes.USAGE, "--name [" + name + "] is no name of a host");
@@ -86,7 +86,7 @@ public final class CertificateCommand {
       ServerCertificate certificate = ServerCertificate.read(file());
       console.line("# Ends " + certificate.chain().get(0).getNotAfter().toInstant());
       console.line("# SHA-256 " + certificate.fingerprint());
-      console.line(certificate.publicText().stripTrailing());
+      console.line(certificate.certificateChainPem().stripTrailing());
       return ExitCodes.OK;
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
@@ -103,7 +103,7 @@ public final class CertificateCommand {
   }
 
   /** Returns the names and addresses of this host, and the node's name. */
-  private Set<String> ownNames() throws CommandFailure {
+  private Set<String> localHostNames() throws CommandFailure {
     NodeConfig config = cluster.config();
     Set<String> names = new LinkedHashSet<>(List.of(config.node()));
     try {

@@ -67,7 +67,7 @@ import picocli.CommandLine.Option;
 public final class ClusterCommand {
   static final String KEY = "cluster.key";
 
-  private static final Path USUAL_FILE = Path.of("/etc/rulemaker/node.yaml");
+  private static final Path DEFAULT_CONFIG_FILE = Path.of("/etc/rulemaker/node.yaml");
 
   private final Console console;
 
@@ -88,7 +88,7 @@ public final class ClusterCommand {
     try {
       config();
       ClusterKey.generate(beside(KEY));
-      ClusterFiles.storeFirst(data, first);
+      ClusterFiles.storeInitialDocument(data, first);
     } catch (CommandFailure e) {
       undo();
       throw e;
@@ -201,7 +201,7 @@ public final class ClusterCommand {
    * path.
    */
   String option() {
-    return file.equals(USUAL_FILE) ? "" : " --config " + file;
+    return file.equals(DEFAULT_CONFIG_FILE) ? "" : " --config " + file;
   }
 
   /** Returns the path of a file in the same directory as node.yaml. */

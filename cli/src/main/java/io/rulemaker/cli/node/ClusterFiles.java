@@ -90,11 +90,11 @@ log-level: info
   }
 
   /** Returns the initial configuration of a cluster, with its nodes and no resources. */
-  static MemberDocument firstDocument(
+  static MemberDocument initialDocument(
       String cluster, Iterable<String> members, Map<String, String> more) {
     Element cib =
         new Element("cib")
-            .set("validate-with", SchemaUpgrade.NEWEST)
+            .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)
             .set("admin_epoch", "0")
             .set("epoch", "1")
             .set("num_updates", "0");
@@ -136,7 +136,7 @@ log-level: info
   }
 
   /** Stores the initial configuration on this host. */
-  static void storeFirst(Path data, MemberDocument document) throws CommandFailure {
+  static void storeInitialDocument(Path data, MemberDocument document) throws CommandFailure {
     try {
       FileConfigurationStore store =
           new FileConfigurationStore(new LocalDirectory(data.resolve("cib")), text -> {});

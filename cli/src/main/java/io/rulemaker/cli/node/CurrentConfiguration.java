@@ -69,8 +69,8 @@ final class CurrentConfiguration {
   }
 
   /** Returns whether a witness has a vote. */
-  synchronized boolean countsWitness() {
-    return Voters.of(cib, Set.of()).haveWitness();
+  synchronized boolean hasWitnessVote() {
+    return Voters.of(cib, Set.of()).includesWitness();
   }
 
   /** Returns the recorded status of the user policies. */
@@ -107,7 +107,7 @@ final class CurrentConfiguration {
         sbd = new Sbd(List.of(), false);
       } else {
         Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
-        List<SbdDevice> devices = SbdDevice.targeting(cluster, node);
+        List<SbdDevice> devices = SbdDevice.findForTarget(cluster, node);
         sbd = new Sbd(devices, !devices.isEmpty() && cluster.options().fencingEnabled);
       }
     }

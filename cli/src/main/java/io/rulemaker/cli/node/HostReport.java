@@ -2,7 +2,7 @@ package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.archive.ArchiveWriter;
 import io.rulemaker.cli.archive.Secrets;
-import io.rulemaker.cli.channel.AwaitedReply;
+import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.console.Version;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
@@ -32,9 +32,9 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
  * state and configuration. Passwords, keys and parameters that agents declare private are redacted.
  */
 final class HostReport {
-  private static final long ANSWER_MS = 10_000;
+  private static final long RESPONSE_TIMEOUT_MS = 10_000;
 
-  private static final long PATIENCE_S = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   /** The log directory used when the service does not run under systemd. */
   private static final Path LOGS = Path.of("/var/log/rulemaker");
@@ -66,9 +66,9 @@ final class HostReport {
    */
   void write(Path archive, long fromMs, long toMs) throws IOException {
     String yaml = Files.readString(configuration);
-    secrets.learnText(yaml);
+    secrets.collectFromText(yaml);
     Reply.State state = state();
-    List<Reply.Past> versions = learnVersions();
+    List<Reply.Past> versions = collectVersionHistory();
     if (state.cib() != null) {
       secrets.learn(state.cib());
     }
@@ -105,7 +105,7 @@ final class HostReport {
   }
 
   private Reply.State state() throws IOException {
-    if (AwaitedReply.get(answer -> member.ask(new Command.Query(), answer), ANSWER_MS)
+    if (PendingReply.get(answer -> member.ask(new Command.Query(), answer), RESPONSE_TIMEOUT_MS)
         instanceof Reply.State state) {
       return state;
     }
@@ -127,7 +127,7 @@ final class HostReport {
    * Returns the configuration history and collects the secrets of each version for redaction, since
    * they may differ from the current ones.
    */
-  private List<Reply.Past> learnVersions() throws IOException {
+  private List<Reply.Past> collectVersionHistory() throws IOException {
     try {
       List<Reply.Past> versions = store.history(null);
       for (Reply.Past version : versions) {
@@ -235,7 +235,7 @@ final class HostReport {
               .redirectErrorStream(true)
               .redirectOutput(said.toFile())
               .start();
-      if (!process.waitFor(PATIENCE_S, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
       }
       addText(out, name, said, part);

@@ -1,12 +1,11 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.engine.member.core.ForwardIds;
-
 import io.rulemaker.engine.member.Command.Collect;
 import io.rulemaker.engine.member.MemberMessage.Answered;
 import io.rulemaker.engine.member.MemberMessage.Forward;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Reply.Kind;
+import io.rulemaker.engine.member.core.ForwardIds;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.transport.PrivateFiles;
@@ -31,7 +30,7 @@ final class HostReports {
   private static final int PART_BYTES = 256 << 10;
 
   /** The base for request IDs; higher than any ID that a member assigns to its own requests. */
-  private static final long FIRST_NUMBER = ForwardIds.LIMIT;
+  private static final long FIRST_REQUEST_ID = ForwardIds.LIMIT;
 
   private static final long PATIENCE_MS = 45_000;
 
@@ -41,7 +40,7 @@ final class HostReports {
   private final Maker maker;
   private final TaskTimer timers;
   private final BiConsumer<String, Message> link;
-  private final AtomicLong numbers = new AtomicLong(FIRST_NUMBER);
+  private final AtomicLong numbers = new AtomicLong(FIRST_REQUEST_ID);
   private final Map<Long, Consumer<Reply>> waiting = new ConcurrentHashMap<>();
 
   /** Creates this host's report archive. */
@@ -98,7 +97,7 @@ final class HostReports {
       return true;
     }
     return message instanceof Answered answer
-        && answer.id() > FIRST_NUMBER
+        && answer.id() > FIRST_REQUEST_ID
         && answered(answer.id(), answer.reply());
   }
 

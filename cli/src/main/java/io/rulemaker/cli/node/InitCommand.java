@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
           + " (readable only by root), node.yaml, and an initial configuration that lists"
           + " the nodes."
     })
-public final class InitCommand extends Inviting {
+public final class InitCommand extends InvitationCommand {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
 
   @Spec private CommandSpec spec;
@@ -41,7 +41,7 @@ public final class InitCommand extends Inviting {
       description = {
         "All members, with the address at which each listens; several, for several networks, are"
             + " divided by commas. Without one the name is looked up; the port is "
-            + TypedAddresses.PORT
+            + AddressArgumentParser.PORT
             + " then. Only the names with --bootstrap."
       })
   private Map<String, String> members;
@@ -82,11 +82,12 @@ public final class InitCommand extends Inviting {
             ExitCodes.USAGE, option + " goes with --now, or with 'rulemaker cluster invite'");
       }
     }
-    int port = brokers.bus() instanceof Bus.Kafka ? 0 : TypedAddresses.PORT;
+    int port = brokers.bus() instanceof Bus.Kafka ? 0 : AddressArgumentParser.PORT;
     Map<String, String> sorted = new TreeMap<>();
     for (Map.Entry<String, String> one : members.entrySet()) {
       sorted.put(
-          one.getKey(), String.join(",", TypedAddresses.read(one.getKey(), one.getValue(), port)));
+          one.getKey(),
+          String.join(",", AddressArgumentParser.read(one.getKey(), one.getValue(), port)));
     }
     String self = ClusterCommand.member(node, sorted.keySet());
     boolean watchdog = witness != null && Files.exists(WATCHDOG);
@@ -130,6 +131,6 @@ public final class InitCommand extends Inviting {
         ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus())
             + (watchdog ? "watchdog: " + WATCHDOG + "\n" : ""),
         brokers.holdSecrets());
-    cluster().begin(data, ClusterFiles.firstDocument(name, sorted.keySet(), options));
+    cluster().begin(data, ClusterFiles.initialDocument(name, sorted.keySet(), options));
   }
 }

@@ -34,7 +34,7 @@ final class InputSeries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InputSeries.class);
 
   private static final Pattern KEPT = Pattern.compile("(.+)-(\\d{1,9})\\.bz2");
-  private static final int MOST_WAITING = 20;
+  private static final int MAX_QUEUE_SIZE = 20;
 
   private final Path folder;
   private final BiConsumer<MemberOutput.KeepInput, Path> kept;
@@ -45,7 +45,7 @@ final class InputSeries implements AutoCloseable {
           1,
           0,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MOST_WAITING),
+          new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
           task -> {
             Thread thread = new DaemonThread(task, "input-series");
             thread.setPriority(Thread.MIN_PRIORITY);
@@ -122,11 +122,12 @@ final class InputSeries implements AutoCloseable {
     try {
       return Long.parseLong(Files.readString(folder.resolve(series + ".last")).strip());
     } catch (IOException | NumberFormatException e) {
-      return afterLast(series); // the counter file was lost in a power failure or never written
+      return nextSequenceNumber(
+          series); // the counter file was lost in a power failure or never written
     }
   }
 
-  private long afterLast(String series) throws IOException {
+  private long nextSequenceNumber(String series) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .map(file -> KEPT.matcher(file.getFileName().toString()))

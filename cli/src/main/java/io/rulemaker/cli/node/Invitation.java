@@ -4,9 +4,9 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.https.ServerCertificate;
 import io.rulemaker.transport.DaemonThread;
-import io.rulemaker.transport.Handshakes;
+import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
-import io.rulemaker.transport.TemporaryFolder;
+import io.rulemaker.transport.TemporaryDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -72,7 +72,7 @@ final class Invitation implements AutoCloseable {
   private final ServerCertificate certificate;
   private final SSLContext context;
   private final ServerSocket door;
-  private final Handshakes handshakes = new Handshakes(Set.of(), LIMIT_MS);
+  private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), LIMIT_MS);
   private final Map<JoinCode, Offer> codes = new LinkedHashMap<>();
   private final BlockingQueue<Guest> joined = new LinkedBlockingQueue<>();
   private final int nodePort;
@@ -113,7 +113,7 @@ final class Invitation implements AutoCloseable {
   }
 
   private static ServerCertificate newCertificate() throws IOException {
-    try (TemporaryFolder workshop = new TemporaryFolder()) {
+    try (TemporaryDirectory workshop = new TemporaryDirectory()) {
       Path file = workshop.file("invitation.pem");
       ServerCertificate.make(file, List.of("invitation"));
       return ServerCertificate.read(file);
@@ -150,7 +150,7 @@ final class Invitation implements AutoCloseable {
     while (!door.isClosed()) {
       try {
         Socket raw = door.accept();
-        Handshakes.Place place = handshakes.take(raw);
+        HandshakeLimiter.Place place = handshakes.take(raw);
         DaemonThread.begin(() -> answer(raw, place), "invitation");
       } catch (IOException e) {
         LOG.debug("Cannot accept a join connection: {}", e.getMessage());
@@ -158,7 +158,7 @@ final class Invitation implements AutoCloseable {
     }
   }
 
-  private void answer(Socket raw, Handshakes.Place place) {
+  private void answer(Socket raw, HandshakeLimiter.Place place) {
     Offer offer;
     try (place;
         SSLSocket socket =

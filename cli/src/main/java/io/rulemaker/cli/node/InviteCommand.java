@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Invite other hosts to join the cluster. Prints a command with a single-use"
           + " code for each host and waits until all have joined."
     })
-public final class InviteCommand extends Inviting {
+public final class InviteCommand extends InvitationCommand {
   @Parameters(
       paramLabel = "NODE",
       arity = "0..*",

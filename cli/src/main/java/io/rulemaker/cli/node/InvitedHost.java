@@ -23,8 +23,8 @@ import javax.net.ssl.SSLSocket;
  *     reach it
  */
 record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
-  private static final int CONNECT_MS = 5_000;
-  private static final int ANSWER_MS = 10_000;
+  private static final int CONNECT_TIMEOUT_MS = 5_000;
+  private static final int RESPONSE_TIMEOUT_MS = 10_000;
   private static final int LIMIT_BYTES = 4 << 20;
 
   /**
@@ -35,12 +35,12 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
    *     rejects the code
    */
   static InvitedHost ask(String host, JoinCode code) throws CommandFailure {
-    InetSocketAddress where = TypedAddresses.socket("", host);
+    InetSocketAddress where = AddressArgumentParser.socket("", host);
     try (SSLSocket socket =
         (SSLSocket)
             PeerTls.context(chain -> check(chain[0], code)).getSocketFactory().createSocket()) {
-      socket.connect(where, CONNECT_MS);
-      socket.setSoTimeout(ANSWER_MS);
+      socket.connect(where, CONNECT_TIMEOUT_MS);
+      socket.setSoTimeout(RESPONSE_TIMEOUT_MS);
       socket.getOutputStream().write(code.secret());
       socket.getOutputStream().flush();
       byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);

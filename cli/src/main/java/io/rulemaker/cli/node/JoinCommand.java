@@ -41,7 +41,7 @@ public final class JoinCommand implements Callable<Integer> {
    * The clock skew, in ms, above which a warning is printed because the hosts' logs and timeouts no
    * longer line up.
    */
-  private static final long CLOCKS_MS = 5_000;
+  private static final long CLOCK_SKEW_WARNING_MS = 5_000;
 
   private final Console console;
 
@@ -150,7 +150,7 @@ public final class JoinCommand implements Callable<Integer> {
       addresses = List.of(invited.address().getHostAddress() + ":" + welcome.port());
     }
     long apartMs = Math.abs(System.currentTimeMillis() - welcome.timeMs());
-    if (apartMs > CLOCKS_MS) {
+    if (apartMs > CLOCK_SKEW_WARNING_MS) {
       console.error(
           "The clocks of the two hosts are " + apartMs / 1_000 + " s apart: run NTP on both.");
     }
@@ -181,7 +181,7 @@ public final class JoinCommand implements Callable<Integer> {
 
   private static void requireOwn(Path path) throws CommandFailure {
     try {
-      Optional<String> problem = Ownership.problem(path);
+      Optional<String> problem = FileOwnershipCheck.problem(path);
       if (problem.isPresent()) {
         throw new CommandFailure(
             ExitCodes.DENIED, problem.get() + ": nothing is taken from it; use 'cluster invite'");
@@ -227,8 +227,8 @@ public final class JoinCommand implements Callable<Integer> {
       ClusterKey shared = ClusterKey.read(key);
       if (executor
           && shared
-              .isOfMember()) { // an executor must not keep the members' key; replace it with its
-                               // own
+              .isMemberKey()) { // an executor must not keep the members' key; replace it with its
+        // own
         Path own = cluster.beside(ClusterCommand.KEY + ".own");
         shared.issue(self, own);
         DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
@@ -245,7 +245,7 @@ public final class JoinCommand implements Callable<Integer> {
       cluster.undo();
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     }
-    warnOfAddresses(cluster.config());
+    warnIfAddressesNotLocal(cluster.config());
     console.line(
         "This host is "
             + (executor ? "executor " : "")
@@ -264,7 +264,7 @@ public final class JoinCommand implements Callable<Integer> {
    * Warns about configured addresses that are not local to this host, because the service would
    * fail to start.
    */
-  private void warnOfAddresses(NodeConfig config) {
+  private void warnIfAddressesNotLocal(NodeConfig config) {
     for (String address : config.addresses()) {
       String name = address.substring(0, address.lastIndexOf(':'));
       try {

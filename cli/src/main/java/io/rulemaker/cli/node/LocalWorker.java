@@ -1,10 +1,10 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.agents.ActionIdentityVariables;
 import io.rulemaker.agents.AgentExecutor;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.LocalExecutor;
-import io.rulemaker.agents.OrderMarks;
-import io.rulemaker.agents.StartedStore;
+import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
@@ -62,7 +62,7 @@ final class LocalWorker implements AutoCloseable {
    * @param reports receives results; may be called on any thread
    */
   LocalWorker(
-      StartedStore started,
+      StartedResourceStore started,
       Map<String, String> environment,
       Path agentLogs,
       ConnectionAgent connections,
@@ -73,7 +73,7 @@ final class LocalWorker implements AutoCloseable {
       Clock clock,
       Consumer<Event> reports) {
 
-    makeStateFolder();
+    createStateDirectory();
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions =
         new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, state));
@@ -84,13 +84,14 @@ final class LocalWorker implements AutoCloseable {
                 AgentSettings.standard().withEnvironment(environment), processes, timers),
             agentLogs,
             java.time.Clock.systemDefaultZone());
-    Executor guarded = sbd.guarding(agents);
+    Executor guarded = sbd.guardedExecutor(agents);
     Executor all =
         (request, whenDone) -> {
           Executor one = request.agent().standard().equals("stonith") ? devices : guarded;
           (ConnectionAgent.isFor(request.agent()) ? connections : one).perform(request, whenDone);
         };
-    this.executor = new LocalExecutor(all, started, OrderMarks::marked, timers, reports::accept);
+    this.executor =
+        new LocalExecutor(all, started, ActionIdentityVariables::marked, timers, reports::accept);
     DeviceFencer deviceFencer =
         new DeviceFencer(
             fencing,
@@ -102,7 +103,7 @@ final class LocalWorker implements AutoCloseable {
   }
 
   /** Creates the state directory that the distributions' resource agents require. */
-  private static void makeStateFolder() {
+  private static void createStateDirectory() {
     try {
       Files.createDirectories(AGENT_STATE);
     } catch (IOException e) {
@@ -111,8 +112,8 @@ final class LocalWorker implements AutoCloseable {
   }
 
   /** Probes the resources that a previous run of the service started. */
-  void lookForStarted(String instance) {
-    executor.lookForStarted(instance);
+  void probeStartedResources(String instance) {
+    executor.probeStartedResources(instance);
   }
 
   /** Returns whether this node runs no resource that another node could start. */
@@ -131,8 +132,8 @@ final class LocalWorker implements AutoCloseable {
   }
 
   /** Stops waiting for the watchdog of a node that has rejoined. */
-  void endWatchdogWait(String node) {
-    fencer.endWatchdogWait(node);
+  void cancelWatchdogWait(String node) {
+    fencer.cancelWatchdogWait(node);
   }
 
   /** Discards queued actions from earlier epochs. */

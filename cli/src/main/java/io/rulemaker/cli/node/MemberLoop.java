@@ -28,16 +28,16 @@ final class MemberLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
 
   /** Steps that take longer than this many ms are logged, because they delay everything else. */
-  private static final long LONG_STEP_MS = 500;
+  private static final long SLOW_STEP_THRESHOLD_MS = 500;
 
   private final Participant member;
   private final Clock clock;
   private final TaskTimer timers;
   private final Consumer<MemberOutput> outputs;
   private final Consumer<Boolean> leadership;
-  private final Consumer<Throwable> defects;
+  private final Consumer<Throwable> fatalErrorHandler;
   private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
-  private final Map<String, WaitingTimer> waitingTimers = new HashMap<>();
+  private final Map<String, PendingTimer> pendingTimers = new HashMap<>();
   private final Map<Long, Consumer<Reply>> questions = new HashMap<>();
   private final Thread thread = new Thread(this::run, "member");
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
@@ -48,7 +48,7 @@ final class MemberLoop implements AutoCloseable {
   private boolean broken;
 
   /** A pending timer. Object identity distinguishes it from an earlier timer with the same name. */
-  private static final class WaitingTimer {
+  private static final class PendingTimer {
     TaskTimer.Timer timer;
   }
 
@@ -57,7 +57,7 @@ final class MemberLoop implements AutoCloseable {
    *     {@link #heartbeatDuringStep}; must not block
    * @param leadership receives changes of {@link Participant#supersedesOtherLeaders}, on this
    *     loop's thread
-   * @param defects called once when the member failed and must not be used any more
+   * @param fatalErrorHandler called once when the member failed and must not be used any more
    */
   MemberLoop(
       Participant member,
@@ -65,13 +65,13 @@ final class MemberLoop implements AutoCloseable {
       TaskTimer timers,
       Consumer<MemberOutput> outputs,
       Consumer<Boolean> leadership,
-      Consumer<Throwable> defects) {
+      Consumer<Throwable> fatalErrorHandler) {
     this.member = member;
     this.clock = clock;
     this.timers = timers;
     this.outputs = outputs;
     this.leadership = leadership;
-    this.defects = defects;
+    this.fatalErrorHandler = fatalErrorHandler;
   }
 
   /** Returns whether the member leads, with or without quorum; callable on any thread. */
@@ -152,14 +152,14 @@ final class MemberLoop implements AutoCloseable {
     }
   }
 
-  private void beginToLead() {
+  private void onBecomeLeader() {
     if (member.supersedesOtherLeaders() && !led) {
       led = true;
-      tellLeadership(true);
+      notifyLeadershipChange(true);
     }
   }
 
-  private void tellLeadership(boolean leads) {
+  private void notifyLeadershipChange(boolean leads) {
     attempt("leadership", () -> leadership.accept(leads));
   }
 
@@ -168,7 +168,7 @@ final class MemberLoop implements AutoCloseable {
       return member.step(input, nowMs);
     } catch (RuntimeException | Error e) {
       broken = true;
-      defects.accept(e);
+      fatalErrorHandler.accept(e);
       return List.of();
     }
   }
@@ -180,25 +180,25 @@ final class MemberLoop implements AutoCloseable {
     }
     long startedNanos = System.nanoTime();
     long nowMs = clock.nowMs();
-    stepHeartbeats.began(nowMs);
+    stepHeartbeats.recordStepStart(nowMs);
     List<MemberOutput> wanted = advance(input, nowMs);
     leads = member.leads();
     // A leader's outputs must be dispatched during its leadership: report gaining it before the
     // outputs and losing it after them, unless the bus ended the leadership.
-    beginToLead();
+    onBecomeLeader();
     boolean ended = led && !member.supersedesOtherLeaders();
     boolean outranked = input instanceof MemberInput.Outranked;
     if (ended && outranked) {
-      tellLeadership(false);
+      notifyLeadershipChange(false);
     }
     wanted.forEach(this::carryOut);
     if (ended && !outranked) {
-      tellLeadership(false);
+      notifyLeadershipChange(false);
     }
     led = member.supersedesOtherLeaders();
     stepHeartbeats.ended();
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
-    if (tookMs > LONG_STEP_MS) {
+    if (tookMs > SLOW_STEP_THRESHOLD_MS) {
       LOG.warn(
           "Slow member step: processing [{}] took {} ms", input.getClass().getSimpleName(), tookMs);
     }
@@ -231,7 +231,7 @@ final class MemberLoop implements AutoCloseable {
     if (output instanceof MemberOutput.SetTimer wanted) {
       setTimer(wanted);
     } else if (output instanceof MemberOutput.CancelTimer unwanted) {
-      cancel(waitingTimers.remove(unwanted.timer()));
+      cancel(pendingTimers.remove(unwanted.timer()));
     } else if (output instanceof MemberOutput.Answer answer) {
       Consumer<Reply> asker = questions.remove(answer.request());
       if (asker != null) {
@@ -243,13 +243,13 @@ final class MemberLoop implements AutoCloseable {
   }
 
   private void setTimer(MemberOutput.SetTimer wanted) {
-    WaitingTimer waiting = new WaitingTimer();
-    cancel(waitingTimers.put(wanted.timer(), waiting));
+    PendingTimer waiting = new PendingTimer();
+    cancel(pendingTimers.put(wanted.timer(), waiting));
     waiting.timer =
         timers.after(wanted.delayMs(), () -> inbox.add(() -> fire(wanted.timer(), waiting)));
   }
 
-  private static void cancel(WaitingTimer waiting) {
+  private static void cancel(PendingTimer waiting) {
     if (waiting != null) {
       waiting.timer.cancel();
     }
@@ -258,8 +258,8 @@ final class MemberLoop implements AutoCloseable {
   /**
    * Delivers a timer event, unless the timer was replaced or cancelled while the event was queued.
    */
-  private void fire(String name, WaitingTimer waiting) {
-    if (waitingTimers.remove(name, waiting)) {
+  private void fire(String name, PendingTimer waiting) {
+    if (pendingTimers.remove(name, waiting)) {
       step(new MemberInput.TimerFired(name));
     }
   }

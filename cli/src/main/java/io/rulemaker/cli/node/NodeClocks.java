@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NodeClocks {
   /** Interval at which {@link #detectStep} should be called, in ms. */
-  static final long CHECK_MS = 250;
+  static final long CHECK_INTERVAL_MS = 250;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeClocks.class);
 

@@ -219,7 +219,7 @@ public final class NodeConfigReader {
                 "loss-detection",
                 written.lossDetection(),
                 bus.lossDetectionMs(),
-                bus.leastLossDetectionMs() + "ms",
+                bus.minFailureDetectionMs() + "ms",
                 "10min"),
         time("decision-timeout", written.decisionTimeout(), DECISION_TIMEOUT_MS, "1s", "1h"),
         Optional.ofNullable(written.policies()).orElse(List.of()).stream().map(this::path).toList(),
@@ -241,7 +241,7 @@ public final class NodeConfigReader {
     if (role.equals(NodeRole.MEMBER_NAME)) {
       return new NodeRole(false, addresses, 0);
     }
-    long waitMs = NodeRole.WITHOUT_LEADER_MS;
+    long waitMs = NodeRole.DEFAULT_LEADERLESS_TIMEOUT_MS;
     if (written.withoutLeader() != null) {
       waitMs = Durations.interval(written.withoutLeader()).orElse(0);
       if (waitMs < 1_000) {
@@ -276,7 +276,10 @@ public final class NodeConfigReader {
     if (!bootstrap.matches("[^\\s,]+:\\d{1,5}(,[^\\s,]+:\\d{1,5})*")) {
       throw wrong("bootstrap", "[" + bootstrap + "] names no brokers; write host:port,host:port");
     }
-    int replication = kafka.replication() == null ? KafkaSettings.REPLICATION : kafka.replication();
+    int replication =
+        kafka.replication() == null
+            ? KafkaSettings.DEFAULT_REPLICATION_FACTOR
+            : kafka.replication();
     if (replication < 1 || replication > 9) {
       throw wrong("replication", "[" + replication + "] is no number of copies from 1 to 9");
     }

@@ -16,7 +16,7 @@ public record NodeRole(boolean isExecutor, List<String> addresses, long withoutL
   static final String EXECUTOR_NAME = "executor";
 
   /** Default time that an executor waits without a leader, in ms. */
-  static final long WITHOUT_LEADER_MS = 60_000;
+  static final long DEFAULT_LEADERLESS_TIMEOUT_MS = 60_000;
 
   public NodeRole {
     addresses = List.copyOf(addresses);

@@ -58,12 +58,12 @@ public final class NodeRunCommand implements Callable<Integer> {
             () -> {
               service.leave();
               // Exit with the service's exit code instead of the signal's.
-              Runtime.getRuntime().halt(service.awaitEnd());
+              Runtime.getRuntime().halt(service.awaitShutdown());
             },
             "leaving");
     service.start();
     Runtime.getRuntime().addShutdownHook(leaving);
-    int exitCode = service.awaitEnd();
+    int exitCode = service.awaitShutdown();
     try {
       Runtime.getRuntime().removeShutdownHook(leaving);
     } catch (IllegalStateException e) {

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.agents.StartedStore;
+import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cli.channel.LocalServer;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
@@ -57,19 +57,19 @@ final class NodeService implements ClusterLink.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(NodeService.class);
 
   /** The number of heartbeats per lease period that a leader sends during a slow step. */
-  private static final int PULSES_PER_LEASE = 4;
+  private static final int STEP_HEARTBEATS_PER_LEASE = 4;
 
   /**
    * The number of failure timeouts without a response after which the witness connection is
    * re-established.
    */
-  private static final int WITNESS_SILENCE = 2;
+  private static final int WITNESS_RECONNECT_TIMEOUTS = 2;
 
   /** Interval between checks of the witness connection, in ms. */
-  private static final long WITNESS_MS = 2_000;
+  private static final long WITNESS_CHECK_INTERVAL_MS = 2_000;
 
-  private static final long LOOK_FOR_UNCONFIRMED_MS = 1_000;
-  private static final long LOOK_AT_INTEGRATIONS_MS = 1_000;
+  private static final long UNCONFIRMED_CHECK_INTERVAL_MS = 1_000;
+  private static final long INTEGRATION_CHECK_INTERVAL_MS = 1_000;
 
   private final NodeConfig config;
   private final NodeClocks clocks = new NodeClocks();
@@ -78,16 +78,16 @@ final class NodeService implements ClusterLink.Listener {
   private final NodeTimers timers = new NodeTimers(2);
   private final CurrentConfiguration current;
   private final ClusterLink link;
-  private final PolicyWatch policies;
-  private final Decisions decisions;
+  private final PolicyWatcher policies;
+  private final DecisionRunner decisions;
   private final LocalWorker worker;
   private final SbdGuard sbd;
   private final StorageProbe storageProbe;
-  private final OwnOrders orders;
+  private final LocalActionDispatcher orders;
   private final FileConfigurationStore store;
   private final DiskWriter disk;
   private final InputSeries inputs;
-  private final IdleProcesses idle = new IdleProcesses();
+  private final LowPriorityProcesses idle = new LowPriorityProcesses();
   private final AlertRunner alerts;
   private final MemberLoop loop;
   private final LocalServer server;
@@ -98,7 +98,7 @@ final class NodeService implements ClusterLink.Listener {
   private final WitnessLink witness;
   private final PeerLinks links;
   private final HostReports reports;
-  private final ClientRequests clients;
+  private final ClientRequestRouter clients;
   private final MembersFile membersFile;
   private volatile Set<String> members;
 
@@ -132,7 +132,7 @@ final class NodeService implements ClusterLink.Listener {
     this.members = config.members().keySet();
     known.ifPresent(membersFile::write);
     this.policies =
-        new PolicyWatch(
+        new PolicyWatcher(
             config.policies(),
             config.data().resolve("policies"),
             ConfiguredPolicies.of(document == null ? null : document.cib()));
@@ -141,8 +141,14 @@ final class NodeService implements ClusterLink.Listener {
     this.failureTimeout = member.failureTimeout();
     this.loop =
         new MemberLoop(
-            member, clocks.monotonic(), timers, this::carryOut, this::leads, this::broke);
-    this.decisions = new Decisions(policies::get, config.decisionTimeoutMs(), timers, loop::offer);
+            member,
+            clocks.monotonic(),
+            timers,
+            this::carryOut,
+            this::leads,
+            this::handleFatalError);
+    this.decisions =
+        new DecisionRunner(policies::get, config.decisionTimeoutMs(), timers, loop::offer);
     this.disk = new DiskWriter(store, loop::offer);
     ShadowRunner shadows = new ShadowRunner(idle, this::ownPolicies, loop::offer);
     SurvivalRunner survival =
@@ -179,13 +185,13 @@ final class NodeService implements ClusterLink.Listener {
             loop::ask,
             this::proven,
             clocks.wall(),
-            new EventDispatch(integrations, alerts, loop::leads));
+            new EventDispatcher(integrations, alerts, loop::leads));
     this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
     this.witness =
         new WitnessLink(
             config.key(),
             config.node(),
-            WITNESS_SILENCE * config.lossDetectionMs(),
+            WITNESS_RECONNECT_TIMEOUTS * config.lossDetectionMs(),
             answer -> loop.offer(new MemberInput.WitnessAnswered(answer)));
     this.links = new PeerLinks(eventLogger, witness, current);
     this.reports =
@@ -198,7 +204,7 @@ final class NodeService implements ClusterLink.Listener {
             timers,
             link::send);
     this.clients =
-        new ClientRequests(
+        new ClientRequestRouter(
             eventLogger,
             timers,
             store,
@@ -208,21 +214,21 @@ final class NodeService implements ClusterLink.Listener {
             links::all,
             this::ownPolicies);
     AccessGate gate = new AccessGate(clients::ask, clocks.wall());
-    StartedStore started;
+    StartedResourceStore started;
     try {
       this.server =
           new LocalServer(
               config.socket(), config.socketGroup(), config.node(), user -> gate.of(user, null));
-      started = new StartedFiles(besideSocket("started"), config.node());
+      started = new StartedFiles(runtimePath("started"), config.node());
       this.tools =
           new AgentTools(
               config.data().resolve(AgentTools.FOLDER),
-              besideSocket("tools"),
+              runtimePath("tools"),
               toolCommands()::perform);
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
-    this.restartGuard = new RestartGuard(besideSocket("running"));
+    this.restartGuard = new RestartGuard(runtimePath("running"));
     restartGuard.admit(
         config.role().isExecutor()
             ? () -> ExecutorNode.usesStorageFencing(document)
@@ -241,7 +247,7 @@ final class NodeService implements ClusterLink.Listener {
         new SbdGuard(
             current,
             new AttributePublisher(config.node(), SbdReport.ATTRIBUTE, loop),
-            besideSocket("sbd"));
+            runtimePath("sbd"));
     this.worker =
         new LocalWorker(
             started,
@@ -256,13 +262,13 @@ final class NodeService implements ClusterLink.Listener {
             this::happened);
     // An executor cannot know that it is idle before a leader has probed it.
     BooleanSupplier runsNothing = config.role().isExecutor() ? () -> false : worker::isIdle;
-    this.watchdog = new NodeWatchdog(config, besideSocket("watchdog"), loop, runsNothing);
+    this.watchdog = new NodeWatchdog(config, runtimePath("watchdog"), loop, runsNothing);
     this.end = new ServiceShutdown(manager, watchdog);
-    this.orders = new OwnOrders(link, loop, worker, eventLogger);
+    this.orders = new LocalActionDispatcher(link, loop, worker, eventLogger);
   }
 
   /** Returns a runtime path next to the socket. Its contents do not survive a reboot. */
-  private Path besideSocket(String name) {
+  private Path runtimePath(String name) {
     return config.socket().resolveSibling(config.socket().getFileName() + "." + name);
   }
 
@@ -274,7 +280,7 @@ final class NodeService implements ClusterLink.Listener {
             config.quorum(),
             config.members(),
             config.lossDetectionMs(),
-            config.bus().leastLossDetectionMs(),
+            config.bus().minFailureDetectionMs(),
             instance);
     return config.role().isExecutor()
         ? new ExecutorNode(settings, config.role().withoutLeaderMs(), document)
@@ -327,24 +333,24 @@ final class NodeService implements ClusterLink.Listener {
     if (!config.role().isExecutor()) {
       WarmUp.run(proven());
       policies.start(timers, loop::offer);
-      timers.every(WITNESS_MS, links::keepWitness);
-      UnconfirmedWatch unconfirmed =
-          new UnconfirmedWatch(
+      timers.every(WITNESS_CHECK_INTERVAL_MS, links::maintainWitnessConnection);
+      UnconfirmedChangeWatcher unconfirmed =
+          new UnconfirmedChangeWatcher(
               config.node(), clocks.wall(), current::unconfirmed, store::history, loop::ask);
-      timers.every(LOOK_FOR_UNCONFIRMED_MS, unconfirmed::look);
+      timers.every(UNCONFIRMED_CHECK_INTERVAL_MS, unconfirmed::look);
     }
     useFailureTimeout(failureTimeout);
     ThreadPriority.raise();
     disk.start();
-    timers.every(NodeClocks.CHECK_MS, () -> clocks.detectStep().ifPresent(loop::offer));
+    timers.every(NodeClocks.CHECK_INTERVAL_MS, () -> clocks.detectStep().ifPresent(loop::offer));
     server.start();
     tools.start();
     sbd.start(timers);
     storageProbe.start(timers);
-    worker.lookForStarted(instance);
+    worker.probeStartedResources(instance);
     if (!config.role().isExecutor()) {
       timelineRecorder.start();
-      timers.every(LOOK_AT_INTEGRATIONS_MS, integrations::look);
+      timers.every(INTEGRATION_CHECK_INTERVAL_MS, integrations::look);
     }
     if (https != null) {
       https.start();
@@ -355,17 +361,17 @@ final class NodeService implements ClusterLink.Listener {
       end(ExitCodes.UNAVAILABLE);
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
-    pulse();
+    sendStepHeartbeat();
     if (manager.watchdogMs() > 0) {
       timers.every(manager.watchdogMs() / 3, () -> loop.later(manager::alive));
     }
     manager.ready();
   }
 
-  private void pulse() {
+  private void sendStepHeartbeat() {
     // Capped, so that the next pulse is still on time if the timeout is reduced.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
-    timers.after(leaseMs / PULSES_PER_LEASE, this::pulse);
+    timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();
   }
 
@@ -380,18 +386,18 @@ final class NodeService implements ClusterLink.Listener {
     }
     failureTimeout = timeout;
     link.setFailureTimeout((int) timeout.ms());
-    witness.setSilence(WITNESS_SILENCE * timeout.ms());
-    timelineRecorder.setDetection(timeout.ms());
+    witness.setSilence(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
+    timelineRecorder.setFailureDetectionMs(timeout.ms());
   }
 
   /** Waits until the node has left the cluster and returns the exit code. */
-  int awaitEnd() {
+  int awaitShutdown() {
     return end.await();
   }
 
   /**
    * Begins a graceful shutdown: moves the resources to other nodes, then leaves the cluster. Use
-   * {@link #awaitEnd} to wait for completion.
+   * {@link #awaitShutdown} to wait for completion.
    */
   void leave() {
     end.handOver(config.node(), loop, timers, why -> carryOut(new MemberOutput.Leave(false, why)));
@@ -452,7 +458,7 @@ final class NodeService implements ClusterLink.Listener {
     } else if (output instanceof MemberOutput.Fence fence) {
       orders.fence(fence);
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
-      orders.endWatchdogWait(wait);
+      orders.cancelWatchdogWait(wait);
     } else if (output instanceof MemberOutput.KnowMembers news) {
       members = news.members().names();
       link.know(news.members().addresses());
@@ -464,7 +470,7 @@ final class NodeService implements ClusterLink.Listener {
     } else if (output instanceof MemberOutput.Alert alert) {
       alerts.tell(alert.event());
     } else if (output instanceof MemberOutput.LookForStarted wish) {
-      worker.lookForStarted(wish.instance());
+      worker.probeStartedResources(wish.instance());
     } else if (output instanceof MemberOutput.CheckPolicies wish) {
       timers.after(
           0,
@@ -489,7 +495,7 @@ final class NodeService implements ClusterLink.Listener {
       }
       // A fenced node uses a distinct exit code: a restart would unfence it while its resources are
       // still running.
-      int failure = leave.fenced() ? ExitCodes.UNAVAILABLE : ExitCodes.NOT_IN_ORDER;
+      int failure = leave.fenced() ? ExitCodes.UNAVAILABLE : ExitCodes.PROBLEM_FOUND;
       end(leave.clean() ? ExitCodes.OK : failure);
     } else {
       throw new IllegalStateException("no code for output " + output);
@@ -505,7 +511,7 @@ final class NodeService implements ClusterLink.Listener {
    * Shuts the service down after an internal error in the member, which must take no further
    * action.
    */
-  private void broke(Throwable defect) {
+  private void handleFatalError(Throwable defect) {
     LOG.error("Internal error; shutting down the service", defect);
     worker.refuse("the service of this node failed");
     end(ExitCodes.INTERNAL);

@@ -64,7 +64,7 @@ final class NodeWatchdog {
   void start(NodeTimers timers) {
     if (feeder != null) {
       loop.later(this::tick);
-      timers.every(FailureTimeout.WATCHDOG_FEED_MS, () -> loop.later(this::tick));
+      timers.every(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, () -> loop.later(this::tick));
     }
   }
 
@@ -78,13 +78,13 @@ final class NodeWatchdog {
 
   private void tick() {
     feeder.tick(loop.selfFencing());
-    long confirmedMs = feeder.confirmedMs();
-    if (confirmedMs != reportedMs) {
-      reportedMs = confirmedMs;
-      if (confirmedMs > 0) {
-        LOG.info("The watchdog is armed with a timeout of {} ms", confirmedMs);
+    long confirmedTimeoutMs = feeder.confirmedTimeoutMs();
+    if (confirmedTimeoutMs != reportedMs) {
+      reportedMs = confirmedTimeoutMs;
+      if (confirmedTimeoutMs > 0) {
+        LOG.info("The watchdog is armed with a timeout of {} ms", confirmedTimeoutMs);
       }
-      loop.step(new MemberInput.WatchdogArmed(confirmedMs));
+      loop.step(new MemberInput.WatchdogArmed(confirmedTimeoutMs));
     }
   }
 

@@ -10,7 +10,7 @@ final class PeerLinks {
   private final EventLogger eventLogger;
   private final WitnessLink witness;
   private final CurrentConfiguration current;
-  private volatile List<PeerLink> toHosts = List.of();
+  private volatile List<PeerLink> hostLinks = List.of();
 
   PeerLinks(EventLogger eventLogger, WitnessLink witness, CurrentConfiguration current) {
     this.eventLogger = eventLogger;
@@ -20,12 +20,12 @@ final class PeerLinks {
 
   /** Records and logs changes of the links to other hosts. */
   void linked(List<PeerLink> now) {
-    eventLogger.linked(toHosts, now);
-    toHosts = now;
+    eventLogger.linked(hostLinks, now);
+    hostLinks = now;
   }
 
   /** Keeps the witness connection open, even while its vote is not needed. */
-  void keepWitness() {
+  void maintainWitnessConnection() {
     String address = current.witness();
     if (address == null) {
       witness.forget();
@@ -38,10 +38,10 @@ final class PeerLinks {
   List<PeerLink> all() {
     PeerLink third = witness.state();
     if (third == null) {
-      return toHosts;
+      return hostLinks;
     }
-    List<PeerLink> all = new ArrayList<>(toHosts);
-    boolean idle = third.up() && !current.countsWitness();
+    List<PeerLink> all = new ArrayList<>(hostLinks);
+    boolean idle = third.up() && !current.hasWitnessVote();
     all.add(idle ? third.awaited("it has no vote yet: all members have to be in touch") : third);
     return all;
   }

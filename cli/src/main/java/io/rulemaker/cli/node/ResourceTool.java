@@ -63,12 +63,12 @@ final class ResourceTool {
     } else if (options.has("cleanup")) {
       String target = options.get("node", node);
       member.accept(
-          new Command.Happen(new Event.HistoryCleared(withoutNumber(id), target, true)),
+          new Command.Happen(new Event.HistoryCleared(stripInstanceNumber(id), target, true)),
           reply -> done.accept(ToolCommands.result(reply)));
     } else if (options.has("get-parameter")) {
       query.accept(state -> read(state, id, options), done);
     } else if (options.has("set-parameter") || options.has("delete-parameter")) {
-      change(withoutNumber(id), options, done);
+      change(stripInstanceNumber(id), options, done);
     } else {
       throw new UsageException(
           "agents may use --locate, --get-parameter, --set-parameter, --delete-parameter,"
@@ -113,7 +113,8 @@ final class ResourceTool {
 
   private static String written(Reply.State state, String id, String name, ToolOptions options) {
     String block = options.has("utilization") ? "utilization" : "instance_attributes";
-    Element resource = new ConfigurationEdit(state.cib()).tree().findResource(withoutNumber(id));
+    Element resource =
+        new ConfigurationEdit(state.cib()).tree().findResource(stripInstanceNumber(id));
     return resource == null
         ? null
         : io.rulemaker.engine.admin.NameValueBlocks.get(resource, block, name);
@@ -121,7 +122,7 @@ final class ResourceTool {
 
   /** Prints where a resource runs. Promoted instances are marked "Master", as agents expect. */
   private static Result locate(Reply.State state, String id, boolean quiet) {
-    Resource resource = find(observe(state), withoutNumber(id));
+    Resource resource = find(observe(state), stripInstanceNumber(id));
     List<String> lines = new ArrayList<>();
     if (resource != null) {
       Resource all = resource.enclosingClone() == null ? resource : resource.enclosingClone();
@@ -191,7 +192,7 @@ final class ResourceTool {
     return exact != null ? exact : cluster.named(id);
   }
 
-  private static String withoutNumber(String id) {
+  private static String stripInstanceNumber(String id) {
     return id.replaceFirst(":\\d+$", "");
   }
 }

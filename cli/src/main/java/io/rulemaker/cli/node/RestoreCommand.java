@@ -76,7 +76,7 @@ public final class RestoreCommand implements Callable<Integer> {
       }
       NodeConfig config = config(file);
       if (parts.containsKey(BackupCommand.DOCUMENT)) {
-        ClusterFiles.storeFirst(
+        ClusterFiles.storeInitialDocument(
             config.data(), DocumentFile.read(parts.get(BackupCommand.DOCUMENT)).restored());
       }
       console.line("This host is " + config.node() + " of cluster " + config.cluster() + ".");
@@ -86,7 +86,7 @@ public final class RestoreCommand implements Callable<Integer> {
       return ExitCodes.OK;
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot be restored: " + e, e);
-    } catch (DocumentFile.Damaged e) {
+    } catch (DocumentFile.CorruptFileException e) {
       throw new CommandFailure(
           ExitCodes.BAD_INPUT, "[" + archive + "] is damaged: " + e.getMessage(), e);
     }

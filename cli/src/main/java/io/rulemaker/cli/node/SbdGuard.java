@@ -28,14 +28,15 @@ import org.slf4j.LoggerFactory;
  */
 final class SbdGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SbdGuard.class);
-  private static final Set<Task> ACTIVATING = Set.of(Task.START, Task.PROMOTE, Task.MIGRATE_FROM);
-  private static final long VERIFY_MS = 1_000;
-  private static final long SUPERVISE_MS = 250;
+  private static final Set<Task> ACTIVATING_TASKS =
+      Set.of(Task.START, Task.PROMOTE, Task.MIGRATE_FROM);
+  private static final long VERIFY_INTERVAL_MS = 1_000;
+  private static final long SUPERVISE_INTERVAL_MS = 250;
 
   private final CurrentConfiguration current;
   private final AttributePublisher publisher;
   private final Path marker;
-  private final ProcessRunner processes = new ProcessRunner(VERIFY_MS, 1);
+  private final ProcessRunner processes = new ProcessRunner(VERIFY_INTERVAL_MS, 1);
   private final SbdVerifier verifier = new SbdVerifier(processes);
 
   /** Verification blocks while a disk hangs, which must not delay the timers of the member. */
@@ -81,15 +82,15 @@ final class SbdGuard implements AutoCloseable {
 
   void start(NodeTimers timers) {
     thread.after(0, this::verify);
-    thread.every(VERIFY_MS, this::verify);
-    timers.every(SUPERVISE_MS, this::supervise);
-    timers.every(AttributePublisher.RECONCILE_MS, publisher::reconcile);
+    thread.every(VERIFY_INTERVAL_MS, this::verify);
+    timers.every(SUPERVISE_INTERVAL_MS, this::supervise);
+    timers.every(AttributePublisher.RECONCILE_INTERVAL_MS, publisher::reconcile);
   }
 
   /** Returns an executor that fails starts and promotions while SBD could not fence this node. */
-  Executor guarding(Executor agents) {
+  Executor guardedExecutor(Executor agents) {
     return (request, whenDone) -> {
-      if (!ACTIVATING.contains(request.type()) || !current.sbd().required()) {
+      if (!ACTIVATING_TASKS.contains(request.type()) || !current.sbd().required()) {
         agents.perform(request, whenDone);
         return;
       }

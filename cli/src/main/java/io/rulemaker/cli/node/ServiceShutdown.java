@@ -17,12 +17,12 @@ final class ServiceShutdown {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceShutdown.class);
 
   /** How long the resources may take to stop before the node leaves anyway, in ms (L-2). */
-  private static final long ESCALATION_MS = TimeUnit.MINUTES.toMillis(20);
+  private static final long ESCALATION_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(20);
 
-  private static final long ASK_AGAIN_MS = 1_000;
+  private static final long REQUEST_RETRY_INTERVAL_MS = 1_000;
 
   /** Only one in this many rejected shutdown requests is logged. */
-  private static final int COMPLAIN_EVERY = 30;
+  private static final int REJECTIONS_PER_LOG_LINE = 30;
 
   private final ServiceManager manager;
   private final NodeWatchdog watchdog;
@@ -42,7 +42,7 @@ final class ServiceShutdown {
    */
   void handOver(String node, MemberLoop loop, NodeTimers timers, Consumer<String> late) {
     LOG.info("Shutdown requested; moving resources off this node first");
-    timers.after(ESCALATION_MS, () -> late.accept("its resources do not stop in time"));
+    timers.after(ESCALATION_TIMEOUT_MS, () -> late.accept("its resources do not stop in time"));
     ask(node, loop, timers, 1);
   }
 
@@ -51,10 +51,10 @@ final class ServiceShutdown {
         new Command.Happen(new Event.ShutdownRequested(node)),
         reply -> {
           if (reply instanceof Reply.Refused refused) {
-            if (attempt % COMPLAIN_EVERY == 1) {
+            if (attempt % REJECTIONS_PER_LOG_LINE == 1) {
               LOG.warn("Cannot leave the cluster yet, retrying: {}", refused.text());
             }
-            timers.after(ASK_AGAIN_MS, () -> ask(node, loop, timers, attempt + 1));
+            timers.after(REQUEST_RETRY_INTERVAL_MS, () -> ask(node, loop, timers, attempt + 1));
           }
         });
   }

@@ -21,11 +21,11 @@ final class ShadowRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ShadowRunner.class);
 
   /** The maximum number of queued decisions; older ones are dropped and counted. */
-  private static final int MOST_WAITING = 100;
+  private static final int MAX_QUEUE_SIZE = 100;
 
   private final Supplier<List<PolicySource>> inForce;
   private final Consumer<MemberInput> answers;
-  private final IdleProcesses processes;
+  private final LowPriorityProcesses processes;
   private final Queue<Wish> waiting = new ArrayDeque<>();
   private boolean busy;
 
@@ -44,7 +44,7 @@ final class ShadowRunner {
    * @param answers receives the differences from the actual decision
    */
   ShadowRunner(
-      IdleProcesses processes,
+      LowPriorityProcesses processes,
       Supplier<List<PolicySource>> inForce,
       Consumer<MemberInput> answers) {
     this.processes = processes;
@@ -60,7 +60,7 @@ final class ShadowRunner {
       return;
     }
     waiting.add(new Wish(input.decision(), PolicyStore.nameOf(shadows), file));
-    if (waiting.size() > MOST_WAITING) {
+    if (waiting.size() > MAX_QUEUE_SIZE) {
       answer(waiting.remove(), null);
     }
     next();

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.agents.StartedStore;
+import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.port.ExitCode;
 import io.rulemaker.engine.port.OperationRequest;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * is on a memory file system ({@code /run}), so a reboot removes the files along with the
  * resources. Only root can read them, because parameters may be secret.
  */
-final class StartedFiles implements StartedStore {
+final class StartedFiles implements StartedResourceStore {
   private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);
 
   private final Path folder;

@@ -25,8 +25,10 @@ record StateView(Element cib) {
   Optional<String> attribute(String node, String name, AttributeChanges.Kind kind) {
     return switch (kind) {
       case PERMANENT -> value(configured(node), "instance_attributes", name);
-      case TRANSIENT -> value(transientAttributes(node), StatusDocument.blockOf(false), name);
-      case PRIVATE -> value(transientAttributes(node), StatusDocument.blockOf(true), name);
+      case TRANSIENT ->
+          value(transientAttributes(node), StatusDocument.attributeBlockName(false), name);
+      case PRIVATE ->
+          value(transientAttributes(node), StatusDocument.attributeBlockName(true), name);
     };
   }
 

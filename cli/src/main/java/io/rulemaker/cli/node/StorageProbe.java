@@ -47,7 +47,7 @@ final class StorageProbe implements AutoCloseable {
 
   void start(NodeTimers timers) {
     thread.every(INTERVAL_MS, () -> probe(timers));
-    timers.every(AttributePublisher.RECONCILE_MS, publisher::reconcile);
+    timers.every(AttributePublisher.RECONCILE_INTERVAL_MS, publisher::reconcile);
   }
 
   private void probe(TaskTimer timers) {

@@ -3,7 +3,7 @@ package io.rulemaker.cli.node;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.cli.live.LossSimulationProcess;
+import io.rulemaker.cli.live.FailureSimulationProcess;
 import io.rulemaker.cli.live.ShadowDecision;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
@@ -12,8 +12,8 @@ import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.survive.RuntimeFacts;
-import io.rulemaker.engine.survive.Survival;
 import io.rulemaker.rules.PolicySource;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +35,7 @@ final class SurvivalRunner {
    */
   private static final long QUIET_MS = 3_000;
 
-  private final IdleProcesses processes;
+  private final LowPriorityProcesses processes;
   private final TaskTimer timers;
   private final Supplier<RuntimeFacts> surroundings;
   private final BiConsumer<Command, Consumer<Reply>> member;
@@ -58,7 +58,7 @@ final class SurvivalRunner {
    * @param answers receives the results
    */
   SurvivalRunner(
-      IdleProcesses processes,
+      LowPriorityProcesses processes,
       TaskTimer timers,
       Supplier<RuntimeFacts> surroundings,
       BiConsumer<Command, Consumer<Reply>> member,
@@ -74,7 +74,7 @@ final class SurvivalRunner {
 
   /** Schedules an analysis of a saved scheduler input if the relevant state has changed. */
   synchronized void decided(MemberOutput.KeepInput input, Path file) {
-    String now = essence(input.cib());
+    String now = inputFingerprint(input.cib());
     if (!now.equals(known)) {
       known = now;
       waiting = file;
@@ -87,15 +87,18 @@ final class SurvivalRunner {
    * Returns a fingerprint of the analysis inputs: configuration version, membership and transient
    * node attributes.
    */
-  private static String essence(Element cib) {
-    StringBuilder essence = new StringBuilder(CibVersion.of(cib).configuration());
-    for (Element state : cib.childOrNew("status").children("node_state")) {
-      essence.append(state.get("uname")).append(state.get("crmd")).append(state.get("in_ccm"));
+  private static String inputFingerprint(Element cib) {
+    StringBuilder inputFingerprint = new StringBuilder(CibVersion.of(cib).configuration());
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      inputFingerprint
+          .append(state.get("uname"))
+          .append(state.get("crmd"))
+          .append(state.get("in_ccm"));
       state
-          .childOrNew("transient_attributes")
-          .walk(each -> essence.append(each.get("name")).append(each.get("value")));
+          .getOrCreateChild("transient_attributes")
+          .walk(each -> inputFingerprint.append(each.get("name")).append(each.get("value")));
     }
-    return essence.toString();
+    return inputFingerprint.toString();
   }
 
   private synchronized void begin(int change) {
@@ -117,7 +120,7 @@ final class SurvivalRunner {
   private void play(String file, RuntimeFacts known) {
     try {
       processes.run(
-          LossSimulationProcess.class,
+          FailureSimulationProcess.class,
           List.of(file, new ObjectMapper().writeValueAsString(known)),
           ShadowDecision.input(inForce.get()),
           this::ended);
@@ -132,7 +135,7 @@ final class SurvivalRunner {
       if (outcome.succeeded()) {
         answers.accept(
             new MemberInput.SurvivalFound(
-                new ObjectMapper().readValue(outcome.output(), Survival.class)));
+                new ObjectMapper().readValue(outcome.output(), ResilienceSummary.class)));
       } else {
         LOG.warn(
             "Failure tolerance analysis failed: {} {}", outcome.ending(), outcome.errors().strip());

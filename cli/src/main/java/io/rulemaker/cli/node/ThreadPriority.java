@@ -23,9 +23,9 @@ final class ThreadPriority {
   private static final Path THIS_THREAD = Path.of("/proc/thread-self");
 
   /** A nice value that gives about nine times the CPU share of a normal process. */
-  private static final int LARGE_SHARE = -10;
+  private static final int HIGH_PRIORITY_NICE = -10;
 
-  private static final int SMALLEST_SHARE = 19;
+  private static final int LOWEST_PRIORITY_NICE = 19;
 
   private ThreadPriority() {}
 
@@ -33,7 +33,7 @@ final class ThreadPriority {
   static void raise() {
     try {
       run("chrt", "--all-tasks", "--rr", "--pid", "1", "" + ProcessHandle.current().pid());
-      for (String compiler : compilers()) {
+      for (String compiler : compilerThreadIds()) {
         computes(compiler);
       }
     } catch (IOException e) {
@@ -64,7 +64,7 @@ final class ThreadPriority {
   /** Lowers a thread to the smallest CPU share. */
   static void abandon(String thread) {
     try {
-      run("renice", "-n", "" + SMALLEST_SHARE, "-p", thread);
+      run("renice", "-n", "" + LOWEST_PRIORITY_NICE, "-p", thread);
     } catch (IOException e) {
       LOG.debug("Cannot lower the priority of thread {}: {}", thread, e.toString());
     }
@@ -72,14 +72,14 @@ final class ThreadPriority {
 
   private static void computes(String thread) throws IOException {
     run("chrt", "--other", "--pid", "0", thread);
-    run("renice", "-n", "" + LARGE_SHARE, "-p", thread);
+    run("renice", "-n", "" + HIGH_PRIORITY_NICE, "-p", thread);
   }
 
   /**
    * Returns the IDs of the JIT compiler threads. The kernel truncates their names, as in "C2
    * CompilerThre".
    */
-  private static List<String> compilers() throws IOException {
+  private static List<String> compilerThreadIds() throws IOException {
     List<String> found = new ArrayList<>();
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
       for (Path thread : threads) {

@@ -1,20 +1,20 @@
 package io.rulemaker.cli.node;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.cli.channel.AwaitedReply;
+import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.history.Incident;
 import io.rulemaker.engine.history.Timeline;
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.Clock;
+import io.rulemaker.engine.survive.FailureForecast;
 import io.rulemaker.engine.survive.FailureReport;
-import io.rulemaker.engine.survive.Forecast;
 import io.rulemaker.engine.survive.RuntimeFacts;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.DaemonThread;
@@ -45,10 +45,10 @@ import org.slf4j.LoggerFactory;
 final class TimelineRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
   private static final long LOOK_MS = 4_000;
-  private static final long ANSWER_MS = 10_000;
-  private static final long KEPT_MS = TimeUnit.DAYS.toMillis(1);
-  private static final long MOST_KEPT_MS = TimeUnit.DAYS.toMillis(7);
-  private static final int MOST_INCIDENTS = 100;
+  private static final long RESPONSE_TIMEOUT_MS = 10_000;
+  private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
+  private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
+  private static final int MAX_INCIDENTS = 100;
   private static final String NAME = "[0-9TZ:.-]{1,40}";
 
   private final Path folder;
@@ -84,7 +84,7 @@ final class TimelineRecorder implements AutoCloseable {
      * @param step the step number, which is the same on all members
      * @param news the step's events that are relevant to operators
      */
-    void happened(long epoch, long step, Recording line, List<Happening> news);
+    void happened(long epoch, long step, Recording line, List<TimelineEvent> news);
 
     /**
      * Called when an incident has ended, or when it is ongoing but the cluster is idle. In the
@@ -140,7 +140,7 @@ final class TimelineRecorder implements AutoCloseable {
       try {
         Reply.Account kept = read(file);
         Incident incident = kept.incidents().get(0);
-        if (incident.lasts() && incident.toMs() > clock.nowMs() - MOST_KEPT_MS) {
+        if (incident.lasts() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           open.put(incident.id(), incident);
           oldest = kept; // the oldest timeline includes those of the later incidents
         }
@@ -172,7 +172,7 @@ final class TimelineRecorder implements AutoCloseable {
         for (Recording line : page.lines()) {
           listener.happened(epoch, ++number, line, timeline.take(line));
         }
-        timeline.forget(forgottenMs());
+        timeline.forget(retentionCutoffMs());
       }
       if (page.lines().isEmpty()) {
         if (page.settled() && !told) {
@@ -190,16 +190,16 @@ final class TimelineRecorder implements AutoCloseable {
    * Returns the retention cutoff of the timeline. Retention is extended while an incident is
    * ongoing.
    */
-  private long forgottenMs() {
+  private long retentionCutoffMs() {
     long nowMs = clock.nowMs();
     long neededMs =
         open.values().stream().mapToLong(Incident::fromMs).min().orElse(nowMs) - Incident.QUIET_MS;
-    return Math.max(nowMs - MOST_KEPT_MS, Math.min(nowMs - KEPT_MS, neededMs));
+    return Math.max(nowMs - MAX_RETENTION_MS, Math.min(nowMs - RETENTION_MS, neededMs));
   }
 
   /** Sends a command and returns the reply, or null on timeout. */
   private Reply ask(Command command) {
-    return AwaitedReply.get(answer -> member.accept(command, answer), ANSWER_MS);
+    return PendingReply.get(answer -> member.accept(command, answer), RESPONSE_TIMEOUT_MS);
   }
 
   /** Writes incident reports once the cluster has been idle for the quiet period. */
@@ -210,7 +210,7 @@ final class TimelineRecorder implements AutoCloseable {
     }
     Timeline now = past.until(clock.nowMs());
     long quietMs = clock.nowMs() - Incident.QUIET_MS;
-    for (Incident incident : unreported(now)) {
+    for (Incident incident : unreportedIncidents(now)) {
       if ((incident.lasts() ? past.toMs() : incident.toMs()) > quietMs) {
         return;
       }
@@ -243,7 +243,7 @@ final class TimelineRecorder implements AutoCloseable {
    * Returns the incidents whose report on disk is missing or may be outdated, in chronological
    * order.
    */
-  private List<Incident> unreported(Timeline now) {
+  private List<Incident> unreportedIncidents(Timeline now) {
     List<Incident> found = new ArrayList<>();
     for (Incident incident : Incident.in(now)) {
       Incident before = open.get(incident.id());
@@ -269,7 +269,7 @@ final class TimelineRecorder implements AutoCloseable {
     SchemaUpgrade.upgrade(before, notice -> {});
     return new FailureReport(before, incident.fromMs() / 1000, policies.get(), RuntimeFacts.UNKNOWN)
         .single(incident.subject())
-        .map(Forecast::remedy)
+        .map(FailureForecast::remedy)
         .orElse(null);
   }
 
@@ -280,7 +280,7 @@ final class TimelineRecorder implements AutoCloseable {
       durable.write(json.writeValueAsBytes(account)).commit();
     }
     List<Path> all = files();
-    for (Path old : all.subList(Math.min(MOST_INCIDENTS, all.size()), all.size())) {
+    for (Path old : all.subList(Math.min(MAX_INCIDENTS, all.size()), all.size())) {
       Files.delete(old);
     }
   }
@@ -315,7 +315,7 @@ final class TimelineRecorder implements AutoCloseable {
     synchronized (timeline) {
       now = timeline.build().until(clock.nowMs());
     }
-    List<Incident> current = unreported(now);
+    List<Incident> current = unreportedIncidents(now);
     try {
       return wish.incident() == null ? all(now, current) : one(wish.incident(), now, current);
     } catch (IOException e) {
@@ -354,7 +354,7 @@ final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Sets the failure detection time, in ms. */
-  void setDetection(long ms) {
-    timeline.setDetection(ms);
+  void setFailureDetectionMs(long ms) {
+    timeline.setFailureDetectionMs(ms);
   }
 }

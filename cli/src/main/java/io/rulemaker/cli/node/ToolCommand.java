@@ -3,8 +3,8 @@ package io.rulemaker.cli.node;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.Live;
-import io.rulemaker.cli.live.LiveSource;
+import io.rulemaker.cli.live.LiveConnection;
+import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
@@ -21,13 +21,13 @@ import picocli.CommandLine.Parameters;
     description = "Emulate a Pacemaker tool, as in: tool crm_attribute -N n1 -n rack -G")
 public final class ToolCommand implements Callable<Integer> {
   private final Console console;
-  private final LiveSource source;
+  private final LiveConnector source;
 
   @Parameters(arity = "1..*", paramLabel = "WORD", description = "Tool name and its arguments.")
   private List<String> words;
 
   /** Called by the command factory. */
-  public ToolCommand(Console console, LiveSource source) {
+  public ToolCommand(Console console, LiveConnector source) {
     this.console = console;
     this.source = source;
   }
@@ -36,7 +36,7 @@ public final class ToolCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     ToolCall call = new ToolCall(words.get(0), "", words.subList(1, words.size()));
     ToolCall.Result[] result = new ToolCall.Result[1];
-    try (Live live = source.open(new MemberOptions())) {
+    try (LiveConnection live = source.open(new MemberOptions())) {
       BiConsumer<Command, Consumer<Reply>> member =
           (command, done) -> done.accept(ask(live, command));
       String node = live.ask(new Command.Query()) instanceof Reply.State state ? state.node() : "";
@@ -53,7 +53,7 @@ public final class ToolCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  private static Reply ask(Live live, Command command) {
+  private static Reply ask(LiveConnection live, Command command) {
     try {
       return live.ask(command);
     } catch (CommandFailure e) {

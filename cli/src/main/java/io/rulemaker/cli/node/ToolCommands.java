@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Implements the tools that agents call: sets and reads node attributes and promotion scores, and
- * lists nodes (L-26, L-39). {@link ResourceTool} and {@link DocumentTools} implement the other
+ * lists nodes (L-26, L-39). {@link ResourceTool} and {@link CibQueryTools} implement the other
  * tools. Invocations that none of the distributions' agents use are rejected.
  */
 final class ToolCommands {
@@ -38,7 +38,7 @@ final class ToolCommands {
           "crm_resource",
           "crm_simulate");
 
-  static final Result NOTHING_KNOWN =
+  static final Result STATE_UNAVAILABLE =
       new Result(ExitCodes.TEMPORARY, "nothing is known of the cluster yet");
 
   private static final String ATTRIBUTE_OPTIONS =
@@ -54,7 +54,7 @@ final class ToolCommands {
   private final AttributeChanges changes;
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final Executor views;
-  private final DocumentTools documents;
+  private final CibQueryTools documents;
   private final ResourceTool resources;
 
   /**
@@ -73,7 +73,7 @@ final class ToolCommands {
     this.changes = changes;
     this.member = member;
     this.views = views;
-    this.documents = new DocumentTools(this::query, changes);
+    this.documents = new CibQueryTools(this::query, changes);
     this.resources = new ResourceTool(node, this::query, changes, member);
   }
 
@@ -96,7 +96,7 @@ final class ToolCommands {
         case "crm_resource" -> resources.perform(call, done);
         default -> throw new UsageException("there is no stand-in for it");
       }
-    } catch (UsageException | Require.NotMet e) {
+    } catch (UsageException | Require.InvalidFieldException e) {
       done.accept(new Result(ExitCodes.USAGE, call.tool() + ": " + e.getMessage()));
     }
   }
@@ -352,7 +352,7 @@ final class ToolCommands {
                     done.accept(
                         reply instanceof Reply.State state && state.cib() != null
                             ? view.apply(state)
-                            : NOTHING_KNOWN)));
+                            : STATE_UNAVAILABLE)));
   }
 
   /** Converts the reply to a change request into a tool result. */

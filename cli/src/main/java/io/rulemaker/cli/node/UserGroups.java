@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** Looks up the groups of users in the system's databases. */
 final class UserGroups {
   private static final Logger LOG = LoggerFactory.getLogger(UserGroups.class);
-  private static final long LIMIT_S = 10;
+  private static final long LOOKUP_TIMEOUT_SECONDS = 10;
 
   private UserGroups() {}
 
@@ -27,7 +27,7 @@ final class UserGroups {
           new ProcessBuilder("id", "-Gn", "--", user)
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
-      if (!id.waitFor(LIMIT_S, TimeUnit.SECONDS)) {
+      if (!id.waitFor(LOOKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         id.destroyForcibly();
         throw new IllegalStateException("groups of [" + user + "]: no answer");
       }

@@ -26,7 +26,7 @@ import java.util.Queue;
  * than a leader may stay silent.
  */
 final class WarmUp {
-  private static final int MOST_EVENTS = 500;
+  private static final int MAX_EVENTS = 500;
 
   private final Controller controller;
   private final Queue<Event> events = new ArrayDeque<>();
@@ -63,7 +63,7 @@ final class WarmUp {
   }
 
   private void settle() {
-    for (int i = 0; i < MOST_EVENTS && !events.isEmpty(); i++) {
+    for (int i = 0; i < MAX_EVENTS && !events.isEmpty(); i++) {
       nowMs += 100;
       for (Effect effect : controller.step(events.remove(), nowMs).all()) {
         perform(effect);

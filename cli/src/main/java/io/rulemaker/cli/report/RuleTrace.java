@@ -7,7 +7,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.language.RuleTimes;
+import io.rulemaker.rules.language.RuleProfiler;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class RuleTrace {
   /** The maximum number of conclusions shown per rule. */
   private static final int MOST = 8;
 
-  private static final int MOST_WARM_UPS = 200;
+  private static final int MAX_WARM_UPS = 200;
   private static final long WARM_UP_NANOS = 2_000_000_000L;
 
   private final Map<String, String> files = new HashMap<>();
@@ -62,12 +62,12 @@ public final class RuleTrace {
     Scheduler scheduler = new Scheduler(policies);
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     long begin = System.nanoTime();
-    for (int i = 0; i < MOST_WARM_UPS && System.nanoTime() - begin < WARM_UP_NANOS; i++) {
+    for (int i = 0; i < MAX_WARM_UPS && System.nanoTime() - begin < WARM_UP_NANOS; i++) {
       scheduler.schedule(snapshot); // warm up the JIT to match a running service
     }
     long[] whole = new long[1];
-    List<RuleTimes.Spent> rules =
-        RuleTimes.of(
+    List<RuleProfiler.RuleTiming> rules =
+        RuleProfiler.of(
             System::nanoTime,
             () -> {
               long start = System.nanoTime();

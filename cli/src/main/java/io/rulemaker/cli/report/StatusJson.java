@@ -11,9 +11,9 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Observation;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
+import io.rulemaker.engine.report.HealthStatus;
 import io.rulemaker.engine.report.InstanceCounts;
-import io.rulemaker.engine.report.NodeLines;
-import io.rulemaker.engine.report.ShownHealth;
+import io.rulemaker.engine.report.NodeListFormatter;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -43,15 +43,15 @@ public record StatusJson(ObjectMapper mapper) {
             .createObjectNode()
             .put("name", node.name)
             .put("id", node.id)
-            .put("kind", NodeLines.kind(node))
-            .put("state", NodeLines.state(node))
+            .put("kind", NodeListFormatter.kind(node))
+            .put("state", NodeListFormatter.state(node))
             .put("online", node.online())
             .put("unclean", node.unclean())
             .put("standby", node.standby())
             .put("maintenance", node.maintenance())
             .put("pending", node.pending())
             .put("shuttingDown", node.shuttingDown())
-            .put("health", ShownHealth.of(cluster, node).name().toLowerCase(Locale.ROOT));
+            .put("health", HealthStatus.of(cluster, node).name().toLowerCase(Locale.ROOT));
     ArrayNode active = json.putArray("active");
     node.active.forEach(primitive -> active.add(primitive.id));
     return json;

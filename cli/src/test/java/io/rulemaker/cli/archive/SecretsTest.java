@@ -46,7 +46,7 @@ class SecretsTest {
   @Test
   void redactsSecretPatternsFromAnyText() {
     Secrets secrets = new Secrets();
-    secrets.learnText(
+    secrets.collectFromText(
         "bus:\n  sasl.jaas.config: 'x required username=\"a\" password=\"k4fka!\";'\n");
     for (String[] text :
         new String[][] {

@@ -192,7 +192,7 @@ class LocalServerTest {
   void recoversAfterConnectionLimitIsExceeded() throws Exception {
     List<SocketChannel> many = new ArrayList<>();
     try {
-      for (int i = 0; i < LocalServer.MOST_CLIENTS + 10; i++) {
+      for (int i = 0; i < LocalServer.MAX_CLIENTS + 10; i++) {
         many.add(stranger());
       }
     } finally {
@@ -220,18 +220,18 @@ class LocalServerTest {
 
   @Test
   void enforcesPerUserConnectionLimits() {
-    List<String> ofJoe = Collections.nCopies(LocalServer.MOST_OF_ONE_USER, "joe");
-    assertFalse(LocalServer.isPlaceFor("joe", ofJoe));
-    assertTrue(LocalServer.isPlaceFor("ann", ofJoe));
+    List<String> ofJoe = Collections.nCopies(LocalServer.MAX_CLIENTS_PER_USER, "joe");
+    assertFalse(LocalServer.canAcceptClient("joe", ofJoe));
+    assertTrue(LocalServer.canAcceptClient("ann", ofJoe));
     List<String> ofMany = new ArrayList<>();
-    for (int i = 0; i < LocalServer.MOST_CLIENTS; i++) {
+    for (int i = 0; i < LocalServer.MAX_CLIENTS; i++) {
       ofMany.add("user" + i);
     }
-    assertFalse(LocalServer.isPlaceFor("ann", ofMany));
-    assertTrue(LocalServer.isPlaceFor("root", ofMany));
-    List<String> ofRoot = Collections.nCopies(LocalServer.MOST_CLIENTS, "root");
-    assertFalse(LocalServer.isPlaceFor("root", ofRoot));
-    assertTrue(LocalServer.isPlaceFor("joe", ofRoot));
+    assertFalse(LocalServer.canAcceptClient("ann", ofMany));
+    assertTrue(LocalServer.canAcceptClient("root", ofMany));
+    List<String> ofRoot = Collections.nCopies(LocalServer.MAX_CLIENTS, "root");
+    assertFalse(LocalServer.canAcceptClient("root", ofRoot));
+    assertTrue(LocalServer.canAcceptClient("joe", ofRoot));
   }
 
   @Test

@@ -50,7 +50,7 @@ class CertificatesTest {
     ServerCertificate made = ServerCertificate.read(shop.resolve("1"));
     String names = made.chain().get(0).getSubjectAlternativeNames().toString();
     assertTrue(names.contains("s1") && names.contains("10.0.0.1"), names);
-    assertTrue(!made.publicText().contains("PRIVATE"), "what clients get");
+    assertTrue(!made.certificateChainPem().contains("PRIVATE"), "what clients get");
     assertEquals(
         "rw-------",
         PosixFilePermissions.toString(Files.getPosixFilePermissions(shop.resolve("1"))));
@@ -61,8 +61,8 @@ class CertificatesTest {
     assertTrue(refused("nothing").contains("no certificate"));
     String certificate = first.substring(0, first.indexOf("-----BEGIN PRIVATE"));
     assertTrue(refused(certificate).contains("no private key"));
-    String otherKey = second.substring(second.indexOf("-----BEGIN PRIVATE"));
-    assertTrue(refused(certificate + otherKey).contains("does not belong"));
+    String keyMismatchError = second.substring(second.indexOf("-----BEGIN PRIVATE"));
+    assertTrue(refused(certificate + keyMismatchError).contains("does not belong"));
     String rsa = Pem.write(KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate());
     assertTrue(refused(certificate + rsa).contains("does not belong"));
     assertTrue(refused(first.replace("PRIVATE", "EC PRIVATE")).contains("openssl pkcs8"));
@@ -75,7 +75,7 @@ class CertificatesTest {
   @Test
   void reloadsRenewedCertificateAndIgnoresCorruptOne() throws Exception {
     Path file = write(first);
-    CertificateKeeper keeper = new CertificateKeeper(file);
+    ServerKeyManager keeper = new ServerKeyManager(file);
     Object before = keeper.getCertificateChain("")[0];
     write(second);
     keeper.look();
@@ -89,8 +89,8 @@ class CertificatesTest {
   @Test
   void failedLoginAttemptsExpireOverTime() {
     long[] nowNanos = {0};
-    Attempts attempts = new Attempts(() -> nowNanos[0]);
-    for (int i = 0; i < Attempts.MOST; i++) {
+    LoginRateLimiter attempts = new LoginRateLimiter(() -> nowNanos[0]);
+    for (int i = 0; i < LoginRateLimiter.MOST; i++) {
       assertTrue(attempts.allowed("x"));
       assertEquals(i == 0, attempts.failed("x"));
     }

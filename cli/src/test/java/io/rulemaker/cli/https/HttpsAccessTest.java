@@ -60,7 +60,7 @@ class HttpsAccessTest extends HttpsTest {
 
   @Test
   void rateLimitsFailedLoginsWithoutAffectingOtherUsers() throws Exception {
-    for (int i = 0; i < Attempts.MOST; i++) {
+    for (int i = 0; i < LoginRateLimiter.MOST; i++) {
       assertEquals(401, statusOf("vera", "guess" + i));
     }
     assertEquals(429, statusOf("vera", "one more"));

@@ -59,7 +59,7 @@ abstract class HttpsTest {
     System.setProperty("sun.net.httpserver.maxReqTime", "" + CUT_OFF_SECONDS);
     Path certificate = shop.resolve("https.pem");
     ServerCertificate.make(certificate, List.of("localhost", "127.0.0.1"));
-    Files.writeString(trustFile(), ServerCertificate.read(certificate).publicText());
+    Files.writeString(trustFile(), ServerCertificate.read(certificate).certificateChainPem());
     trust = RemoteMember.trusting(trustFile());
   }
 

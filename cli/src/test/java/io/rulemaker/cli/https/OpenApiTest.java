@@ -189,7 +189,8 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   void descriptionListsAllAllowedCommands() {
     JsonNode command = document.at("/components/schemas/Wish/properties/command");
     assertEquals(RemoteCommands.ALLOWED, commands(command.get("x-commands")));
-    assertEquals(RemoteCommands.WITH_FILES, commands(command.get("x-commands-with-files")));
+    assertEquals(
+        RemoteCommands.FILE_READING_COMMANDS, commands(command.get("x-commands-with-files")));
   }
 
   private static Map<String, Set<String>> commands(JsonNode listed) {

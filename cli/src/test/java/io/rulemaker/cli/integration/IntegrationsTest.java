@@ -11,14 +11,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.rulemaker.cli.live.FakeCluster;
-import io.rulemaker.cli.report.Explained;
+import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.AttributeChanged;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.history.Incident;
-import io.rulemaker.engine.history.Timeline.Happening;
 import io.rulemaker.engine.history.Timeline.Kind;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.engine.member.Command;
@@ -105,8 +105,8 @@ class IntegrationsTest {
     if (command instanceof Command.Happen happen
         && happen.event() instanceof AttributeChanged change) {
       assertTrue(change.forAgents(), "no rule may read it");
-      Element state = cluster.cib.childOrNew("status").child("node_state");
-      String block = StatusDocument.blockOf(true);
+      Element state = cluster.cib.getOrCreateChild("status").child("node_state");
+      String block = StatusDocument.attributeBlockName(true);
       StatusDocument.setTransientAttribute(state, block, change.name(), change.value());
       answers.accept(new Reply.Done(""));
     } else {
@@ -119,7 +119,7 @@ class IntegrationsTest {
         3,
         step,
         new Recording.StepTaken(AT_MS, List.of(), List.of()),
-        List.of(new Happening(AT_MS, Kind.FAILURE, "n1", text, List.of())));
+        List.of(new TimelineEvent(AT_MS, Kind.FAILURE, "n1", text, List.of())));
   }
 
   private String next() throws InterruptedException {
@@ -171,7 +171,7 @@ class IntegrationsTest {
     hangs = new CountDownLatch(1);
     Integrations member = member("n1");
     long begin = System.nanoTime();
-    for (int step = 0; step < 2 * Delivery.MOST_WAITING; step++) {
+    for (int step = 0; step < 2 * EventDeliveryWorker.MAX_QUEUE_SIZE; step++) {
       happens(member, step, "failure " + step);
     }
     member.look();
@@ -207,10 +207,18 @@ class IntegrationsTest {
   void sendsDecisionWithReasons() throws Exception {
     Integrations member = member("n1");
     Element before = cluster.cib.copy().set("execution-date", Long.toString(AT_MS / 1000));
-    before.childOrNew("status").children().get(0).set("crmd", "offline").set("in_ccm", "false");
+    before
+        .getOrCreateChild("status")
+        .children()
+        .get(0)
+        .set("crmd", "offline")
+        .set("in_ccm", "false");
     reasons.keep(12, before);
     List<String> does =
-        Explained.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000).decision().summary().lines();
+        ExplainedDecision.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000)
+            .decision()
+            .summary()
+            .lines();
     Element graph = new Element("transition_graph");
     Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), does, graph);
     Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
@@ -229,7 +237,7 @@ class IntegrationsTest {
   }
 
   private static List<AttributeChanged> read(Map<String, String> parameters, String message) {
-    return Incoming.read(
+    return IncomingMessageMapper.read(
         new Integration("alert", Integration.Kind.WEBHOOK, true, parameters), message, NODES);
   }
 

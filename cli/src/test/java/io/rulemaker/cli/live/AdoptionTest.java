@@ -17,10 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that an adopted cluster either continues unchanged or stays frozen. */
-class AdoptionTest extends LiveTest {
+class AdoptionTest extends LiveConnectionTest {
   private final StringWriter said = new StringWriter();
   private Element former;
-  private ActingSession session;
+  private MutatingSession session;
 
   @BeforeEach
   void handOver() throws CommandFailure {
@@ -32,7 +32,8 @@ class AdoptionTest extends LiveTest {
     cluster.cib.child("configuration").detach();
     cluster.cib.insert(0, held.copy());
     session =
-        new ActingSession(new Console(new PrintWriter(said), new PrintWriter(said)), w -> cluster);
+        new MutatingSession(
+            new Console(new PrintWriter(said), new PrintWriter(said)), w -> cluster);
   }
 
   private String options() {

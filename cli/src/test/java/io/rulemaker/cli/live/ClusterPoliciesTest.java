@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands for policies in the replicated configuration. */
-class ClusterPoliciesTest extends LiveTest {
+class ClusterPoliciesTest extends LiveConnectionTest {
   private static final String NEVER_ON_N1 =
       """
       package site;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code rulemaker configure} commands. */
-class ConfigureCommandTest extends LiveTest {
+class ConfigureCommandTest extends LiveConnectionTest {
   @TempDir Path folder;
 
   private String file(String text) throws IOException {

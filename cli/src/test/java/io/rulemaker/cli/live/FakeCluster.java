@@ -29,8 +29,8 @@ import io.rulemaker.engine.simulate.SimulationListener;
 import io.rulemaker.engine.simulate.SimulationRequest;
 import io.rulemaker.engine.simulate.StatusDocument;
 import io.rulemaker.engine.survive.FailureReport;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.survive.RuntimeFacts;
-import io.rulemaker.engine.survive.Survival;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A fake member that holds a CIB and accepts version-checked configuration changes. */
-public final class FakeCluster implements Live {
+public final class FakeCluster implements LiveConnection {
   public Element cib = read(DOCUMENT);
   public final List<Command> heard = new ArrayList<>();
   public final List<Reply.Fencing> fencings = new ArrayList<>();
@@ -215,7 +215,7 @@ public final class FakeCluster implements Live {
     FailureReport report =
         new FailureReport(cib, 1_795_000_100L, PolicySet.builtIn(), surroundings);
     String version = CibVersion.of(cib).configuration();
-    findings = new Reply.Findings(findings.shadow(), Survival.of(report, version));
+    findings = new Reply.Findings(findings.shadow(), ResilienceSummary.of(report, version));
   }
 
   @Override

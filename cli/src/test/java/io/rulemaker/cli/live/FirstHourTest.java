@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * after its parameters are fixed or its failures expire, and {@code AgentLogTest} shows that agent
  * output is kept.
  */
-class FirstHourTest extends LiveTest {
+class FirstHourTest extends LiveConnectionTest {
   private static final String STATE =
       "<node_state id=\"%s\" uname=\"n%s\" in_ccm=\"true\" crmd=\"online\" join=\"member\""
           + " expected=\"member\">%s</node_state>";

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the commands that configure integrations, including those in the documentation. */
-class IntegrationCommandTest extends LiveTest {
+class IntegrationCommandTest extends LiveConnectionTest {
 
   @Test
   void documentedCommandsSucceed() throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Verifies that {@code status} and {@code explain} report when, and why, the cluster needs operator
  * action.
  */
-class NeedsYouTest extends LiveTest {
+class NeedsYouTest extends LiveConnectionTest {
   private static final String NOTHING_STARTS = "Nothing is started or stopped: fencing is enabled";
 
   /** Sets up a cluster with fencing enabled in which n1, which runs the group web, has failed. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * Tests the status, node, property, attribute, fence and ticket commands, and the offline commands
  * with {@code --live}.
  */
-class OtherLiveCommandsTest extends LiveTest {
+class OtherLiveCommandsTest extends LiveConnectionTest {
 
   @Test
   void statusShowsLeaderResourcesAndPendingNode() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * is either executed ({@code +}) or rejected with one line that names the command to use instead
  * ({@code !}).
  */
-class OtherTypedCommandsTest extends LiveTest {
+class OtherTypedCommandsTest extends LiveConnectionTest {
   private static final Path COMMANDS = Path.of("src/test/resources/typed-commands.txt");
 
   @TempDir Path folder;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests common configuration mistakes: {@code survive} reports the affected resources and a command
  * that fixes the mistake, and running that command removes the risk.
  */
-class PlantedFaultsTest extends LiveTest {
+class PlantedFaultsTest extends LiveConnectionTest {
   private static final String SOUND =
       """
       node n1

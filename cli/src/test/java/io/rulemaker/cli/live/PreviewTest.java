@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that previews match what the cluster would do under its active policies. */
-class PreviewTest extends LiveTest {
+class PreviewTest extends LiveConnectionTest {
   private static final PolicySource NEVER_ON_N1 =
       new PolicySource(
           "never-on-n1.drl",

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code recipe apply} on a new cluster. */
-class RecipesTest extends LiveTest {
+class RecipesTest extends LiveConnectionTest {
   private static final Path CATALOGUE = Path.of("..", "scenarios", "applications");
 
   /**

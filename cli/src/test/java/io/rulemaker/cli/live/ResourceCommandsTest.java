@@ -10,7 +10,7 @@ import io.rulemaker.engine.member.Reply;
 import org.junit.jupiter.api.Test;
 
 /** Tests the {@code rulemaker resource} commands. */
-class ResourceCommandsTest extends LiveTest {
+class ResourceCommandsTest extends LiveConnectionTest {
 
   @Test
   void listShowsStateOfAllResources() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that a change that reduces fault tolerance is applied, with a warning. */
-class SurvivalWarningsTest extends LiveTest {
+class SurvivalWarningsTest extends LiveConnectionTest {
   private static final String WORSE =
       "rulemaker: after this, apache, vip would stop if node n1 loses power\n";
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Verifies that {@code --wait} exits with 0 only if the requested state was reached. */
-class WaitingTest extends LiveTest {
+class WaitingTest extends LiveConnectionTest {
 
   @BeforeEach
   void theClusterDoesWhatFollows() {

@@ -125,12 +125,12 @@ class AccessGateTest {
   @Test
   void restrictsNoUserWhenAclsAreDisabled() throws Exception {
     cib = read(CIB.replace("value='true'", "value='false'"));
-    assertTrue(cib.sameAs(((Reply.State) ask("joe", new Command.Query())).cib()));
+    assertTrue(cib.contentEquals(((Reply.State) ask("joe", new Command.Query())).cib()));
   }
 
   @Test
   void neverRestrictsRoot() throws Exception {
-    assertTrue(cib.sameAs(((Reply.State) ask("root", new Command.Query())).cib()));
+    assertTrue(cib.contentEquals(((Reply.State) ask("root", new Command.Query())).cib()));
     assertEquals(new Reply.Done("done"), ask("root", new Command.FenceNow("n2", "off")));
   }
 

@@ -100,11 +100,11 @@ class AdoptCommandTest {
   }
 
   private void assertRefused(String reason) throws Exception {
-    assertEquals(ExitCodes.NOT_IN_ORDER, adopt("--check"), output::toString);
+    assertEquals(ExitCodes.PROBLEM_FOUND, adopt("--check"), output::toString);
     assertTrue(
         output.toString().lines().anyMatch(l -> l.startsWith("cannot go on") && l.contains(reason)),
         output::toString);
-    assertEquals(ExitCodes.NOT_IN_ORDER, adopt());
+    assertEquals(ExitCodes.PROBLEM_FOUND, adopt());
     assertFalse(Files.exists(directory.resolve("node.yaml")));
   }
 

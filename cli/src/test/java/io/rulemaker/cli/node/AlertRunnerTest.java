@@ -140,7 +140,7 @@ class AlertRunnerTest {
       await(() -> lines(out).size() == count);
     }
     int most = lines(out).stream().mapToInt(line -> Integer.parseInt(line.strip())).max().orElse(0);
-    assertTrue(most <= AlertRunner.AT_ONCE, "at once: " + most);
+    assertTrue(most <= AlertRunner.MAX_CONCURRENT_AGENTS, "at once: " + most);
   }
 
   @Test

@@ -33,7 +33,7 @@ class DecisionDeadlineTest {
   private final BlockingQueue<MemberInput> answers = new LinkedBlockingQueue<>();
   private final NodeTimers timers = new NodeTimers(1);
   private ClusterSnapshot snapshot;
-  private Decisions decisions;
+  private DecisionRunner decisions;
 
   @BeforeEach
   void readCluster() throws Exception {
@@ -48,8 +48,8 @@ class DecisionDeadlineTest {
     timers.close();
   }
 
-  private void begin(long timeoutMs, Decisions.Policies policies) {
-    decisions = new Decisions(policies, timeoutMs, timers, answers::add);
+  private void begin(long timeoutMs, DecisionRunner.Policies policies) {
+    decisions = new DecisionRunner(policies, timeoutMs, timers, answers::add);
   }
 
   private MemberInput answer(long question, String policies) throws InterruptedException {

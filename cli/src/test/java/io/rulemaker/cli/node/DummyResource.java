@@ -3,7 +3,7 @@ package io.rulemaker.cli.node;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.rulemaker.engine.admin.ConfigurationEdit;
-import io.rulemaker.engine.admin.Merge;
+import io.rulemaker.engine.admin.ConfigurationMerger;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.member.Command;
@@ -63,7 +63,7 @@ record DummyResource(Path folder, Collection<String> nodes) {
             .formatted(states, constraints);
     Reply.State state = asked.state();
     ConfigurationEdit edit = new ConfigurationEdit(state.cib());
-    Merge.into(edit.result(), CibReader.parse(added, "test", "configuration"));
+    ConfigurationMerger.into(edit.result(), CibReader.parse(added, "test", "configuration"));
     edit.property("stonith-enabled", "false");
     CibVersion version = CibVersion.of(state.cib());
     Reply reply =

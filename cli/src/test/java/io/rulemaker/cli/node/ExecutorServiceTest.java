@@ -220,7 +220,8 @@ class ExecutorServiceTest {
   private void leaves(TestNode executor, TestNode heir) throws Exception {
     assertEquals(List.of(executor.name), dummy.places());
     executor.askToEnd();
-    assertEquals(0, executor.awaitEnd(), () -> "a clean leave is a success\n" + executor.logged());
+    assertEquals(
+        0, executor.awaitShutdown(), () -> "a clean leave is a success\n" + executor.logged());
     await("its resource moved", () -> dummy.places().equals(List.of(heir.name)));
   }
 

@@ -79,7 +79,7 @@ class FailingPolicyTest {
     assertTrue(node.logged().contains(why), node::logged);
 
     node.askToEnd();
-    assertEquals(0, node.awaitEnd(), node::logged);
+    assertEquals(0, node.awaitShutdown(), node::logged);
     node.start();
     assertEquals(
         List.of(why),
@@ -111,7 +111,7 @@ class FailingPolicyTest {
     assertEquals(List.of("disk.drl", "memory.drl"), inForce());
 
     node.askToEnd();
-    assertEquals(0, node.awaitEnd(), node::logged);
+    assertEquals(0, node.awaitShutdown(), node::logged);
     node.start();
     await("it is back", known -> both.equals(known.good()));
     assertEquals(List.of("disk.drl", "memory.drl"), inForce());

@@ -129,6 +129,6 @@ class HostileInputsTest {
     node.start();
     settled();
     node.askToEnd();
-    assertEquals(0, node.awaitEnd(), node::logged);
+    assertEquals(0, node.awaitShutdown(), node::logged);
   }
 }

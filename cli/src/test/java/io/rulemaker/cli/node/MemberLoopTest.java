@@ -47,7 +47,7 @@ class MemberLoopTest {
   @Test
   void doesNotSendStaleHeartbeatAfterResponseToNewFollower() throws Exception {
     CountDownLatch thinks = new CountDownLatch(1);
-    CountDownLatch signs = new CountDownLatch(1);
+    CountDownLatch keepaliveListener = new CountDownLatch(1);
     CountDownLatch told = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     Participant leader =
@@ -61,7 +61,7 @@ class MemberLoopTest {
               return List.of(new MemberOutput.Broadcast(beat("a")));
             }
             thinks.countDown();
-            await(signs);
+            await(keepaliveListener);
             return List.of(new MemberOutput.Send("b", beat("a", "b")));
           }
 
@@ -79,7 +79,7 @@ class MemberLoopTest {
           } else if (thinks.getCount() > 0) {
             return; // the first heartbeat
           } else {
-            signs.countDown();
+            keepaliveListener.countDown();
             // Gives the other thread time to overtake, if it can.
             try {
               told.await(500, TimeUnit.MILLISECONDS);
@@ -117,7 +117,7 @@ class MemberLoopTest {
     OperationRequest start =
         new OperationRequest("web", agent, "start", 0, "a", Map.of(), Map.of(), 1, 0);
     FencingRequest off = new FencingRequest("b", "off", 1, 0, 0);
-    List<MemberOutput> wishes =
+    List<MemberOutput> pendingRequests =
         List.of(
             new MemberOutput.Broadcast(beat("a")),
             new MemberOutput.Store(7, null),
@@ -133,7 +133,7 @@ class MemberLoopTest {
           @Override
           public List<MemberOutput> step(MemberInput input, long nowMs) {
             if (input == NEWS) {
-              return wishes;
+              return pendingRequests;
             }
             heard.add(input.toString().replaceAll("(?s)internal error \\[(.*?)\\].*", "$1"));
             all.countDown();

@@ -93,7 +93,7 @@ class NodeServiceTest {
     Path certificate = node.config().resolveSibling("https.pem");
     ServerCertificate.make(certificate, List.of("localhost"));
     Files.writeString(
-        folder.resolve("trust.pem"), ServerCertificate.read(certificate).publicText());
+        folder.resolve("trust.pem"), ServerCertificate.read(certificate).certificateChainPem());
     String token = User.newToken();
     SecretFile.write(folder.resolve("token"), token);
     User operator = User.make("alice", UserRole.OPERATOR, token);
@@ -164,7 +164,7 @@ class NodeServiceTest {
 
     TestNode host = node(dummy.places().get(0));
     host.askToEnd();
-    assertEquals(0, host.awaitEnd(), () -> "a clean leave is a success\n" + host.logged());
+    assertEquals(0, host.awaitShutdown(), () -> "a clean leave is a success\n" + host.logged());
     await(
         "its resource moved",
         () -> dummy.places().size() == 1 && !dummy.places().contains(host.name));

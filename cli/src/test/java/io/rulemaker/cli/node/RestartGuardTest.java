@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.admin.ConfigurationEdit;
-import io.rulemaker.engine.admin.Merge;
+import io.rulemaker.engine.admin.ConfigurationMerger;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.member.Command;
@@ -92,7 +92,7 @@ class RestartGuardTest {
   }
 
   private static void assertRefusesToRejoin(TestNode crashed) throws InterruptedException {
-    assertEquals(ExitCodes.UNAVAILABLE, crashed.awaitEnd());
+    assertEquals(ExitCodes.UNAVAILABLE, crashed.awaitShutdown());
     assertTrue(crashed.logged().contains("[dummy] ran here"), crashed::logged);
   }
 
@@ -153,7 +153,7 @@ class RestartGuardTest {
     ConfigurationEdit edit = new ConfigurationEdit(node.state().cib());
     for (TestNode each : nodes) {
       String xml = device.formatted(directory.resolve(each.name + ".port"), each.name);
-      Merge.into(edit.result(), CibReader.parse(xml, "test", "configuration"));
+      ConfigurationMerger.into(edit.result(), CibReader.parse(xml, "test", "configuration"));
     }
     edit.property("stonith-enabled", "true");
     Reply reply = node.ask(new Command.ChangeConfiguration(null, edit.result(), "fencing", "test"));

@@ -66,7 +66,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   void reportsDifferenceBetweenShadowAndActivePolicies() throws Exception {
     List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
     PolicySource shadow = new PolicySource("site.drl", BAN.formatted("n1"));
-    try (IdleProcesses idle = new IdleProcesses();
+    try (LowPriorityProcesses idle = new LowPriorityProcesses();
         InputSeries inputs =
             new InputSeries(folder, new ShadowRunner(idle, () -> inForce, answers::add)::decided)) {
       Element cib = CibReader.parse(CIB, "test");
@@ -87,18 +87,18 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   @Test
   void reportsFailureToleranceUnderActivePolicies() throws Exception {
     List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
-    TaskTimer soon =
+    TaskTimer runWhenIdle =
         (delayMs, work) -> {
           new Thread(work).start();
           return () -> {};
         };
-    try (IdleProcesses idle = new IdleProcesses();
+    try (LowPriorityProcesses idle = new LowPriorityProcesses();
         InputSeries inputs =
             new InputSeries(
                 folder,
                 new SurvivalRunner(
                         idle,
-                        soon,
+                        runWhenIdle,
                         () -> RuntimeFacts.UNKNOWN,
                         (command, answer) -> answer.accept(new Reply.Done("")),
                         () -> inForce,

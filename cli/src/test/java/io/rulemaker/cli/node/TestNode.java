@@ -127,7 +127,7 @@ final class TestNode {
     process.destroy();
   }
 
-  int awaitEnd() throws InterruptedException {
+  int awaitShutdown() throws InterruptedException {
     assertTrue(process.waitFor(120, TimeUnit.SECONDS), () -> "does not end:\n" + logged());
     return process.exitValue();
   }

@@ -10,7 +10,7 @@ import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.history.Incident;
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.rules.PolicySet;
@@ -39,7 +39,8 @@ class TimelineRecorderTest {
   private final TimelineRecorder.Listener told =
       new TimelineRecorder.Listener() {
         @Override
-        public void happened(long epoch, long step, Recording line, List<Happening> happenings) {
+        public void happened(
+            long epoch, long step, Recording line, List<TimelineEvent> happenings) {
           happenings.forEach(each -> news.add(epoch + "-" + step + " " + each.text()));
         }
 

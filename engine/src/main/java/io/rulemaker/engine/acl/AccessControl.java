@@ -21,7 +21,7 @@ import java.util.Set;
  */
 public final class AccessControl {
   /** The users to whom ACLs do not apply. */
-  private static final Set<String> EXEMPT = Set.of("root", "hacluster");
+  private static final Set<String> EXEMPT_USERS = Set.of("root", "hacluster");
 
   private final List<AclPermission> permissions;
   private Element document;
@@ -39,7 +39,7 @@ public final class AccessControl {
 
   /** Returns whether a user is exempt from ACLs. */
   public static boolean isExempt(String user) {
-    return EXEMPT.contains(user);
+    return EXEMPT_USERS.contains(user);
   }
 
   /**
@@ -93,7 +93,7 @@ public final class AccessControl {
    */
   private Map<Element, Kind> granted(Element cib, Element before) {
     AclDocument searched = new AclDocument(cib);
-    Counterparts siblings = new Counterparts();
+    ElementMatcher siblings = new ElementMatcher();
     Map<Element, Kind> granted = new IdentityHashMap<>();
     for (AclPermission permission : permissions) {
       boolean mayBeForged = permission.byId() && permission.kind().mayWrite() && cib != before;
@@ -150,11 +150,15 @@ public final class AccessControl {
    */
   public Optional<String> restore(Element before, Element after) {
     return Optional.ofNullable(
-        restore(before, after, Kind.DENY, granted(before), new Counterparts()));
+        restore(before, after, Kind.DENY, granted(before), new ElementMatcher()));
   }
 
   private static String restore(
-      Element before, Element after, Kind above, Map<Element, Kind> granted, Counterparts asAsked) {
+      Element before,
+      Element after,
+      Kind above,
+      Map<Element, Kind> granted,
+      ElementMatcher asAsked) {
     Kind kind = granted.getOrDefault(before, above);
     boolean bare = !kind.mayRead() && after.attributeCount() == (after.id() == null ? 0 : 1);
     if (bare) {
@@ -168,7 +172,7 @@ public final class AccessControl {
       boolean hidden = readable(child, kind, granted) == null;
       if (match != null) {
         String unseen =
-            hidden && !mayBeEmpty(child, match)
+            hidden && !isEmptyPlaceholder(child, match)
                 ? AclChanges.path(child)
                 : restore(child, match, kind, granted, asAsked);
         if (unseen != null) {
@@ -180,16 +184,16 @@ public final class AccessControl {
       }
     }
     if (bare) {
-      putInOrder(before, after);
+      restoreSectionOrder(before, after);
     }
     return null;
   }
 
   /** Returns the index of an element, searching from the expected index first. */
-  private static int place(Element element, List<Element> among, int first) {
-    int at = Math.min(first, among.size() - 1);
-    while (among.get(at) != element) {
-      at = (at + 1) % among.size();
+  private static int place(Element element, List<Element> checkListed, int first) {
+    int at = Math.min(first, checkListed.size() - 1);
+    while (checkListed.get(at) != element) {
+      at = (at + 1) % checkListed.size();
     }
     return at;
   }
@@ -198,7 +202,7 @@ public final class AccessControl {
    * Returns whether an element is an empty placeholder. Hidden sections are shown as empty because
    * tools expect them to exist.
    */
-  private static boolean mayBeEmpty(Element before, Element after) {
+  private static boolean isEmptyPlaceholder(Element before, Element after) {
     return before.id() == null && after.attributeCount() == 0 && after.children().isEmpty();
   }
 
@@ -206,8 +210,8 @@ public final class AccessControl {
    * Restores the original order of sections, because hidden ones may be anywhere in the changed
    * CIB.
    */
-  private static void putInOrder(Element before, Element after) {
-    Counterparts siblings = new Counterparts();
+  private static void restoreSectionOrder(Element before, Element after) {
+    ElementMatcher siblings = new ElementMatcher();
     List<Element> known = new ArrayList<>();
     for (Element child : before.children()) {
       Element match = siblings.match(child, after);
@@ -230,14 +234,14 @@ public final class AccessControl {
     Map<Element, Kind> grantedAfter = granted(after, before);
     AclChanges changes = new AclChanges(granted(before), grantedAfter);
     String path = changes.refused(before, after, Kind.DENY, Kind.DENY);
-    if (path == null && !mayWriteLists(before)) {
-      path = new AclReach(before, after, grantedAfter).tooFar();
+    if (path == null && !canWriteAcls(before)) {
+      path = new AclEscalationCheck(before, after, grantedAfter).findEscalation();
     }
     return Optional.ofNullable(path);
   }
 
   /** Returns whether the user may write the ACLs, and could therefore obtain any permission. */
-  public boolean mayWriteLists(Element cib) {
+  public boolean canWriteAcls(Element cib) {
     Element configuration = cib.child("configuration");
     Element lists = configuration == null ? null : configuration.child("acls");
     return lists != null && mayWrite(cib, lists);
@@ -248,7 +252,7 @@ public final class AccessControl {
    * not run.
    */
   public static boolean commands(String attribute) {
-    return AclReach.COMMANDS.contains(attribute);
+    return AclEscalationCheck.COMMANDS.contains(attribute);
   }
 
   /** Returns whether the user may change an element of a CIB. */

@@ -17,7 +17,7 @@ import java.util.Set;
 final class AclChanges {
   private final Map<Element, Kind> grantedBefore;
   private final Map<Element, Kind> grantedAfter;
-  private final Counterparts siblings = new Counterparts();
+  private final ElementMatcher siblings = new ElementMatcher();
 
   AclChanges(Map<Element, Kind> grantedBefore, Map<Element, Kind> grantedAfter) {
     this.grantedBefore = grantedBefore;
@@ -33,7 +33,8 @@ final class AclChanges {
     Kind was = grantedBefore.getOrDefault(before, aboveBefore);
     Kind is = grantedAfter.getOrDefault(after, aboveAfter);
     boolean free = was.mayWrite() && is.mayWrite();
-    boolean sameAttributes = before.copyWithoutChildren().sameAs(after.copyWithoutChildren());
+    boolean sameAttributes =
+        before.copyWithoutChildren().contentEquals(after.copyWithoutChildren());
     if (!free && !(sameAttributes && sameOrder(before, after))) {
       return path(before);
     }
@@ -42,14 +43,16 @@ final class AclChanges {
       Element match = siblings.match(child, after);
       known.add(match);
       String path =
-          match != null ? refused(child, match, was, is) : allWritable(child, was, grantedBefore);
+          match != null
+              ? refused(child, match, was, is)
+              : checkSubtreeWritable(child, was, grantedBefore);
       if (path != null) {
         return path;
       }
     }
     for (Element child : after.children()) {
       // A second element with the same ID counts as newly added.
-      String path = known.contains(child) ? null : allWritable(child, is, grantedAfter);
+      String path = known.contains(child) ? null : checkSubtreeWritable(child, is, grantedAfter);
       if (path != null) {
         return path;
       }
@@ -74,13 +77,14 @@ final class AclChanges {
    * Checks that an added or removed element and all its descendants are writable. Returns the path
    * of the first that is not, or null.
    */
-  private static String allWritable(Element element, Kind above, Map<Element, Kind> granted) {
+  private static String checkSubtreeWritable(
+      Element element, Kind above, Map<Element, Kind> granted) {
     Kind kind = granted.getOrDefault(element, above);
     if (!kind.mayWrite()) {
       return path(element);
     }
     for (Element child : element.children()) {
-      String path = allWritable(child, kind, granted);
+      String path = checkSubtreeWritable(child, kind, granted);
       if (path != null) {
         return path;
       }

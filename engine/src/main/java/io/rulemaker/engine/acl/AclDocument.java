@@ -24,7 +24,7 @@ final class AclDocument {
   private static final int LONGEST = 2_000;
 
   /** The maximum number of descendant steps ({@code //}) in an XPath expression. */
-  private static final int MOST_DEEP_STEPS = 4;
+  private static final int MAX_DESCENDANT_STEPS = 4;
 
   private final Element cib;
   private Document translated;
@@ -67,7 +67,7 @@ final class AclDocument {
    * @param otherwise the result if the expression is invalid or potentially slow
    */
   Collection<Element> at(String path, Collection<Element> otherwise) {
-    if (!isQuick(path)) {
+    if (!hasLinearCost(path)) {
       return otherwise;
     }
     try {
@@ -94,7 +94,7 @@ final class AclDocument {
    * matters because evaluation blocks the leader. Only predicates, parent steps and explicit axes
    * can rescan the whole document for each element.
    */
-  static boolean isQuick(String path) {
+  static boolean hasLinearCost(String path) {
     int open = 0;
     boolean quoted = false;
     char quote = 0;
@@ -112,7 +112,7 @@ final class AclDocument {
         open--;
       } else if (path.startsWith("//", i)) {
         deep++;
-        if (open > 0 || deep > MOST_DEEP_STEPS) {
+        if (open > 0 || deep > MAX_DESCENDANT_STEPS) {
           return false;
         }
       } else if (path.startsWith("::", i)

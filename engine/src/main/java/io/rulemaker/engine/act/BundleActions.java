@@ -18,13 +18,13 @@ final class BundleActions {
         PrimitiveActions.create(cluster, replica.connection());
       }
     }
-    CloneActions.startAndStop(cluster, bundle, bundle.containers);
+    CloneActions.createStartAndStop(cluster, bundle, bundle.containers);
     if (bundle.inner() == null) {
       return;
     }
     CloneActions.create(cluster, bundle.inner());
     if (bundle.inner().config.promotable()) {
-      CloneActions.promoteAndDemote(cluster, bundle);
+      CloneActions.createPromoteAndDemote(cluster, bundle);
     }
   }
 }

@@ -29,22 +29,22 @@ final class CloneActions {
       ResourceActions.create(cluster, instance);
     }
     CloneActions events = new CloneActions(cluster, clone);
-    events.startAndStop(clone.instances);
-    NotificationEvents notifications =
+    events.createStartAndStop(clone.instances);
+    NotificationEvents checkNotifications =
         clone.notifies() ? new NotificationEvents(cluster, clone) : null;
-    if (notifications != null) {
-      notifications.addForStartAndStop();
+    if (checkNotifications != null) {
+      checkNotifications.addForStartAndStop();
     }
     if (!clone.config.promotable()) {
       return;
     }
     events.pair(Task.PROMOTE, Task.PROMOTED, !anyRequired(clone, Task.PROMOTE));
-    if (notifications != null) {
-      notifications.addForPromote();
+    if (checkNotifications != null) {
+      checkNotifications.addForPromote();
     }
     events.pair(Task.DEMOTE, Task.DEMOTED, !anyRequired(clone, Task.DEMOTE));
-    if (notifications != null) {
-      notifications.addForDemote();
+    if (checkNotifications != null) {
+      checkNotifications.addForDemote();
     }
   }
 
@@ -52,22 +52,22 @@ final class CloneActions {
    * Creates the start, running, stop and stopped pseudo-actions of a collective resource, based on
    * the actions of its instances.
    */
-  static void startAndStop(
+  static void createStartAndStop(
       Cluster cluster, Resource collective, List<? extends Resource> instances) {
-    new CloneActions(cluster, collective).startAndStop(instances);
+    new CloneActions(cluster, collective).createStartAndStop(instances);
   }
 
   /**
    * Creates the promote, promoted, demote and demoted pseudo-actions of a bundle, all optional
    * (BR-19).
    */
-  static void promoteAndDemote(Cluster cluster, Resource collective) {
+  static void createPromoteAndDemote(Cluster cluster, Resource collective) {
     CloneActions events = new CloneActions(cluster, collective);
     events.pair(Task.PROMOTE, Task.PROMOTED, true);
     events.pair(Task.DEMOTE, Task.DEMOTED, true);
   }
 
-  private void startAndStop(List<? extends Resource> instances) {
+  private void createStartAndStop(List<? extends Resource> instances) {
     InstanceActivity activity = InstanceActivity.of(instances);
     Action running = pair(Task.START, Task.RUNNING, !activity.starting());
     if (!activity.active() && !activity.starting()) {

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.act;
 
-import io.rulemaker.engine.act.Connections.State;
+import io.rulemaker.engine.act.ConnectionStates.State;
 import io.rulemaker.engine.model.Action;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.CurrentNode;
@@ -32,7 +32,7 @@ final class ConnectionOrderings {
   void add(Action action) {
     Node node = action.node();
     if (action.is(Task.START)) {
-      keepElsewhereUntilConnected(action);
+      orderStopAfterConnectionStart(action);
     }
     if (node.isGuest()) {
       addOnGuest(action, node.connection());
@@ -43,7 +43,7 @@ final class ConnectionOrderings {
 
   /** Orders an action on a remote node according to the state of its connection (BR-40). */
   private void addOnRemoteNode(Action action, Primitive connection) {
-    State state = states.computeIfAbsent(action.node(), Connections::state);
+    State state = states.computeIfAbsent(action.node(), ConnectionStates::state);
     if (action.intervalMs > 0) {
       after(connection, action, Kind.BLOCK | Kind.FORCE);
       return;
@@ -123,7 +123,7 @@ final class ConnectionOrderings {
    * Orders a moving resource's stop after the start of the target's connection, so that the
    * resource stays where it is if the connection fails (BR-39).
    */
-  private void keepElsewhereUntilConnected(Action start) {
+  private void orderStopAfterConnectionStart(Action start) {
     for (Action stop : Actions.withTask(start.resource, Task.STOP, null)) {
       if (stop.node() != null && stop.node() != start.node()) {
         after(start.node().connection(), stop, Kind.ORDER);

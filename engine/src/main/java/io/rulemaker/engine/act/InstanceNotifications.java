@@ -42,7 +42,7 @@ final class InstanceNotifications {
   /**
    * Adds the notification variables to an instance's own required role-changing actions (step 3).
    */
-  void describeTo(Primitive primitive) {
+  void addNotifyVariables(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
       if (action.required() && action.node() != null && changesRole(action.task())) {
         action.meta.putAll(variables);
@@ -88,7 +88,7 @@ final class InstanceNotifications {
     }
     if (after) {
       notify(primitive, node, "post", events.after(), events.afterDone());
-      holdRecurring(primitive);
+      orderRecurringAfterNotify(primitive);
     }
   }
 
@@ -121,7 +121,7 @@ final class InstanceNotifications {
   }
 
   /** Orders recurring operations after the post-notifications have completed (step 6). */
-  private void holdRecurring(Primitive primitive) {
+  private void orderRecurringAfterNotify(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
       if (action.intervalMs > 0 && !action.is(Task.CANCEL)) {
         Orderings.link(events.afterDone(), action, Kind.ORDER);

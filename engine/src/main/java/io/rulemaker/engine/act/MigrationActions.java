@@ -18,7 +18,7 @@ import io.rulemaker.rules.act.MigrationCandidate;
  * determined later, when flags are propagated along the gated orderings.
  */
 final class MigrationActions {
-  private static final int GATED = Kind.ORDER | Kind.MIG_GATE;
+  private static final int MIGRATION_ORDERING_FLAGS = Kind.ORDER | Kind.MIG_GATE;
 
   private MigrationActions() {}
 
@@ -56,11 +56,23 @@ final class MigrationActions {
       }
       step(cluster, resource, Task.MIGRATE_FROM, target, current, target);
       Orderings.store(cluster, resource, Task.MONITOR, resource, Task.MIGRATE_TO, Kind.ORDER);
-      Orderings.store(cluster, resource, Task.MIGRATE_TO, resource, Task.MIGRATE_FROM, GATED);
+      Orderings.store(
+          cluster,
+          resource,
+          Task.MIGRATE_TO,
+          resource,
+          Task.MIGRATE_FROM,
+          MIGRATION_ORDERING_FLAGS);
     }
-    Orderings.store(cluster, resource, Task.MIGRATE_FROM, resource, Task.STOP, GATED);
     Orderings.store(
-        cluster, resource, Task.MIGRATE_FROM, resource, Task.START, GATED | Kind.ELSE_REAL);
+        cluster, resource, Task.MIGRATE_FROM, resource, Task.STOP, MIGRATION_ORDERING_FLAGS);
+    Orderings.store(
+        cluster,
+        resource,
+        Task.MIGRATE_FROM,
+        resource,
+        Task.START,
+        MIGRATION_ORDERING_FLAGS | Kind.ELSE_REAL);
   }
 
   private static Action step(

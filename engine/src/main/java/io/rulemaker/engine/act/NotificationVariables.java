@@ -22,7 +22,7 @@ final class NotificationVariables {
   /**
    * The notification lists. Each has resource names and, except for the inactive list, node names.
    */
-  private enum Topic {
+  private enum NotificationList {
     START,
     STOP,
     PROMOTE,
@@ -40,28 +40,28 @@ final class NotificationVariables {
             .thenComparing(entry -> entry.node == null ? "" : entry.node.id);
   }
 
-  private final Map<Topic, List<Entry>> lists = new EnumMap<>(Topic.class);
+  private final Map<NotificationList, List<Entry>> lists = new EnumMap<>(NotificationList.class);
   private final Map<String, String> texts = new TreeMap<>();
 
   /** Collects the variables from all primitives of all instances. */
   NotificationVariables(Cluster cluster, Clone clone) {
-    for (Topic topic : Topic.values()) {
+    for (NotificationList topic : NotificationList.values()) {
       lists.put(topic, new ArrayList<>());
     }
     for (Primitive primitive : clone.primitives()) {
       collectState(primitive);
       collectActions(primitive);
     }
-    write("start", Topic.START);
-    write("stop", Topic.STOP);
-    write("promote", Topic.PROMOTE);
-    write("demote", Topic.DEMOTE);
-    write("active", Topic.ACTIVE);
-    write("unpromoted", Topic.UNPROMOTED);
-    write("slave", Topic.UNPROMOTED);
-    write("promoted", Topic.PROMOTED);
-    write("master", Topic.PROMOTED);
-    write("inactive", Topic.INACTIVE);
+    write("start", NotificationList.START);
+    write("stop", NotificationList.STOP);
+    write("promote", NotificationList.PROMOTE);
+    write("demote", NotificationList.DEMOTE);
+    write("active", NotificationList.ACTIVE);
+    write("unpromoted", NotificationList.UNPROMOTED);
+    write("slave", NotificationList.UNPROMOTED);
+    write("promoted", NotificationList.PROMOTED);
+    write("master", NotificationList.PROMOTED);
+    write("inactive", NotificationList.INACTIVE);
     texts.remove("notify_inactive_uname");
     writeNodes(cluster, clone);
   }
@@ -74,10 +74,10 @@ final class NotificationVariables {
   /** Returns whether the task is planned for any instance. */
   boolean concerns(Task task) {
     return switch (task) {
-      case START -> !lists.get(Topic.START).isEmpty();
-      case STOP -> !lists.get(Topic.STOP).isEmpty();
-      case PROMOTE -> !lists.get(Topic.PROMOTE).isEmpty();
-      default -> !lists.get(Topic.DEMOTE).isEmpty();
+      case START -> !lists.get(NotificationList.START).isEmpty();
+      case STOP -> !lists.get(NotificationList.STOP).isEmpty();
+      case PROMOTE -> !lists.get(NotificationList.PROMOTE).isEmpty();
+      default -> !lists.get(NotificationList.DEMOTE).isEmpty();
     };
   }
 
@@ -85,15 +85,15 @@ final class NotificationVariables {
     List<Node> active = primitive.seen.activeOn;
     Entry entry = new Entry(primitive, active.isEmpty() ? null : active.get(0));
     switch (primitive.role()) {
-      case STOPPED -> lists.get(Topic.INACTIVE).add(entry);
-      case STARTED -> lists.get(Topic.ACTIVE).add(entry);
+      case STOPPED -> lists.get(NotificationList.INACTIVE).add(entry);
+      case STARTED -> lists.get(NotificationList.ACTIVE).add(entry);
       case UNPROMOTED -> {
-        lists.get(Topic.UNPROMOTED).add(entry);
-        lists.get(Topic.ACTIVE).add(entry);
+        lists.get(NotificationList.UNPROMOTED).add(entry);
+        lists.get(NotificationList.ACTIVE).add(entry);
       }
       case PROMOTED -> {
-        lists.get(Topic.PROMOTED).add(entry);
-        lists.get(Topic.ACTIVE).add(entry);
+        lists.get(NotificationList.PROMOTED).add(entry);
+        lists.get(NotificationList.ACTIVE).add(entry);
       }
       case UNKNOWN -> {}
     }
@@ -105,7 +105,7 @@ final class NotificationVariables {
         continue;
       }
       if (action.runnable() || (action.is(Task.STOP) && action.node().unclean())) {
-        Topic topic = topicOf(action.task());
+        NotificationList topic = topicOf(action.task());
         if (topic != null) {
           lists.get(topic).add(new Entry(primitive, action.node()));
         }
@@ -113,17 +113,17 @@ final class NotificationVariables {
     }
   }
 
-  private static Topic topicOf(Task task) {
+  private static NotificationList topicOf(Task task) {
     return switch (task) {
-      case START -> Topic.START;
-      case STOP -> Topic.STOP;
-      case PROMOTE -> Topic.PROMOTE;
-      case DEMOTE -> Topic.DEMOTE;
+      case START -> NotificationList.START;
+      case STOP -> NotificationList.STOP;
+      case PROMOTE -> NotificationList.PROMOTE;
+      case DEMOTE -> NotificationList.DEMOTE;
       default -> null;
     };
   }
 
-  private void write(String name, Topic topic) {
+  private void write(String name, NotificationList topic) {
     List<Entry> entries = lists.get(topic);
     entries.sort(Entry.BY_ID);
     StringBuilder resources = new StringBuilder();

@@ -43,7 +43,7 @@ final class PrimitiveActions {
   }
 
   private void create() {
-    endDanglingMigrations();
+    stopDanglingMigrations();
     boolean moves =
         current != null
             && placement.assigned() != null
@@ -53,13 +53,13 @@ final class PrimitiveActions {
       needStop = true;
       migrates = MigrationActions.mayMigrate(cluster, resource, current);
     }
-    resumeOrForgetMigration();
+    resumeOrAbandonMigration();
     if (resource.seen.startPending()) {
       ActionFactory.request(cluster, resource, Task.START, placement.assigned(), true)
           .keepInGraph();
     }
     if (!moves) {
-      considerCondition();
+      checkRestartRequired();
     }
     restart();
     changeRole();
@@ -83,7 +83,7 @@ final class PrimitiveActions {
     }
   }
 
-  private void endDanglingMigrations() {
+  private void stopDanglingMigrations() {
     for (Node source : List.copyOf(resource.seen.danglingSources)) {
       ActionFactory.request(cluster, resource, Task.STOP, source, false);
     }
@@ -93,7 +93,7 @@ final class PrimitiveActions {
    * Resumes or abandons an interrupted migration, and handles a resource that is multiple active
    * (AC-14 steps 4 and 5).
    */
-  private void resumeOrForgetMigration() {
+  private void resumeOrAbandonMigration() {
     Node source = resource.migrationSource();
     Node target = resource.migrationTarget();
     boolean goesOn =
@@ -109,7 +109,7 @@ final class PrimitiveActions {
     if (source != null || target != null) {
       needStop = true;
       migrates = false;
-      resource.plan.forgetMigration();
+      resource.plan.abandonMigration();
     } else if (isActiveTwice()) {
       String policy = resource.config.multipleActive().name().toLowerCase(Locale.ROOT);
       StopInstances response =
@@ -142,7 +142,7 @@ final class PrimitiveActions {
   }
 
   /** Determines whether a resource that does not move must still restart (AC-14 step 7). */
-  private void considerCondition() {
+  private void checkRestartRequired() {
     if (resource.hasFailed()) {
       if (resource.stopsToRecover()) {
         needStop = true;
@@ -169,13 +169,13 @@ final class PrimitiveActions {
     steps.restarting = true;
     Role role = now;
     while (role != Role.STOPPED) {
-      RoleStep step = RoleStep.toward(role, Role.STOPPED);
+      RoleStep step = RoleStep.nextStepToward(role, Role.STOPPED);
       steps.perform(step.kind(), !needStop);
       role = step.reached();
     }
     if (!now.above(resource.nextRole()) && !resource.isBlocked()) {
       while (role != now) {
-        RoleStep step = RoleStep.toward(role, now);
+        RoleStep step = RoleStep.nextStepToward(role, now);
         boolean promotion = step.kind() == RoleStep.Kind.PROMOTE;
         steps.perform(step.kind(), !needStop && !(promotion && needPromote));
         role = step.reached();
@@ -188,7 +188,7 @@ final class PrimitiveActions {
   private void changeRole() {
     Role role = resource.role();
     while (role != resource.nextRole()) {
-      RoleStep step = RoleStep.toward(role, resource.nextRole());
+      RoleStep step = RoleStep.nextStepToward(role, resource.nextRole());
       if (step == null) {
         return;
       }

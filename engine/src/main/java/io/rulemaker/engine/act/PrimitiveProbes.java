@@ -99,7 +99,7 @@ final class PrimitiveProbes {
     } else if (resource.role() == Role.PROMOTED) {
       expect(resource, probe, "8");
     }
-    Unfencing.relate(cluster, resource, probe);
+    Unfencing.orderWithUnfencing(cluster, resource, probe);
     Resource starting = resource.top() instanceof Clone clone ? clone : resource;
     int kinds = !probe.runnable() && !starting.seen.active() ? Kind.ORDER | Kind.BLOCK : Kind.ORDER;
     Orderings.store(cluster, probe, starting, Task.START, kinds);

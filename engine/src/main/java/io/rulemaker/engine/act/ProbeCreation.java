@@ -56,7 +56,7 @@ final class ProbeCreation {
   }
 
   private void fenceIfUnreachable(Node node) {
-    if (node.isRemoteNode() && Connections.state(node) == Connections.State.FAILED) {
+    if (node.isRemoteNode() && ConnectionStates.state(node) == ConnectionStates.State.FAILED) {
       FenceRequests.request(cluster, node, "the connection is unrecoverable", false);
     }
   }
@@ -82,7 +82,7 @@ final class ProbeCreation {
     if (clone.placement.exclusiveDiscovery()
         && (!clone.placement.allowed().contains(node)
             || clone.placement.allowed().discovery(node) != Discovery.EXCLUSIVE)) {
-      clone.plan.leaveUnprobed(node);
+      clone.plan.excludeFromProbing(node);
       return false;
     }
     ProbedInstances candidates = instances.get(clone);
@@ -114,7 +114,7 @@ final class ProbeCreation {
         primitives.probe(replica.instance(), node);
       }
       if (primitives.probe(replica.container(), node) && bundle.settings().replicasPerHost() == 1) {
-        holdOtherContainers(bundle, replica, node);
+        orderOtherContainersAfterProbe(bundle, replica, node);
       }
       if (replica.connection() != null && primitives.probe(replica.connection(), node)) {
         Orderings.store(
@@ -127,7 +127,7 @@ final class ProbeCreation {
     }
   }
 
-  private void holdOtherContainers(Bundle bundle, Bundle.Replica probed, Node node) {
+  private void orderOtherContainersAfterProbe(Bundle bundle, Bundle.Replica probed, Node node) {
     for (Bundle.Replica other : bundle.replicas) {
       if (other != probed) {
         Orderings.store(

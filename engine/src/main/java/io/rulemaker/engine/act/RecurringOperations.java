@@ -25,7 +25,7 @@ final class RecurringOperations {
    * operation named like an internal action would be executed as that action, and could shut a node
    * down.
    */
-  private static final Set<Task> NEVER_RECUR =
+  private static final Set<Task> NON_RECURRING_TASKS =
       EnumSet.of(
           Task.START,
           Task.STOP,
@@ -81,7 +81,7 @@ final class RecurringOperations {
   private static boolean isValid(List<OperationDefinition> all, OperationDefinition operation) {
     if (operation.intervalMs() <= 0
         || !operation.enabled()
-        || NEVER_RECUR.contains(Task.of(operation.name()))
+        || NON_RECURRING_TASKS.contains(Task.of(operation.name()))
         || operation.name().equals("delete")
         || (operation.role() != null && Role.parse(operation.role()).isEmpty())) {
       return false;
@@ -101,11 +101,11 @@ final class RecurringOperations {
     String key = ActionKey.text(resource.id, operation.name(), operation.intervalMs());
     if (role != Role.STOPPED) {
       if (start != null) {
-        serveActive(operation, role, key);
+        scheduleForActiveRole(operation, role, key);
       }
     } else if (resource.isUnique()) {
       for (Node node : cluster.nodes) {
-        serveInactive(operation, key, node);
+        scheduleForStoppedRole(operation, key, node);
       }
     }
   }
@@ -114,14 +114,14 @@ final class RecurringOperations {
    * Schedules an operation for an active role, or cancels it if it is for a different role, since
    * it would report a failure after the role change (AC-31).
    */
-  private void serveActive(OperationDefinition operation, Role role, String key) {
+  private void scheduleForActiveRole(OperationDefinition operation, Role role, String key) {
     Node node = resource.placement.assigned();
     Action running = runningOn(key, node);
     boolean goesOn = !start.required() && running != null && !running.reissued();
     Role next = resource.nextRole();
     if (role == null ? next == Role.PROMOTED : role != next) {
       if (goesOn) {
-        cancel(operation, key, node, changeOfRole());
+        cancel(operation, key, node, roleChangeTask());
       }
       return;
     }
@@ -147,7 +147,7 @@ final class RecurringOperations {
    * Returns the role-changing task that must wait for a monitor's cancellation, or null if there is
    * none.
    */
-  private Task changeOfRole() {
+  private Task roleChangeTask() {
     return switch (resource.role()) {
       case PROMOTED -> Task.DEMOTE;
       case STARTED, UNPROMOTED ->
@@ -164,7 +164,7 @@ final class RecurringOperations {
    * Schedules an operation for the Stopped role, which verifies that the resource is inactive on
    * nodes it is not assigned to (AC-32).
    */
-  private void serveInactive(OperationDefinition operation, String key, Node node) {
+  private void scheduleForStoppedRole(OperationDefinition operation, String key, Node node) {
     boolean running = runningOn(key, node) != null;
     if (node == resource.placement.assigned()) {
       Role next = resource.nextRole();
@@ -182,7 +182,7 @@ final class RecurringOperations {
       }
     }
     for (Action stop : Actions.withTask(resource, Task.STOP, node)) {
-      watchAfter(stop, action);
+      orderMonitorAfterStop(stop, action);
     }
     if (!node.online() || node.unclean()) {
       action.forbid();
@@ -190,7 +190,7 @@ final class RecurringOperations {
   }
 
   /** Orders a Stopped-role monitor after the resource's stop on the same node. */
-  private void watchAfter(Action stop, Action action) {
+  private void orderMonitorAfterStop(Action stop, Action action) {
     if (stop.required() && action.required() && !resource.isManaged()) {
       action.makeOptional();
     }

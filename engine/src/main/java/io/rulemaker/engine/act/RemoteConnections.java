@@ -56,12 +56,13 @@ public final class RemoteConnections {
     if (current == null || assigned == null || current == assigned) {
       return current == null ? assigned : current;
     }
-    boolean migrating = action.node().isRemoteNode() && connection.migrationTarget() != null;
-    return goesBeforeMove(action) && !migrating ? current : assigned;
+    boolean setMigrationNodes =
+        action.node().isRemoteNode() && connection.migrationTarget() != null;
+    return runsBeforeConnectionMove(action) && !setMigrationNodes ? current : assigned;
   }
 
   /** Returns whether an action is executed before its connection moves. */
-  private static boolean goesBeforeMove(Action action) {
+  private static boolean runsBeforeConnectionMove(Action action) {
     Task task =
         action.is(Task.NOTIFY) ? Task.of(action.meta.get("notify_operation")) : action.task();
     return task != null

@@ -50,14 +50,14 @@ final class RoleActions {
       if (!resource.isManaged()) {
         stop.forbid();
       }
-      Unfencing.relate(cluster, resource, stop);
+      Unfencing.orderWithUnfencing(cluster, resource, stop);
     }
   }
 
   private void start(boolean optional) {
     Action start =
         ActionFactory.request(cluster, resource, Task.START, resource.placement.assigned(), true);
-    Unfencing.relate(cluster, resource, start);
+    Unfencing.orderWithUnfencing(cluster, resource, start);
     if (start.runnable() && !optional) {
       start.require();
     }

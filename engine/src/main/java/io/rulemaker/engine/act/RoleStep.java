@@ -40,7 +40,7 @@ record RoleStep(Kind kind, Role reached) {
   };
 
   /** Returns the next step from one role toward another, or null if no step is needed. */
-  static RoleStep toward(Role from, Role target) {
+  static RoleStep nextStepToward(Role from, Role target) {
     return MATRIX[from.ordinal()][target.ordinal() - STOPPED.ordinal()];
   }
 }

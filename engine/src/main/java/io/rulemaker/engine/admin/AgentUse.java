@@ -72,8 +72,8 @@ public record AgentUse(
   private static Set<String> parameters(Element resource, ConfigurationTree tree) {
     Set<String> names = new HashSet<>();
     for (Element set : resource.children("instance_attributes")) {
-      for (Element pair : referred(set, tree).children("nvpair")) {
-        String name = pair.get("name", referred(pair, tree).get("name"));
+      for (Element pair : resolveReference(set, tree).children("nvpair")) {
+        String name = pair.get("name", resolveReference(pair, tree).get("name"));
         if (name != null) {
           names.add(name);
         }
@@ -83,7 +83,7 @@ public record AgentUse(
   }
 
   /** Returns the element to which an element refers, or the element itself. */
-  private static Element referred(Element element, ConfigurationTree tree) {
+  private static Element resolveReference(Element element, ConfigurationTree tree) {
     Element found = element.has("id-ref") ? tree.find(element.get("id-ref")) : null;
     return found == null ? element : found;
   }

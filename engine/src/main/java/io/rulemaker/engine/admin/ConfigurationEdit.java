@@ -66,7 +66,7 @@ public final class ConfigurationEdit {
 
   private void require(String resource, String node) throws EditException {
     tree.resource(resource);
-    tree.requirePlace(node);
+    tree.requireRunnableNode(node);
   }
 
   /**
@@ -154,7 +154,7 @@ public final class ConfigurationEdit {
   public ConfigurationEdit property(String name, String value) {
     NameValueBlocks.set(
         tree,
-        configuration.childOrNew("crm_config"),
+        configuration.getOrCreateChild("crm_config"),
         "cluster_property_set",
         "cib-bootstrap-options",
         name,
@@ -167,7 +167,7 @@ public final class ConfigurationEdit {
    * editing. The edited text is merged into the set, and merging alone would not remove deleted
    * values.
    */
-  public void forgetOptions(Element printed) {
+  public void removePrintedOptions(Element printed) {
     Element set = tree.find(printed.id());
     if (set != null && OPTION_SECTIONS.contains(set.parent().name())) {
       set.removeChildren(
@@ -196,7 +196,7 @@ public final class ConfigurationEdit {
 
   /** Sets a cluster option in the named property set; a null value removes it. */
   public ConfigurationEdit property(String set, String name, String value) {
-    Element options = configuration.childOrNew("crm_config");
+    Element options = configuration.getOrCreateChild("crm_config");
     Element own =
         options.children("cluster_property_set").stream()
             .filter(each -> set.equals(each.id()))
@@ -223,7 +223,7 @@ public final class ConfigurationEdit {
 
   /** Removes a node, and the constraints and fencing levels that apply only to it. */
   public ConfigurationEdit deleteNode(String name) throws EditException {
-    new Deletion(configuration, tree).deleteNode(name);
+    new ElementDeleter(configuration, tree).deleteNode(name);
     return this;
   }
 
@@ -235,12 +235,12 @@ public final class ConfigurationEdit {
 
   /** Changes the ID of an element and updates all references to it. */
   public ConfigurationEdit rename(String id, String fresh) throws EditException {
-    new Renaming(configuration, tree).rename(id, fresh);
+    new ElementRenamer(configuration, tree).rename(id, fresh);
     return this;
   }
 
   /** Like {@link #delete(String)}, but modifies the given configuration in place. */
   public static void delete(Element configuration, String id) throws EditException {
-    new Deletion(configuration, new ConfigurationTree(configuration)).delete(id);
+    new ElementDeleter(configuration, new ConfigurationTree(configuration)).delete(id);
   }
 }

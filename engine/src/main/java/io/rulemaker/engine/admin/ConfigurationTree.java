@@ -12,7 +12,7 @@ public final class ConfigurationTree {
   private static final Set<String> RESOURCES =
       Set.of("primitive", "group", "clone", "master", "bundle");
 
-  private static final Set<String> WITH_IDS_OF_OTHERS =
+  private static final Set<String> REFERENCE_TAGS =
       Set.of("node", "resource_ref", "obj_ref", "role");
 
   private final Element configuration;
@@ -103,7 +103,7 @@ public final class ConfigurationTree {
    * Checks that a name denotes a node that can run resources: a configured node, a remote node or a
    * guest node.
    */
-  public void requirePlace(String name) throws EditException {
+  public void requireRunnableNode(String name) throws EditException {
     boolean remote =
         resources().stream()
             .anyMatch(
@@ -120,7 +120,7 @@ public final class ConfigurationTree {
    * target, and a remote node has that of its connection resource.
    */
   public static boolean hasOwnId(Element element) {
-    return !WITH_IDS_OF_OTHERS.contains(element.name());
+    return !REFERENCE_TAGS.contains(element.name());
   }
 
   /**
@@ -145,7 +145,7 @@ public final class ConfigurationTree {
   }
 
   /** Returns an unused ID: the requested one, with a numeric suffix if it is taken. */
-  public String freeId(String wanted) {
+  public String unusedId(String wanted) {
     Set<String> taken = new HashSet<>();
     configuration.walk(element -> taken.add(hasOwnId(element) ? element.id() : null));
     String id = wanted;

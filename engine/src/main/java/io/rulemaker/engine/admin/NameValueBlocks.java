@@ -44,10 +44,10 @@ public final class NameValueBlocks {
       String name,
       String value) {
     Element pair = owner.pair(block, name);
-    Element set = pair == null ? ownBlock(owner, block) : pair.parent();
+    Element set = pair == null ? firstUnconditionalBlock(owner, block) : pair.parent();
     if (set == null && value != null) {
       set = owner.insert(position(owner, block), new Element(block));
-      set.set("id", tree.freeId(blockId));
+      set.set("id", tree.unusedId(blockId));
     }
     if (set != null) {
       set(tree, set, name, value);
@@ -68,14 +68,14 @@ public final class NameValueBlocks {
     } else {
       block.add(
           new Element("nvpair")
-              .set("id", tree.freeId(block.id() + "-" + name))
+              .set("id", tree.unusedId(block.id() + "-" + name))
               .set("name", name)
               .set("value", value));
     }
   }
 
   /** Returns the first unconditional block: one that is not a reference and has no rule. */
-  private static Element ownBlock(Element owner, String block) {
+  private static Element firstUnconditionalBlock(Element owner, String block) {
     return owner.children(block).stream()
         .filter(set -> !set.has("id-ref") && set.child("rule") == null)
         .findFirst()

@@ -86,7 +86,7 @@ final class PlacementEdit {
       String lifetimeId) {
     Element constraint =
         configuration
-            .childOrNew("constraints")
+            .getOrCreateChild("constraints")
             .add(new Element("rsc_location"))
             .set("id", id)
             .set("rsc", resource)

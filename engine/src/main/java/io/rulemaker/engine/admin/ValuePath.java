@@ -33,7 +33,7 @@ final class ValuePath {
   private static boolean set(Element owner, String[] names, String value) {
     String name = names[names.length - 1];
     if (names.length > 1) {
-      for (Element operation : owner.childOrNew("operations").children("op")) {
+      for (Element operation : owner.getOrCreateChild("operations").children("op")) {
         boolean meant = names.length < 3 || names[1].equals(operation.get("interval"));
         if (meant && names[0].equals(operation.get("name"))) {
           operation.set(name, value);

@@ -49,7 +49,7 @@ public final class XmlDiff {
   }
 
   private void compare(Element source, Element target, String path) {
-    if (source.sameAs(target)) {
+    if (source.contentEquals(target)) {
       return;
     }
     compareAttributes(source, target, path);
@@ -110,7 +110,8 @@ public final class XmlDiff {
   }
 
   private static boolean isPatchable(Element source, Element target) {
-    return hasDistinctChildren(source) && hasDistinctChildren(target) || source.sameAs(target);
+    return hasDistinctChildren(source) && hasDistinctChildren(target)
+        || source.contentEquals(target);
   }
 
   private static boolean hasDistinctChildren(Element parent) {

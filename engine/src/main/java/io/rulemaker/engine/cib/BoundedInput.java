@@ -10,16 +10,16 @@ import java.io.InputStream;
  */
 final class BoundedInput extends FilterInputStream {
   /** Thrown if a limit is exceeded; the message names the limit. */
-  static final class TooLarge extends IOException {
+  static final class InputTooLargeException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    TooLarge(String message) {
+    InputTooLargeException(String message) {
       super(message);
     }
   }
 
   private final long maxBytes;
-  private final long maxRun;
+  private final long maxTokenBytes;
   private long bytes;
   private long run;
 
@@ -27,12 +27,12 @@ final class BoundedInput extends FilterInputStream {
    * Wraps a stream.
    *
    * @param maxBytes the maximum total number of bytes
-   * @param maxRun the maximum number of consecutive bytes without a {@code <}
+   * @param maxTokenBytes the maximum number of consecutive bytes without a {@code <}
    */
-  BoundedInput(InputStream in, long maxBytes, long maxRun) {
+  BoundedInput(InputStream in, long maxBytes, long maxTokenBytes) {
     super(in);
     this.maxBytes = maxBytes;
-    this.maxRun = maxRun;
+    this.maxTokenBytes = maxTokenBytes;
   }
 
   @Override
@@ -49,7 +49,7 @@ final class BoundedInput extends FilterInputStream {
     }
     bytes += count;
     if (bytes > maxBytes) {
-      throw new TooLarge("document larger than [" + maxBytes + "] bytes");
+      throw new InputTooLargeException("document larger than [" + maxBytes + "] bytes");
     }
     for (int i = offset + count - 1; i >= offset; i--) {
       if (buffer[i] == '<') {
@@ -58,8 +58,9 @@ final class BoundedInput extends FilterInputStream {
       }
     }
     run += count;
-    if (run > maxRun) {
-      throw new TooLarge("a single tag or text longer than [" + maxRun + "] bytes");
+    if (run > maxTokenBytes) {
+      throw new InputTooLargeException(
+          "a single tag or text longer than [" + maxTokenBytes + "] bytes");
     }
     return count;
   }

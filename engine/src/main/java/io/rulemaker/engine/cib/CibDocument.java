@@ -12,7 +12,7 @@ import java.util.Set;
  */
 public final class CibDocument {
   /** The maximum length of a reference chain; a longer chain is assumed to be a cycle. */
-  private static final int MAX_HOPS = 16;
+  private static final int MAX_REFERENCE_DEPTH = 16;
 
   /** The sections that are recognized anywhere in a CIB, provided that they occur only once. */
   public static final Set<String> SECTIONS =
@@ -86,7 +86,7 @@ public final class CibDocument {
    */
   public Element resolve(Element element) {
     Element current = element;
-    for (int hop = 0; hop < MAX_HOPS; hop++) {
+    for (int hop = 0; hop < MAX_REFERENCE_DEPTH; hop++) {
       String reference = current.get("id-ref");
       if (reference == null) {
         return current;

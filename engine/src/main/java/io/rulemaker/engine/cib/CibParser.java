@@ -15,7 +15,7 @@ final class CibParser {
 
   private final String name;
   private final String rootTag;
-  private final SharedText texts = new SharedText();
+  private final StringDeduplicator texts = new StringDeduplicator();
   private int elements;
 
   CibParser(String name, String rootTag) {
@@ -37,7 +37,7 @@ final class CibParser {
   Element parse(InputStream in) throws CibException, IOException {
     XMLStreamReader reader = null;
     try {
-      reader = factory().createXMLStreamReader(XmlText.decode(in));
+      reader = factory().createXMLStreamReader(XmlDecoder.decode(in));
       Element root = document(reader);
       reader.close();
       return root;
@@ -80,7 +80,7 @@ final class CibParser {
         }
         case XMLStreamConstants.END_ELEMENT -> {
           depth--;
-          open.childrenComplete();
+          open.trimChildren();
           open = open.parent();
         }
         case XMLStreamConstants.DTD ->

@@ -110,7 +110,7 @@ public final class CibReader {
   public static CibException unreadable(String name, IOException e) {
     String why = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     String remedy =
-        e instanceof BoundedInput.TooLarge
+        e instanceof BoundedInput.InputTooLargeException
             ? "check that this is a CIB"
             : "check that the file is complete";
     return new CibException(

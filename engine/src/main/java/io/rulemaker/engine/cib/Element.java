@@ -207,7 +207,7 @@ public final class Element {
   }
 
   /** Returns the first child with the given tag, appending a new one if there is none. */
-  public Element childOrNew(String tag) {
+  public Element getOrCreateChild(String tag) {
     Element child = child(tag);
     return child != null ? child : add(new Element(tag));
   }
@@ -218,7 +218,7 @@ public final class Element {
   }
 
   /** Trims the child list to its size, since most elements get no more children after parsing. */
-  void childrenComplete() {
+  void trimChildren() {
     if (children instanceof ArrayList<Element> list) {
       list.trimToSize();
     }
@@ -276,7 +276,7 @@ public final class Element {
   }
 
   /** Returns whether another element has the same content in the same order. */
-  public boolean sameAs(Element other) {
+  public boolean contentEquals(Element other) {
     int count = attributeCount();
     if (!name.equals(other.name)
         || count != other.attributeCount()
@@ -289,7 +289,7 @@ public final class Element {
       }
     }
     for (int i = 0; i < children.size(); i++) {
-      if (!children.get(i).sameAs(other.children.get(i))) {
+      if (!children.get(i).contentEquals(other.children.get(i))) {
         return false;
       }
     }

@@ -9,9 +9,9 @@ import java.util.List;
  */
 final class LocationUpgrade {
   private final Element constraints;
-  private final NewIds ids;
+  private final UpgradeIdGenerator ids;
 
-  LocationUpgrade(Element constraints, NewIds ids) {
+  LocationUpgrade(Element constraints, UpgradeIdGenerator ids) {
     this.constraints = constraints;
     this.ids = ids;
   }
@@ -45,7 +45,7 @@ final class LocationUpgrade {
     List<Element> rules = rules(constraint);
     if (rules.isEmpty()) {
       if (lifetime != null && constraint.has("node")) {
-        constraint.add(limited(nodeRule(constraint), lifetime));
+        constraint.add(combineWithLifetime(nodeRule(constraint), lifetime));
         constraint.set("node", null).set("score", null).set("role", null);
       }
       return List.of(constraint);
@@ -54,7 +54,7 @@ final class LocationUpgrade {
     for (Element rule : rules) {
       Element single = rules.size() == 1 ? constraint : withoutRules(constraint, rule);
       single.removeChildren(child -> child.is("rule"));
-      single.add(lifetime == null ? rule : limited(rule, lifetime));
+      single.add(lifetime == null ? rule : combineWithLifetime(rule, lifetime));
       result.add(single);
     }
     return result;
@@ -91,7 +91,7 @@ final class LocationUpgrade {
    * Returns the conjunction of a rule and a lifetime. If the lifetime has several rules, at least
    * one of them must match.
    */
-  private Element limited(Element rule, Element lifetime) {
+  private Element combineWithLifetime(Element rule, Element lifetime) {
     Element both = new Element("rule").set("id", ids.of(rule.get("id", "rule") + "-limited"));
     for (String attribute : List.of("score", "score-attribute", "role")) {
       both.set(attribute, rule.get(attribute));

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  */
 public final class SchemaUpgrade {
   /** The newest schema. */
-  public static final String NEWEST = "pacemaker-4.0";
+  public static final String LATEST_SCHEMA = "pacemaker-4.0";
 
   private static final String DISABLED =
       "Schema validation of configuration is disabled (support for validate-with set to \"none\" is"
@@ -32,7 +32,7 @@ public final class SchemaUpgrade {
     if (cib.child("configuration") == null) {
       cib.insert(0, new Element("configuration"));
     }
-    cib.childOrNew("status");
+    cib.getOrCreateChild("status");
     String schema = cib.get("validate-with");
     if ("none".equals(schema)) {
       notices.accept(DISABLED);
@@ -49,8 +49,8 @@ public final class SchemaUpgrade {
     if (series < 4) {
       new UpgradeToSeries4(configuration).apply();
     }
-    new FormerDefaults(configuration).apply();
-    cib.set("validate-with", NEWEST);
+    new LegacyDefaultsUpgrade(configuration).apply();
+    cib.set("validate-with", LATEST_SCHEMA);
   }
 
   /** Returns the major version of a schema name, or 1 if the CIB specifies no schema. */
@@ -70,7 +70,7 @@ public final class SchemaUpgrade {
             + schema
             + "] is unknown (attribute validate-with of <cib>): name pacemaker-1.0"
             + " to "
-            + NEWEST,
+            + LATEST_SCHEMA,
         null,
         CibException.Kind.SCHEMA);
   }

@@ -52,11 +52,11 @@ final class UpgradeToSeries3 {
           "timeout");
 
   private final Element configuration;
-  private final NewIds ids;
+  private final UpgradeIdGenerator ids;
 
   UpgradeToSeries3(Element configuration) {
     this.configuration = configuration;
-    this.ids = new NewIds(configuration);
+    this.ids = new UpgradeIdGenerator(configuration);
   }
 
   void apply() {
@@ -165,7 +165,7 @@ final class UpgradeToSeries3 {
     String name = op.get("name", "");
     if (requires != null) {
       if (name.equals("start") || name.equals("promote")) {
-        requireOfResource(op, requires);
+        moveRequiresToResource(op, requires);
       }
       op.set("requires", null);
     }
@@ -186,7 +186,7 @@ final class UpgradeToSeries3 {
     }
   }
 
-  private void requireOfResource(Element op, String requires) {
+  private void moveRequiresToResource(Element op, String requires) {
     Element resource = op.parent().parent();
     for (Element block : resource.children("meta_attributes")) {
       if (!named(block, "requires").isEmpty()) {

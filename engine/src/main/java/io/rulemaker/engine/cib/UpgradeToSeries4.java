@@ -23,17 +23,17 @@ final class UpgradeToSeries4 {
   private static final int LEVELS = 9;
 
   private final Element configuration;
-  private final NewIds ids;
+  private final UpgradeIdGenerator ids;
   private Map<String, Element> pairsById;
 
   UpgradeToSeries4(Element configuration) {
     this.configuration = configuration;
-    this.ids = new NewIds(configuration);
+    this.ids = new UpgradeIdGenerator(configuration);
   }
 
   void apply() {
     configuration.walk(this::element);
-    new RetiredAgents(configuration).remove();
+    new ObsoleteAgentRemover(configuration).remove();
     Element topology = configuration.child("fencing-topology");
     if (topology != null) {
       topology.removeChildren(level -> level(level) > LEVELS);
@@ -73,17 +73,17 @@ final class UpgradeToSeries4 {
   private void block(Element block) {
     Set<Element> leaving = new HashSet<>();
     Map<String, Element> first = new HashMap<>();
-    boolean unsets = block.children().stream().anyMatch(UpgradeToSeries4::unsets);
+    boolean isUnsetPair = block.children().stream().anyMatch(UpgradeToSeries4::isUnsetPair);
     for (Element pair : block.children("nvpair")) {
       if (pair.has("id-ref")) {
         if (pair.has("name")) {
-          ownPair(pair, leaving);
+          inlinePairReference(pair, leaving);
         }
         continue;
       }
       if (!pair.has("value") || dropped(block, pair)) {
         leaving.add(pair);
-      } else if (!unsets && first.putIfAbsent(pair.get("name", ""), pair) != null) {
+      } else if (!isUnsetPair && first.putIfAbsent(pair.get("name", ""), pair) != null) {
         // Of several pairs with the same name, only the first has an effect (CF-18).
         leaving.add(pair);
       }
@@ -91,7 +91,7 @@ final class UpgradeToSeries4 {
     block.removeChildren(leaving::contains);
   }
 
-  private static boolean unsets(Element pair) {
+  private static boolean isUnsetPair(Element pair) {
     return "#default".equalsIgnoreCase(pair.get("value"));
   }
 
@@ -118,7 +118,7 @@ final class UpgradeToSeries4 {
    * Replaces a reference that overrides the name with a standalone pair that has the referenced
    * value.
    */
-  private void ownPair(Element pair, Set<Element> leaving) {
+  private void inlinePairReference(Element pair, Set<Element> leaving) {
     String reference = pair.get("id-ref");
     Element target = pairs().get(reference);
     if (target == null || !target.has("value")) {
@@ -161,7 +161,7 @@ final class UpgradeToSeries4 {
       node.set("type", "member");
       String name = node.get("uname", node.get("id", ""));
       configuration
-          .childOrNew("constraints")
+          .getOrCreateChild("constraints")
           .add(new Element("rsc_location"))
           .set("id", ids.of("ping-node-ban-" + name))
           .set("rsc-pattern", ".*")

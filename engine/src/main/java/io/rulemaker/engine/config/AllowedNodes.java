@@ -75,7 +75,7 @@ final class AllowedNodes {
 
   /** Binds the inner instance of a replica to its bundle node. */
   static void bindInstance(Resource instance, Node node) {
-    instance.placement.discoverExclusively();
+    instance.placement.enableExclusiveDiscovery();
     for (Resource part : instance.primitives()) {
       NodeTable table = part.placement.allowed();
       table.clear();

@@ -25,28 +25,30 @@ final class AttributeCondition {
     String attribute = condition.get("attribute");
     String operation = condition.get("operation", "").toLowerCase(Locale.ROOT);
     if (attribute == null) {
-      return Rules.malformed(cluster, condition, "the attribute named attribute is missing");
+      return CibRuleEvaluator.malformed(
+          cluster, condition, "the attribute named attribute is missing");
     }
-    String name = Rules.substitute(attribute, input.matches());
+    String name = CibRuleEvaluator.substitute(attribute, input.matches());
     String actual = input.nodeAttribute() == null ? null : input.nodeAttribute().apply(name);
     switch (operation) {
       case "defined", "not_defined":
         if (condition.has("value")) {
-          return Rules.malformed(cluster, condition, operation + " takes no value");
+          return CibRuleEvaluator.malformed(cluster, condition, operation + " takes no value");
         }
         return (actual != null) == operation.equals("defined");
       case "eq", "ne", "lt", "lte", "gt", "gte":
         return compares(cluster, condition, operation, actual, input);
       default:
-        return Rules.malformed(cluster, condition, "operation [" + operation + "] is unknown");
+        return CibRuleEvaluator.malformed(
+            cluster, condition, "operation [" + operation + "] is unknown");
     }
   }
 
   private static boolean compares(
       Cluster cluster, Element condition, String operation, String actual, RuleInput input) {
-    String why = malformation(condition);
+    String why = findSyntaxError(condition);
     if (why != null) {
-      return Rules.malformed(cluster, condition, why);
+      return CibRuleEvaluator.malformed(cluster, condition, why);
     }
     String reference = reference(condition, input);
     boolean equality = operation.equals("eq") || operation.equals("ne");
@@ -61,7 +63,7 @@ final class AttributeCondition {
   }
 
   /** Returns why a comparison is malformed; null if it is not. */
-  private static String malformation(Element condition) {
+  private static String findSyntaxError(Element condition) {
     if (!condition.has("value")) {
       return "the attribute value is missing";
     }
@@ -117,7 +119,7 @@ final class AttributeCondition {
     }
     Integer order =
         switch (type) {
-          case "integer" -> integers(actual, reference);
+          case "integer" -> compareIntegers(actual, reference);
           case "number" -> numbers(actual, reference);
           case "version" -> versions(actual, reference);
           default -> null;
@@ -125,7 +127,7 @@ final class AttributeCondition {
     return order != null ? order : actual.compareToIgnoreCase(reference);
   }
 
-  private static Integer integers(String a, String b) {
+  private static Integer compareIntegers(String a, String b) {
     OptionalLong x = Integers.parse(a);
     OptionalLong y = Integers.parse(b);
     return x.isEmpty() || y.isEmpty() ? null : Long.compare(x.getAsLong(), y.getAsLong());

@@ -13,7 +13,7 @@ import java.util.Map;
  */
 public final class BundleAddress {
   private static final String PARAMETER = "addr";
-  private static final String OF_THE_HOST = "#uname";
+  private static final String HOST_ADDRESS_PLACEHOLDER = "#uname";
 
   private BundleAddress() {}
 
@@ -23,12 +23,12 @@ public final class BundleAddress {
   public static boolean isDeferred(Cluster cluster, Primitive resource) {
     return resource.config.remoteConnection()
         && resource.enclosingBundle() != null
-        && OF_THE_HOST.equals(Parameters.of(cluster, resource, null).get(PARAMETER));
+        && HOST_ADDRESS_PLACEHOLDER.equals(Parameters.of(cluster, resource, null).get(PARAMETER));
   }
 
   /** Replaces the placeholder in a modifiable copy of the connection's parameters. */
   public static void resolve(Primitive connection, Map<String, String> parameters) {
-    if (!OF_THE_HOST.equals(parameters.get(PARAMETER))
+    if (!HOST_ADDRESS_PLACEHOLDER.equals(parameters.get(PARAMETER))
         || connection.launcher() == null
         || connection.enclosingBundle() == null) {
       return;

@@ -48,12 +48,12 @@ final class BundleContainer {
 
   /** Returns the container definition of a replica. */
   Element toXml(int replica) {
-    String id = ImpliedDefinitions.xmlId(bundle + "-" + spec.technology + "-" + replica);
-    Element xml = ImpliedDefinitions.primitive(id, "heartbeat", spec.technology);
+    String id = ImplicitDefinitions.xmlId(bundle + "-" + spec.technology + "-" + replica);
+    Element xml = ImplicitDefinitions.primitive(id, "heartbeat", spec.technology);
     boolean inner = spec.primitive != null;
     String command = spec.runCommand == null && inner ? REMOTE_DAEMON : spec.runCommand;
     xml.add(
-        new ImpliedDefinitions.Block("instance_attributes", id + "-attributes")
+        new ImplicitDefinitions.Block("instance_attributes", id + "-attributes")
             .add("image", spec.image)
             .add("allow_pull", "true")
             .add("force_kill", "false")
@@ -64,7 +64,7 @@ final class BundleContainer {
             .add("monitor_cmd", "/bin/true")
             .toXml());
     xml.add(new Element("operations"))
-        .add(ImpliedDefinitions.operation(id, "monitor", "60s", null));
+        .add(ImplicitDefinitions.operation(id, "monitor", "60s", null));
     return xml;
   }
 

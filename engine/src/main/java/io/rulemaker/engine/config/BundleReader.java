@@ -33,7 +33,8 @@ final class BundleReader {
       bundle.makeAnonymous();
     }
     Clone inner = spec.primitive == null ? null : readInner();
-    bundle.contain(new Bundle.Settings(spec.image, spec.replicasPerHost, spec.promotedMax), inner);
+    bundle.setContents(
+        new Bundle.Settings(spec.image, spec.replicasPerHost, spec.promotedMax), inner);
     if (spec.primitive != null && (inner == null || inner.instances.size() != spec.replicas)) {
       return false;
     }
@@ -49,10 +50,10 @@ final class BundleReader {
 
   private Clone readInner() {
     boolean promotable = spec.promotedMax > 0;
-    String id = ImpliedDefinitions.xmlId(bundle.id + (promotable ? "-master" : "-clone"));
+    String id = ImplicitDefinitions.xmlId(bundle.id + (promotable ? "-master" : "-clone"));
     Element clone = new Element("clone").set("id", id);
-    ImpliedDefinitions.Block meta =
-        new ImpliedDefinitions.Block("meta_attributes", id + "-meta")
+    ImplicitDefinitions.Block meta =
+        new ImplicitDefinitions.Block("meta_attributes", id + "-meta")
             .add("ordered", "true")
             .add("clone-max", Integer.toString(spec.replicas))
             .add("clone-node-max", Integer.toString(spec.replicasPerHost))
@@ -128,16 +129,16 @@ final class BundleReader {
   }
 
   private Element addressXml(String address) {
-    String id = ImpliedDefinitions.xmlId(bundle.id + "-ip-" + address);
-    Element xml = ImpliedDefinitions.primitive(id, "heartbeat", "IPaddr2");
+    String id = ImplicitDefinitions.xmlId(bundle.id + "-ip-" + address);
+    Element xml = ImplicitDefinitions.primitive(id, "heartbeat", "IPaddr2");
     xml.add(
-        new ImpliedDefinitions.Block("instance_attributes", id + "-attributes")
+        new ImplicitDefinitions.Block("instance_attributes", id + "-attributes")
             .add("ip", address)
             .add("nic", spec.hostInterface)
             .add("cidr_netmask", spec.netmask == null ? "32" : spec.netmask)
             .toXml());
     xml.add(new Element("operations"))
-        .add(ImpliedDefinitions.operation(id, "monitor", "60s", null));
+        .add(ImplicitDefinitions.operation(id, "monitor", "60s", null));
     return xml;
   }
 

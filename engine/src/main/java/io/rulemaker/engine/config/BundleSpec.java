@@ -66,7 +66,7 @@ final class BundleSpec {
   /** Reads a bundle definition. Returns null if it is invalid. */
   static BundleSpec read(Cluster cluster, Element definition) {
     BundleSpec spec = new BundleSpec(cluster, definition);
-    return spec.readContainer() && spec.readNetwork() ? spec.readRest() : null;
+    return spec.readContainer() && spec.readNetwork() ? spec.readRemainingSettings() : null;
   }
 
   /** Returns the port on which the connection reaches the bundle node. */
@@ -91,8 +91,8 @@ final class BundleSpec {
     options = container.get("options");
     runCommand = container.get("run-command");
     promotedMax = Integers.count(container.get("promoted-max"), 0);
-    replicas = atLeastOne(container, "replicas", promotedMax > 0 ? promotedMax : 1);
-    replicasPerHost = atLeastOne(container, "replicas-per-host", 1);
+    replicas = readPositiveInt(container, "replicas", promotedMax > 0 ? promotedMax : 1);
+    replicasPerHost = readPositiveInt(container, "replicas-per-host", 1);
     unique = replicasPerHost != 1;
     if (replicas > MAX_REPLICAS) {
       int useful = (int) Math.min(MAX_REPLICAS, (long) cluster.nodes.size() * replicasPerHost);
@@ -104,7 +104,7 @@ final class BundleSpec {
     return true;
   }
 
-  private int atLeastOne(Element container, String name, int absent) {
+  private int readPositiveInt(Element container, String name, int absent) {
     String text = container.get(name);
     if (text != null && Integers.parse(text).orElse(0) < 1) {
       problem(name + " [" + text + "] is no positive number; 1 is used", "use 1 or more");
@@ -159,7 +159,7 @@ final class BundleSpec {
     }
   }
 
-  private BundleSpec readRest() {
+  private BundleSpec readRemainingSettings() {
     Element storage = definition.child("storage");
     if (storage != null) {
       storage.children("storage-mapping").forEach(this::readMount);

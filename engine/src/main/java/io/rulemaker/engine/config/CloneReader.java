@@ -20,7 +20,7 @@ final class CloneReader {
   static final int MAX_INSTANCES = 10_000;
 
   /** The maximum total number of instances across all clones. */
-  static final int MAX_ALL_INSTANCES = 200_000;
+  static final int MAX_TOTAL_INSTANCES = 200_000;
 
   private final Cluster cluster;
   private final ResourceConfig config;
@@ -30,12 +30,12 @@ final class CloneReader {
   private boolean forcedAnonymous;
 
   /** Counts the instances created so far across all clones. */
-  private static final class Made {
+  private static final class InstanceCounter {
     private int instances;
   }
 
-  private static Made made(Cluster cluster) {
-    return cluster.part(Made.class, c -> new Made());
+  private static InstanceCounter made(Cluster cluster) {
+    return cluster.part(InstanceCounter.class, c -> new InstanceCounter());
   }
 
   private CloneReader(Cluster cluster, ResourceConfig config) {
@@ -53,7 +53,7 @@ final class CloneReader {
       return null;
     }
     readLimits();
-    if (!admitAgents()) {
+    if (!applyAgentRestrictions()) {
       return null;
     }
     bound();
@@ -64,8 +64,8 @@ final class CloneReader {
         child,
         max,
         nodeMax,
-        promotable ? count(olderUnlessSet("promoted-max", "master-max"), 1) : 0,
-        promotable ? count(olderUnlessSet("promoted-node-max", "master-node-max"), 1) : 0,
+        promotable ? count(valueOrLegacy("promoted-max", "master-max"), 1) : 0,
+        promotable ? count(valueOrLegacy("promoted-node-max", "master-node-max"), 1) : 0,
         Booleans.isTrue(config.meta("ordered")),
         Booleans.isTrue(config.meta("interleave")),
         forcedAnonymous);
@@ -126,7 +126,7 @@ final class CloneReader {
     }
   }
 
-  private String olderUnlessSet(String name, String older) {
+  private String valueOrLegacy(String name, String older) {
     return config.meta(name) == null && config.meta(older) != null ? older : name;
   }
 
@@ -142,7 +142,7 @@ final class CloneReader {
    * Applies the restrictions of the agent classes (CF-44). A member that cannot be promoted is
    * dropped from its group. Returns false if the clone's primitive cannot be promoted.
    */
-  private boolean admitAgents() {
+  private boolean applyAgentRestrictions() {
     List<Element> leaving = new ArrayList<>();
     for (Element primitive : child.is("primitive") ? List.of(child) : child.children("primitive")) {
       String agentClass = primitive.get("class", "");
@@ -189,7 +189,7 @@ final class CloneReader {
   /** Caps the number of instances so that an excessive value cannot exhaust memory. */
   private void bound() {
     int useful = (int) Math.min(MAX_INSTANCES, (long) cluster.nodes.size() * nodeMax);
-    int room = MAX_ALL_INSTANCES - made(cluster).instances;
+    int room = MAX_TOTAL_INSTANCES - made(cluster).instances;
     int bound = max <= Math.min(MAX_INSTANCES, room) ? max : Math.min(useful, room);
     if (bound < max) {
       problem(
@@ -214,7 +214,7 @@ final class CloneReader {
     made(cluster).instances++;
     instance.config.meta().put("clone-max", Integer.toString(clone.settings.max()));
     if (clone.settings.forcedAnonymous()) {
-      spreadAnonymity(clone, instance);
+      propagateAnonymity(clone, instance);
     }
     clone.instances.add(instance);
     if (removed) {
@@ -234,7 +234,7 @@ final class CloneReader {
    * the newest instance stay unique until the next instance is created. The history and display of
    * such clones depend on this behavior.
    */
-  private static void spreadAnonymity(Clone clone, Resource latest) {
+  private static void propagateAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {
       forbidUnique(earlier);
     }

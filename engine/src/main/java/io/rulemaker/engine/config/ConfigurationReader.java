@@ -19,12 +19,12 @@ public final class ConfigurationReader {
     List<Element> definitions = new ArrayList<>();
     if (section != null) {
       definitions.addAll(section.children());
-      definitions.addAll(ImpliedNodes.create(cluster, section));
+      definitions.addAll(ImplicitNodes.create(cluster, section));
     }
     readResources(cluster, definitions);
     AllowedNodes.nodesChanged(cluster);
     for (Resource resource : cluster.resources) {
-      Launchers.link(cluster, resource);
+      LauncherLinker.link(cluster, resource);
     }
     cluster.resources.sort(
         Comparator.comparing((Resource r) -> r.config.priority(), Comparator.reverseOrder()));

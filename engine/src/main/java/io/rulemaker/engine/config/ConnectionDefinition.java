@@ -5,8 +5,8 @@ import io.rulemaker.engine.cib.Element;
 /** Builds the definition of an implicit connection to a guest or bundle node (CF-32, BR-8). */
 final class ConnectionDefinition {
   private final String id;
-  private final ImpliedDefinitions.Block meta;
-  private final ImpliedDefinitions.Block parameters;
+  private final ImplicitDefinitions.Block meta;
+  private final ImplicitDefinitions.Block parameters;
   private String connectTimeout;
 
   /**
@@ -17,9 +17,9 @@ final class ConnectionDefinition {
    */
   ConnectionDefinition(String id, String launcher) {
     this.id = id;
-    this.meta = new ImpliedDefinitions.Block("meta_attributes", id + "-meta_attributes");
+    this.meta = new ImplicitDefinitions.Block("meta_attributes", id + "-meta_attributes");
     this.parameters =
-        new ImpliedDefinitions.Block("instance_attributes", id + "-instance_attributes");
+        new ImplicitDefinitions.Block("instance_attributes", id + "-instance_attributes");
     meta.add("internal_rsc", "true").add("container", launcher);
   }
 
@@ -48,12 +48,12 @@ final class ConnectionDefinition {
   }
 
   Element toXml() {
-    Element xml = ImpliedDefinitions.primitive(id, "pacemaker", "remote");
+    Element xml = ImplicitDefinitions.primitive(id, "pacemaker", "remote");
     xml.add(meta.toXml());
     Element operations = xml.add(new Element("operations"));
-    operations.add(ImpliedDefinitions.operation(id, "monitor", "30s", "30s"));
+    operations.add(ImplicitDefinitions.operation(id, "monitor", "30s", "30s"));
     if (connectTimeout != null) {
-      operations.add(ImpliedDefinitions.operation(id, "start", "0", connectTimeout));
+      operations.add(ImplicitDefinitions.operation(id, "start", "0", connectTimeout));
     }
     if (!parameters.isEmpty()) {
       xml.add(parameters.toXml());

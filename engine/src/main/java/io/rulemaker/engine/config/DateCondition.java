@@ -56,7 +56,9 @@ final class DateCondition {
       case "gt" -> after(cluster, condition);
       case "lt" -> before(cluster, condition);
       case "date_spec" -> fits(cluster, condition);
-      default -> Rules.malformed(cluster, condition, "operation [" + operation + "] is unknown");
+      default ->
+          CibRuleEvaluator.malformed(
+              cluster, condition, "operation [" + operation + "] is unknown");
     };
   }
 
@@ -68,7 +70,7 @@ final class DateCondition {
     if (cluster.now > start.getAsLong()) {
       return true;
     }
-    cluster.offerRecheck(start.getAsLong() + 1);
+    cluster.requestRecheckAt(start.getAsLong() + 1);
     return false;
   }
 
@@ -80,7 +82,7 @@ final class DateCondition {
     if (cluster.now >= end.getAsLong()) {
       return false;
     }
-    cluster.offerRecheck(end.getAsLong());
+    cluster.requestRecheckAt(end.getAsLong());
     return true;
   }
 
@@ -97,23 +99,24 @@ final class DateCondition {
     if (end.isEmpty() && duration != null) {
       end = start.isEmpty() ? start : plus(cluster, start.getAsLong(), duration);
       if (end.isEmpty()) {
-        return Rules.malformed(cluster, condition, "duration without start, or none at all");
+        return CibRuleEvaluator.malformed(
+            cluster, condition, "duration without start, or none at all");
       }
     }
     if (start.isEmpty() && end.isEmpty()) {
-      return Rules.malformed(cluster, condition, "in_range has neither start nor end");
+      return CibRuleEvaluator.malformed(cluster, condition, "in_range has neither start nor end");
     }
     if (start.isPresent() && end.isPresent() && end.getAsLong() < start.getAsLong()) {
-      Rules.malformed(cluster, condition, "the end is before the start");
+      CibRuleEvaluator.malformed(cluster, condition, "the end is before the start");
     }
     if (start.isPresent() && cluster.now < start.getAsLong()) {
-      cluster.offerRecheck(start.getAsLong());
+      cluster.requestRecheckAt(start.getAsLong());
       return false;
     }
     if (end.isPresent() && cluster.now > end.getAsLong()) {
       return false;
     }
-    end.ifPresent(instant -> cluster.offerRecheck(instant + 1));
+    end.ifPresent(instant -> cluster.requestRecheckAt(instant + 1));
     return true;
   }
 
@@ -123,7 +126,7 @@ final class DateCondition {
 
   private static boolean invalid(Cluster cluster, Element condition, String attribute) {
     String text = condition.get(attribute);
-    return Rules.malformed(
+    return CibRuleEvaluator.malformed(
         cluster,
         condition,
         text == null ? attribute + " is missing" : attribute + " [" + text + "] is no date");
@@ -156,7 +159,7 @@ final class DateCondition {
     Element written = condition.child("date_spec");
     Element spec = written == null ? null : cluster.document.resolve(written);
     if (spec == null) {
-      return Rules.malformed(cluster, condition, "the date_spec is missing");
+      return CibRuleEvaluator.malformed(cluster, condition, "the date_spec is missing");
     }
     ZonedDateTime now = Instant.ofEpochSecond(cluster.now).atZone(cluster.zone);
     for (int i = 0; i < spec.attributeCount(); i++) {
@@ -179,7 +182,7 @@ final class DateCondition {
         (from.isPresent() || (low.isEmpty() && to.isPresent()))
             && (to.isPresent() || (high.isEmpty() && from.isPresent()));
     if (!valid) {
-      return Rules.malformed(
+      return CibRuleEvaluator.malformed(
           cluster,
           spec,
           spec.attributeName(attribute) + " [" + range + "] is no range of numbers such as 1-5");

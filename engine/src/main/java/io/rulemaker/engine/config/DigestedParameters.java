@@ -21,19 +21,19 @@ public final class DigestedParameters {
   public static SortedMap<String, String> of(Cluster cluster, Primitive resource, Node node) {
     SortedMap<String, String> content = new TreeMap<>(Parameters.of(cluster, resource, node));
     BundleAddress.resolve(resource, content);
-    content.keySet().removeIf(DigestedParameters::isLeftOut);
+    content.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
     return content;
   }
 
   /** Returns whether a parameter is never part of a digest. */
-  public static boolean isLeftOut(String name) {
+  public static boolean isExcludedFromDigest(String name) {
     return NEVER.contains(name) || name.startsWith("CRM_meta_");
   }
 
   /**
    * Removes the {@code pcmk_} parameters, which are for the fencer and are not passed to the agent.
    */
-  public static void removeLibraryParameters(SortedMap<String, String> content) {
+  public static void removeFencerParameters(SortedMap<String, String> content) {
     content.keySet().removeIf(name -> name.startsWith("pcmk_"));
   }
 }

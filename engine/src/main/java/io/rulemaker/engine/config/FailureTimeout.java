@@ -24,7 +24,7 @@ public record FailureTimeout(long ms) {
   public static final long MAX_MS = 600_000;
 
   /** The interval at which a node feeds its watchdog, in ms. */
-  public static final long WATCHDOG_FEED_MS = 1_000;
+  public static final long WATCHDOG_FEED_INTERVAL_MS = 1_000;
 
   /** The shortest time that a node without quorum gets to stop its resources, in ms. */
   private static final long MIN_GRACE_MS = 3_000;
@@ -83,7 +83,7 @@ public record FailureTimeout(long ms) {
    * @param deviceMs the timeout of the target's watchdog device
    */
   public long watchdogWaitMs(long deviceMs) {
-    return 3 * ms + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_MS + 2 * deviceMs;
+    return 3 * ms + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
   }
 
   /** Returns the timeout as a property value. */

@@ -9,15 +9,15 @@ public final class Lifetime {
   /** Returns the raw end date that bounds a constraint's single rule, or null if there is none. */
   public static String end(Element constraint) {
     Element rule = constraint.child("rule");
-    return rule == null || constraint.children("rule").size() > 1 ? null : endOfRule(rule);
+    return rule == null || constraint.children("rule").size() > 1 ? null : ruleExpiry(rule);
   }
 
-  private static String endOfRule(Element rule) {
+  private static String ruleExpiry(Element rule) {
     if (rule.get("boolean-op", "and").equalsIgnoreCase("or") && rule.children().size() > 1) {
       return null;
     }
     for (Element condition : rule.children()) {
-      String end = condition.is("rule") ? endOfRule(condition) : null;
+      String end = condition.is("rule") ? ruleExpiry(condition) : null;
       if (condition.is("date_expression") && !"gt".equals(condition.get("operation"))) {
         end = condition.get("end");
       }

@@ -36,7 +36,7 @@ public final class NvSets {
     }
     for (Block block : inOrder(cluster, owner, tag, first)) {
       Element rule = block.xml.child("rule");
-      if (rule == null || Rules.passes(cluster, rule, input)) {
+      if (rule == null || CibRuleEvaluator.passes(cluster, rule, input)) {
         take(cluster, block.xml, into);
       }
     }

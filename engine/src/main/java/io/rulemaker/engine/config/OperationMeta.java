@@ -53,7 +53,7 @@ final class OperationMeta {
       definition.xml().forEachAttribute(table::put);
     }
     if (probe() && !table.containsKey("timeout")) {
-      probeTimeout();
+      applyDefaultProbeTimeout();
     }
     Element defaults = cluster.document.section("op_defaults");
     NvSets.merge(cluster, defaults, TAG, input, table, null);
@@ -77,7 +77,7 @@ final class OperationMeta {
    * Gives a probe without a timeout that of the monitor with the shortest interval, regardless of
    * its role (trap 7).
    */
-  private void probeTimeout() {
+  private void applyDefaultProbeTimeout() {
     OperationDefinition shortest = null;
     for (OperationDefinition operation : operations()) {
       if (operation.isRecurringMonitor()

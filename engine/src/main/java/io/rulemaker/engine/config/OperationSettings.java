@@ -87,7 +87,7 @@ public final class OperationSettings {
     OperationDefinition definition = find(resource, task, intervalMs, false);
     Map<String, String> meta = meta(cluster, resource, definition, task, intervalMs);
     String onFail =
-        demandedOnFail(cluster, resource, task)
+        policyOnFail(cluster, resource, task)
             .orElse(meta.getOrDefault("on-fail", ""))
             .toLowerCase(Locale.ROOT);
     FailureReaction reaction = reaction(cluster, resource, task, intervalMs, onFail);
@@ -141,15 +141,15 @@ public final class OperationSettings {
    * Returns the {@code on-fail} value that a user policy sets for the instance, or else for all
    * instances of its clone.
    */
-  public static Optional<String> demandedOnFail(Cluster cluster, Primitive resource, String task) {
-    if (cluster.demandedOnFail.isEmpty()) {
+  public static Optional<String> policyOnFail(Cluster cluster, Primitive resource, String task) {
+    if (cluster.policyOnFail.isEmpty()) {
       return Optional.empty();
     }
-    String ofInstance = cluster.demandedOnFail.get(resource.id + "/" + task);
+    String instanceView = cluster.policyOnFail.get(resource.id + "/" + task);
     int colon = resource.id.lastIndexOf(':');
-    return ofInstance != null || colon < 0
-        ? Optional.ofNullable(ofInstance)
+    return instanceView != null || colon < 0
+        ? Optional.ofNullable(instanceView)
         : Optional.ofNullable(
-            cluster.demandedOnFail.get(resource.id.substring(0, colon) + "/" + task));
+            cluster.policyOnFail.get(resource.id.substring(0, colon) + "/" + task));
   }
 }

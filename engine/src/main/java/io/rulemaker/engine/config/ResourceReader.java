@@ -82,7 +82,7 @@ public final class ResourceReader {
       return null;
     }
     cluster.resourcesById.put(id, resource);
-    if (!readBelow(cluster, resource, number)) {
+    if (!readOperationsOrChildren(cluster, resource, number)) {
       forget(cluster, resource);
       return null;
     }
@@ -134,7 +134,8 @@ public final class ResourceReader {
   }
 
   /** Reads the operations or children of a resource. Returns false if the resource is invalid. */
-  private static boolean readBelow(Cluster cluster, Resource resource, String number) {
+  private static boolean readOperationsOrChildren(
+      Cluster cluster, Resource resource, String number) {
     if (resource instanceof Group group) {
       return GroupReader.read(cluster, group, number);
     }

@@ -1,11 +1,11 @@
 package io.rulemaker.engine.config;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.model.ActionPrerequisite;
 import io.rulemaker.engine.model.AgentName;
 import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.MultipleActive;
-import io.rulemaker.engine.model.Needs;
 import io.rulemaker.engine.model.Options.QuorumPolicy;
 import io.rulemaker.engine.model.Problem.Severity;
 import io.rulemaker.engine.model.Resource;
@@ -158,17 +158,19 @@ final class ResourceSettings {
       }
       required = cluster.policies.answer(Phase.OBSERVE, setting(""), Requirement.class);
     }
-    if (text != null && needs(required) == Needs.FENCING && !cluster.options().fencingEnabled) {
+    if (text != null
+        && needs(required) == ActionPrerequisite.FENCING
+        && !cluster.options().fencingEnabled) {
       warn("requires [" + text + "] while fencing is disabled", "enable fencing");
     }
     return required;
   }
 
-  private static Needs needs(Requirement required) {
+  private static ActionPrerequisite needs(Requirement required) {
     return switch (required.requires()) {
-      case "fencing", "unfencing" -> Needs.FENCING;
-      case "quorum" -> Needs.QUORUM;
-      default -> Needs.NOTHING;
+      case "fencing", "unfencing" -> ActionPrerequisite.FENCING;
+      case "quorum" -> ActionPrerequisite.QUORUM;
+      default -> ActionPrerequisite.NOTHING;
     };
   }
 

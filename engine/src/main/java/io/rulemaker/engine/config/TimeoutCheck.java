@@ -44,7 +44,7 @@ public final class TimeoutCheck {
     TimeoutCheck check = new TimeoutCheck(cib, section);
     check.failureTimeout(minMs);
     check.watchdogTimeout();
-    check.conditionalProperties();
+    check.checkConditionalProperties();
     check.noQuorumPolicy();
     return check.problems;
   }
@@ -77,7 +77,7 @@ public final class TimeoutCheck {
     }
   }
 
-  private void conditionalProperties() {
+  private void checkConditionalProperties() {
     for (Element set : section.children("cluster_property_set")) {
       if (set.child("rule") == null) {
         continue;

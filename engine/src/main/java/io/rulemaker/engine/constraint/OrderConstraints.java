@@ -38,26 +38,27 @@ public final class OrderConstraints {
   private static void readSimple(
       Cluster cluster, Element constraint, String firstId, String thenId) {
     List<Resource> firsts = OrderReferences.resolve(cluster, constraint, firstId);
-    List<Resource> thens = OrderReferences.resolve(cluster, constraint, thenId);
-    if (firsts == null || thens == null) {
+    List<Resource> findThenActions = OrderReferences.resolve(cluster, constraint, thenId);
+    if (firsts == null || findThenActions == null) {
       return;
     }
     Resource first = firsts.get(0);
-    Resource then = thens.get(0);
+    Resource then = findThenActions.get(0);
     Task firstTask = task(constraint, "first-action", Task.START);
     Task thenTask = task(constraint, "then-action", firstTask);
-    OrderMeanings meaning = OrderMeanings.of(cluster, constraint);
+    OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);
     int kinds = meaning.kinds(false, firstTask);
     int minimum = minimum(constraint, first);
     if (minimum > 0) {
-      OneOrMore enough = OneOrMore.of(cluster, "clone-one-or-more:" + constraint.id(), minimum);
+      MinimumRunnableAction enough =
+          MinimumRunnableAction.of(cluster, "clone-one-or-more:" + constraint.id(), minimum);
       first.children().forEach(instance -> enough.count(instance, firstTask));
       enough.allow(then, thenTask, kinds | Kind.BLOCK);
     } else {
       Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
     }
-    Task firstInverse = Inverse.of(firstTask);
-    Task thenInverse = Inverse.of(thenTask);
+    Task firstInverse = InverseTasks.of(firstTask);
+    Task thenInverse = InverseTasks.of(thenTask);
     if (meaning.symmetric() && firstInverse != null && thenInverse != null) {
       int inverse = meaning.kinds(true, thenInverse);
       Orderings.store(cluster, then, thenInverse, first, firstInverse, inverse);
@@ -107,14 +108,14 @@ public final class OrderConstraints {
   }
 
   private static void readSets(Cluster cluster, Element constraint, List<Element> elements) {
-    OrderMeanings meaning = OrderMeanings.of(cluster, constraint);
+    OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);
     OrderSet previous = null;
     for (Element element : elements) {
       OrderSet set = readSet(cluster, constraint, element);
       if (set == null) {
         return;
       }
-      set.storeInner(cluster);
+      set.storeInternalOrderings(cluster);
       if (previous != null) {
         previous.storeBefore(cluster, set, meaning);
       }
@@ -139,7 +140,7 @@ public final class OrderConstraints {
         task(element, "action", Task.START),
         sequential == null ? null : Booleans.isTrue(sequential),
         requireAll == null || Booleans.isTrue(requireAll),
-        OrderMeanings.ofSet(cluster, constraint, element));
+        OrderingSemantics.ofSet(cluster, constraint, element));
   }
 
   /**
@@ -147,13 +148,13 @@ public final class OrderConstraints {
    * has left it (OG-11).
    */
   public static void addForAntiColocation(Cluster cluster, Colocation colocation) {
-    storeMakingRoom(
+    storeAntiColocationOrdering(
         cluster,
         colocation.dependent(),
         colocation.dependentRole(),
         colocation.primary(),
         colocation.primaryRole());
-    storeMakingRoom(
+    storeAntiColocationOrdering(
         cluster,
         colocation.primary(),
         colocation.primaryRole(),
@@ -161,7 +162,7 @@ public final class OrderConstraints {
         colocation.dependentRole());
   }
 
-  private static void storeMakingRoom(
+  private static void storeAntiColocationOrdering(
       Cluster cluster, Resource leaver, Role left, Resource comer, Role entered) {
     for (Task leave : leavingTasks(left)) {
       for (Task enter : enteringTasks(entered)) {

@@ -24,10 +24,10 @@ record OrderSet(
     Task action,
     Boolean sequential,
     boolean requireAll,
-    OrderMeanings meaning) {
+    OrderingSemantics meaning) {
 
   /** Stores the orderings inside this set (OG-8). */
-  void storeInner(Cluster cluster) {
+  void storeInternalOrderings(Cluster cluster) {
     if (meaning.serializes()) {
       storeSerialized(cluster);
     } else if (!Boolean.FALSE.equals(sequential)) {
@@ -49,7 +49,7 @@ record OrderSet(
     for (int i = 1; i < members.size(); i++) {
       Orderings.store(cluster, members.get(i - 1), action, members.get(i), action, forward);
     }
-    Task inverse = Inverse.of(action);
+    Task inverse = InverseTasks.of(action);
     if (!meaning.symmetric() || inverse == null) {
       return;
     }
@@ -60,10 +60,10 @@ record OrderSet(
   }
 
   /** Stores the orderings between this set and the next one (OG-9). */
-  void storeBefore(Cluster cluster, OrderSet next, OrderMeanings constraint) {
+  void storeBefore(Cluster cluster, OrderSet next, OrderingSemantics constraint) {
     order(cluster, this, action, next, next.action, constraint, false);
-    Task inverse = Inverse.of(action);
-    Task nextInverse = Inverse.of(next.action);
+    Task inverse = InverseTasks.of(action);
+    Task nextInverse = InverseTasks.of(next.action);
     if (constraint.symmetric() && inverse != null && nextInverse != null) {
       order(cluster, next, nextInverse, this, inverse, constraint, true);
     }
@@ -75,7 +75,7 @@ record OrderSet(
       Task firstAction,
       OrderSet then,
       Task thenAction,
-      OrderMeanings constraint,
+      OrderingSemantics constraint,
       boolean inverse) {
     // Between sets, the task of the second action determines whether an unrunnable first action
     // blocks it.
@@ -110,7 +110,7 @@ record OrderSet(
       OrderSet then,
       Task thenAction,
       int kinds) {
-    OneOrMore enough = OneOrMore.of(cluster, "one-or-more:" + first.id, 1);
+    MinimumRunnableAction enough = MinimumRunnableAction.of(cluster, "one-or-more:" + first.id, 1);
     first.members.forEach(member -> enough.count(member, firstAction));
     then.members.forEach(member -> enough.allow(member, thenAction, kinds | Kind.BLOCK));
   }

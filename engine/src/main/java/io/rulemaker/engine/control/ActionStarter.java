@@ -32,7 +32,7 @@ final class ActionStarter {
       return;
     }
     if (action.isResourceOperation()) {
-      if (isTooLate(action)) {
+      if (isObsolete(action)) {
         controller.transition().confirm(action.id());
       } else if (action.is(Task.NOTIFY) && !cib().isMember(action.executor())) {
         // An aborted transition still sends its notifications, but a lost node would never respond.
@@ -47,9 +47,10 @@ final class ActionStarter {
       return;
     }
     switch (action.type()) {
-      case DO_SHUTDOWN -> controller.mayLeave(action.node());
+      case DO_SHUTDOWN -> controller.allowToLeave(action.node());
       case CLEAR_FAILCOUNT -> clearFailures(action);
-      case LRM_DELETE -> cib().status().forgetResource(state(action), action.primitive().id());
+      case LRM_DELETE ->
+          cib().status().removeResourceHistory(state(action), action.primitive().id());
       default ->
           step.wants(new Effect.Note("action [" + action.key() + "] is unknown and was skipped"));
     }
@@ -62,7 +63,7 @@ final class ActionStarter {
    * instance deletes the history on all nodes, including nodes where another instance may have
    * started in the meantime.
    */
-  private boolean isTooLate(GraphAction action) {
+  private boolean isObsolete(GraphAction action) {
     GraphAction.Instance now = action.primitive();
     return action.is(Task.DELETE)
         && cib().isConfigured(now.id())
@@ -76,31 +77,31 @@ final class ActionStarter {
 
   private void perform(GraphAction action, Step step) {
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
-    OperationRequest request = Requests.operation(action);
+    OperationRequest request = ActionRequestFactory.operation(action);
     controller.records().begun(action, key, step.nowSeconds());
     step.wants(
         new PerformOperation(key, controller.identity().epoch(), action.executor(), request));
-    if (waitsForNoAnswer(action)) {
+    if (expectsNoResponse(action)) {
       controller.transition().confirm(action.id());
       return;
     }
-    expectAnswer(action, request.timeoutMs() + request.startDelayMs(), step);
+    expectResponse(action, request.timeoutMs() + request.startDelayMs(), step);
   }
 
-  private static boolean waitsForNoAnswer(GraphAction action) {
+  private static boolean expectsNoResponse(GraphAction action) {
     return "true".equals(action.meta().get("op_no_wait"));
   }
 
   private void fence(GraphAction action, Step step) {
     FencingRequest request =
-        Requests.fencing(
+        ActionRequestFactory.fencing(
             action, controller.settings().fencingTimeoutMs(), controller.watchdogMs(action.node()));
     step.wants(
         new FenceNode(controller.key(action.id(), 0), controller.identity().epoch(), request));
-    expectAnswer(action, request.timeoutMs(), step);
+    expectResponse(action, request.timeoutMs(), step);
   }
 
-  private void expectAnswer(GraphAction action, long timeoutMs, Step step) {
+  private void expectResponse(GraphAction action, long timeoutMs, Step step) {
     long number = controller.transitions();
     step.wants(
         new SetTimer(

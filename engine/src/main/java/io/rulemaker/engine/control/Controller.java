@@ -33,13 +33,14 @@ import java.util.stream.Collectors;
  * <p>Not thread-safe.
  */
 public final class Controller {
-  private static final String LEFT_OVER = "actions were left that waited for each other";
+  private static final String UNEXECUTED_ACTIONS_CAUSE =
+      "actions were left that waited for each other";
 
   private final Decider decider;
   private final WorkingCib cib;
   private final Identity identity;
   private final ActionStarter starter;
-  private final ResultKeeper results;
+  private final ResultProcessor results;
   private final EventHandler events;
   private final DecisionTimer timer;
   private final List<String> causes = new ArrayList<>();
@@ -48,7 +49,7 @@ public final class Controller {
   private Decision decision;
   private Question question;
   private TransitionRun transition;
-  private Records records;
+  private OperationHistoryWriter records;
   private final Set<String> leaving = new LinkedHashSet<>();
   private long transitions;
   private boolean wanted;
@@ -57,7 +58,7 @@ public final class Controller {
    * Whether the current transition was computed only because the previous one left actions
    * unexecuted.
    */
-  private boolean isForLeftOvers;
+  private boolean isRetryForUnexecutedActions;
 
   /**
    * The identity of a controller.
@@ -100,7 +101,7 @@ public final class Controller {
     this.identity = identity;
     this.cib = new WorkingCib(cib);
     this.starter = new ActionStarter(this);
-    this.results = new ResultKeeper(this, policies);
+    this.results = new ResultProcessor(this, policies);
     this.events = new EventHandler(this, results);
     this.timer = new DecisionTimer(identity.epoch());
   }
@@ -117,7 +118,7 @@ public final class Controller {
     controller.transitions = from.transitions();
     controller.timer.restore(from.timers());
     controller.results.restore(from.failedFencings());
-    from.causes().forEach(controller::decideBecause);
+    from.causes().forEach(controller::requestDecision);
     if (before != null) {
       controller.decision = before;
       controller.settings = new Settings(before.cluster().options());
@@ -209,7 +210,7 @@ public final class Controller {
    */
   public Effects step(List<Event> news, long nowMs) {
     if (question != null) {
-      question.causes().forEach(this::decideBecause);
+      question.causes().forEach(this::requestDecision);
       question = null;
     }
     Step step = new Step(nowMs);
@@ -240,23 +241,23 @@ public final class Controller {
   public Effects undecided() {
     Step step = new Step(question.atMs());
     question = null;
-    timer.retryLater(settings, decision, step);
+    timer.scheduleRetry(settings, decision, step);
     return step.effects();
   }
 
   /** Returns whether a decision is needed and the last attempt to compute it failed. */
-  public boolean owesDecision() {
-    return timer.owesDecision();
+  public boolean needsDecisionRetry() {
+    return timer.needsDecisionRetry();
   }
 
   /** Returns the node states that may have changed since the last call. */
-  public Set<Element> takeTouchedStates() {
-    return cib.status().takeTouched();
+  public Set<Element> drainModifiedStates() {
+    return cib.status().drainAccessedStates();
   }
 
   /** Returns the nodes whose states were removed since the last call. */
-  public List<String> takeGoneStates() {
-    return cib.status().takeGone();
+  public List<String> drainRemovedStates() {
+    return cib.status().drainRemovedNodes();
   }
 
   private void take(Event event, Step step) {
@@ -273,7 +274,7 @@ public final class Controller {
     }
     switch (fired.kind()) {
       case ACTION -> results.overdue(fired, step);
-      case DECIDE -> timer.gathered();
+      case DECIDE -> timer.markBatchDelayElapsed();
       case RECHECK -> {
         if (timer.isNewest(fired) && transition == null) {
           happened("time passed");
@@ -290,11 +291,11 @@ public final class Controller {
     if (transition != null) {
       transition.abort(Score.INFINITY);
     }
-    decideBecause(cause);
+    requestDecision(cause);
   }
 
   /** Requests a new decision, to be made once no action is in flight. */
-  void decideBecause(String cause) {
+  void requestDecision(String cause) {
     wanted = true;
     if (!causes.contains(cause)) {
       causes.add(cause);
@@ -313,11 +314,11 @@ public final class Controller {
         if (!begun.isEmpty()) {
           continue;
         }
-        letLeave(false, step);
+        releaseLeavingNodes(false, step);
         if (!transition.over()) {
           return;
         }
-        if (transition.freeProbes()) {
+        if (transition.unblockProbes()) {
           continue;
         }
         end(step);
@@ -341,7 +342,7 @@ public final class Controller {
 
   private void carryOut(Decision made, Step step) {
     List<String> why = question.causes();
-    isForLeftOvers = why.equals(List.of(LEFT_OVER));
+    isRetryForUnexecutedActions = why.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
     question = null;
     timer.decided();
     decision = made;
@@ -349,7 +350,7 @@ public final class Controller {
     transitions++;
     transition = new TransitionRun(decision.graph(), settings.limits());
     records =
-        new Records(
+        new OperationHistoryWriter(
             cib, new ActionNames(decision.cluster()), problem -> step.wants(new Note(problem)));
     step.wants(new Decided(transitions, why, decision.summary().lines(), transition.actions()));
   }
@@ -357,14 +358,14 @@ public final class Controller {
   private void end(Step step) {
     TransitionEnded ended = new TransitionEnded(transitions, transition.outcome());
     if (ended.outcome() == TransitionRun.Outcome.TERMINATED) {
-      leaveOver(transition.circular(), step);
+      handleUnexecutedActions(transition.deadlockedActions(), step);
     }
-    letLeave(true, step);
+    releaseLeavingNodes(true, step);
     leaving.clear();
     transition = null;
     step.wants(ended);
     if (!wanted) {
-      timer.recheckLater(settings, decision, step);
+      timer.scheduleRecheck(settings, decision, step);
     }
   }
 
@@ -373,12 +374,12 @@ public final class Controller {
    * executed actions changed the state, so a second decision may succeed. If that one also leaves
    * actions over, they are reported in a note. Pseudo-actions delay nothing else.
    */
-  private void leaveOver(List<GraphAction> actions, Step step) {
+  private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {
       return;
     }
-    if (!isForLeftOvers) {
-      decideBecause(LEFT_OVER);
+    if (!isRetryForUnexecutedActions) {
+      requestDecision(UNEXECUTED_ACTIONS_CAUSE);
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
@@ -399,12 +400,12 @@ public final class Controller {
   }
 
   /** Returns whether the result of an action that was held back is still awaited. */
-  public boolean awaits(PerformOperation order) {
+  public boolean isAwaitingResult(PerformOperation order) {
     return isCurrent(order.key()) && transition.underWay(order.key().action()) != null;
   }
 
   /** Allows a node to leave as soon as no action is in flight on it. */
-  void mayLeave(String node) {
+  void allowToLeave(String node) {
     leaving.add(node);
   }
 
@@ -414,9 +415,9 @@ public final class Controller {
    * elsewhere while still running there. The leader's own node leaves last, because it must execute
    * the rest of the transition.
    */
-  private void letLeave(boolean atEnd, Step step) {
+  private void releaseLeavingNodes(boolean atEnd, Step step) {
     for (String node : List.copyOf(leaving)) {
-      if (transition.isDoneWith(node) && (atEnd || !node.equals(identity.node()))) {
+      if (transition.hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
         leaving.remove(node);
         cib.nodeState(node).set("expected", "down");
         cib.statusChanged();
@@ -448,7 +449,7 @@ public final class Controller {
   }
 
   /** Returns the records of the current transition, or null before the first decision. */
-  Records records() {
+  OperationHistoryWriter records() {
     return records;
   }
 }

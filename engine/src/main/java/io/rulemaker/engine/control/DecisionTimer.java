@@ -10,14 +10,14 @@ import io.rulemaker.engine.control.Effect.SetTimer;
  */
 final class DecisionTimer {
   /** The initial delay before a failed decision is retried, in ms. It doubles with each failure. */
-  private static final long RETRY_MS = 5_000;
+  private static final long INITIAL_RETRY_DELAY_MS = 5_000;
 
-  private static final int MOST_DOUBLINGS = 5;
+  private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
   private final long epoch;
   private long timers;
-  private boolean gathering;
-  private boolean gathered;
+  private boolean batching;
+  private boolean markBatchDelayElapsed;
 
   /** The number of consecutive failed decisions. */
   private int undecided;
@@ -43,19 +43,19 @@ final class DecisionTimer {
 
   /** Returns whether the batching delay has elapsed. If not, sets a timer for it. */
   boolean mayDecide(Settings settings, Step step) {
-    boolean may = settings.transitionDelayMs() == 0 || gathered;
-    gathered = false;
-    if (!may && !gathering) {
-      gathering = true;
+    boolean may = settings.transitionDelayMs() == 0 || markBatchDelayElapsed;
+    markBatchDelayElapsed = false;
+    if (!may && !batching) {
+      batching = true;
       set(Kind.DECIDE, settings.transitionDelayMs(), step);
     }
     return may;
   }
 
   /** Marks the batching delay as elapsed. */
-  void gathered() {
-    gathering = false;
-    gathered = true;
+  void markBatchDelayElapsed() {
+    batching = false;
+    markBatchDelayElapsed = true;
   }
 
   /** Returns whether a timer is the most recently set one. */
@@ -69,22 +69,23 @@ final class DecisionTimer {
   }
 
   /** Returns whether a decision is needed and the last attempt to compute it failed. */
-  boolean owesDecision() {
+  boolean needsDecisionRetry() {
     return undecided > 0;
   }
 
   /** Sets a timer to retry a failed decision, with exponential backoff. */
-  void retryLater(Settings settings, Decision last, Step step) {
-    recheckLater(settings, last, RETRY_MS << Math.min(undecided, MOST_DOUBLINGS), step);
+  void scheduleRetry(Settings settings, Decision last, Step step) {
+    scheduleRecheck(
+        settings, last, INITIAL_RETRY_DELAY_MS << Math.min(undecided, MAX_BACKOFF_DOUBLINGS), step);
     undecided++;
   }
 
   /** Sets a timer to re-evaluate an idle cluster, whose decision may change with time alone. */
-  void recheckLater(Settings settings, Decision last, Step step) {
-    recheckLater(settings, last, Long.MAX_VALUE, step);
+  void scheduleRecheck(Settings settings, Decision last, Step step) {
+    scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }
 
-  private void recheckLater(Settings settings, Decision last, long mostMs, Step step) {
+  private void scheduleRecheck(Settings settings, Decision last, long mostMs, Step step) {
     long delayMs = settings.recheckMs() == 0 ? mostMs : Math.min(mostMs, settings.recheckMs());
     long recheckAt = last == null ? 0 : last.cluster().recheckAt();
     if (recheckAt > 0) {

@@ -38,7 +38,7 @@ public sealed interface Event extends Message {
       joined = Require.all(joined, "joined");
       lost = Require.all(lost, "lost");
       left = Require.all(left, "left");
-      histories = Require.allOrNone(histories, "histories");
+      histories = Require.copyOrEmpty(histories, "histories");
     }
 
     /** Creates a change in which no joined node has retained its history. */
@@ -93,7 +93,7 @@ public sealed interface Event extends Message {
     }
 
     /** Returns whether the target is now known to be running no resources. */
-    public boolean makesDown() {
+    public boolean confirmsTargetDown() {
       return result.succeeded() && !request.unfences();
     }
   }
@@ -159,7 +159,7 @@ public sealed interface Event extends Message {
     }
 
     /** Returns whether the event applies to all resources on all nodes. */
-    public boolean ofAll() {
+    public boolean appliesToAll() {
       return resource == null && node == null;
     }
   }

@@ -14,9 +14,9 @@ final class EventHandler {
 
   private final Controller controller;
   private final WorkingCib cib;
-  private final ResultKeeper results;
+  private final ResultProcessor results;
 
-  EventHandler(Controller controller, ResultKeeper results) {
+  EventHandler(Controller controller, ResultProcessor results) {
     this.controller = controller;
     this.cib = controller.working();
     this.results = results;
@@ -34,10 +34,10 @@ final class EventHandler {
       setAttribute(e);
     } else if (event instanceof Event.TicketChanged e) {
       cib.setTicket(e.ticket(), e.granted(), e.standby(), step.nowSeconds());
-      controller.happened(Causes.of(e));
+      controller.happened(DecisionCauses.of(e));
     } else if (event instanceof Event.HistoryCleared e) {
       cib.clearHistory(e.resource(), e.node(), e.failuresOnly());
-      controller.happened(Causes.of(e));
+      controller.happened(DecisionCauses.of(e));
     } else if (event instanceof Event.RemoteJoined e) {
       results.abandon(e.node());
       cib.remoteJoined(e.node());
@@ -67,7 +67,7 @@ final class EventHandler {
     }
     for (String node : event.left()) {
       results.abandon(node);
-      cib.takeDown(cib.nodeState(node));
+      cib.markNodeDown(cib.nodeState(node));
       controller.happened(node + " left");
     }
     for (String node : event.joined()) {
@@ -113,7 +113,7 @@ final class EventHandler {
     cib.setAttribute(event);
     // Attributes of a node that has left do not affect the decision.
     if (!event.forAgents() && !cib.expectedDown(event.node())) {
-      controller.happened(Causes.of(event));
+      controller.happened(DecisionCauses.of(event));
     }
   }
 }

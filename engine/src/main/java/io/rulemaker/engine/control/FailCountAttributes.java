@@ -28,7 +28,7 @@ public final class FailCountAttributes {
   }
 
   /** Records that a resource cannot be started on a node, so that no start is attempted. */
-  static void startIsImpossible(Element nodeState, String resource, long nowSeconds) {
+  static void markStartImpossible(Element nodeState, String resource, long nowSeconds) {
     String operation = resource + "#start_0";
     StatusDocument.setTransientAttribute(nodeState, COUNT + operation, "INFINITY");
     StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
@@ -61,7 +61,7 @@ public final class FailCountAttributes {
       case ONE -> {
         String old = StatusDocument.transientAttribute(nodeState, COUNT + operation);
         StatusDocument.setTransientAttribute(
-            nodeState, COUNT + operation, FailCountWriter.oneMore(old));
+            nodeState, COUNT + operation, FailCountWriter.incrementCount(old));
       }
       case INFINITY ->
           StatusDocument.setTransientAttribute(

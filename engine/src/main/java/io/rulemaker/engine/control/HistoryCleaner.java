@@ -49,20 +49,20 @@ final class HistoryCleaner {
       if (node == null || node.equals(state.get("uname"))) {
         for (String id : recorded(state)) {
           if (ids == null && !isConfigured(id)) {
-            runsStill(state, id);
+            resetToRunning(state, id);
             continue;
           }
-          if (ids != null && !ids.contains(withoutNumber(id))) {
+          if (ids != null && !ids.contains(stripInstanceNumber(id))) {
             continue;
           }
           if (!failuresOnly || failed(state, id)) {
             if (isConfigured(id)) {
-              status.forgetOperations(state, id);
+              status.clearOperationHistory(state, id);
             } else {
-              status.forgetResource(state, id);
+              status.removeResourceHistory(state, id);
             }
             FailCountAttributes.clear(state, id);
-            FailCountAttributes.clear(state, withoutNumber(id));
+            FailCountAttributes.clear(state, stripInstanceNumber(id));
           }
         }
       }
@@ -78,8 +78,8 @@ final class HistoryCleaner {
       configured = new HashSet<>();
       bundles = new ArrayList<>();
       status.nodeStates().forEach(node -> configured.add(node.get("uname")));
-      cib.childOrNew("configuration")
-          .childOrNew("resources")
+      cib.getOrCreateChild("configuration")
+          .getOrCreateChild("resources")
           .walk(
               each -> {
                 configured.add(each.id());
@@ -88,7 +88,7 @@ final class HistoryCleaner {
                 }
               });
     }
-    String id = withoutNumber(instance);
+    String id = stripInstanceNumber(instance);
     return configured.contains(id) || bundles.stream().anyMatch(id::startsWith);
   }
 
@@ -103,14 +103,14 @@ final class HistoryCleaner {
       for (String id : recorded(state)) {
         for (Element history : List.copyOf(status.histories(state, id))) {
           if (history.child("lrm_rsc_op") == null && !isConfigured(id)) {
-            foundRunning(state, history, nowSeconds);
+            recordAsRunning(state, history, nowSeconds);
           }
         }
       }
     }
   }
 
-  private void foundRunning(Element state, Element history, long nowSeconds) {
+  private void recordAsRunning(Element state, Element history, long nowSeconds) {
     OperationRecord.Agent agent =
         new OperationRecord.Agent(
             history.id(), history.get("class"), history.get("provider"), history.get("type"));
@@ -155,7 +155,7 @@ final class HistoryCleaner {
   }
 
   /** Clears a resource's failures and rewrites a failed stop as a probe that found it running. */
-  private void runsStill(Element state, String resource) {
+  private void resetToRunning(Element state, String resource) {
     FailCountAttributes.clear(state, resource);
     for (Element history : status.histories(state, resource)) {
       for (Element operation : List.copyOf(history.children("lrm_rsc_op"))) {
@@ -175,7 +175,7 @@ final class HistoryCleaner {
 
   private boolean failed(Element state, String resource) {
     if (FailCountAttributes.any(state, resource)
-        || FailCountAttributes.any(state, withoutNumber(resource))) {
+        || FailCountAttributes.any(state, stripInstanceNumber(resource))) {
       return true;
     }
     for (Element history : status.histories(state, resource)) {
@@ -192,20 +192,20 @@ final class HistoryCleaner {
   /** Returns the IDs of the primitives that make up a configured resource. */
   private List<String> primitives(String resource) {
     List<String> ids = new ArrayList<>();
-    Element resources = cib.childOrNew("configuration").childOrNew("resources");
+    Element resources = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
     resources.walk(
         element -> {
-          if (element.is("primitive") && isOrIsWithin(element, resource)) {
+          if (element.is("primitive") && isSelfOrDescendant(element, resource)) {
             ids.add(element.id());
           }
         });
     if (ids.isEmpty()) {
-      ids.add(withoutNumber(resource)); // the resource exists only in the history
+      ids.add(stripInstanceNumber(resource)); // the resource exists only in the history
     }
     return ids;
   }
 
-  private static boolean isOrIsWithin(Element element, String id) {
+  private static boolean isSelfOrDescendant(Element element, String id) {
     for (Element e = element; e != null; e = e.parent()) {
       if (id.equals(e.id())) {
         return true;
@@ -214,7 +214,7 @@ final class HistoryCleaner {
     return false;
   }
 
-  private static String withoutNumber(String instance) {
+  private static String stripInstanceNumber(String instance) {
     int colon = instance.lastIndexOf(':');
     return colon > 0 && instance.substring(colon + 1).matches("\\d+")
         ? instance.substring(0, colon)

@@ -26,12 +26,12 @@ import java.util.stream.Collectors;
  * @param next the number to assign to the next new member
  * @param twoNode whether one of two votes suffices while there are two members
  */
-public record Members(Map<String, One> all, int next, boolean twoNode) {
+public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   /**
    * The exclusive upper bound of ranks. Epochs of the same election round differ by the candidate's
    * rank.
    */
-  public static final int RANKS = 64;
+  public static final int RANK_LIMIT = 64;
 
   private static final String ATTRIBUTE = "members";
   private static final String NEXT = "next=";
@@ -68,13 +68,13 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
    * @param addresses its listen addresses, one {@code host:port} per link; empty if the bus needs
    *     none
    */
-  public record One(int number, List<String> addresses, State state) {
-    public One {
+  public record MemberEntry(int number, List<String> addresses, State state) {
+    public MemberEntry {
       addresses = List.copyOf(addresses);
     }
 
-    private One in(State other) {
-      return new One(number, addresses, other);
+    private MemberEntry in(State other) {
+      return new MemberEntry(number, addresses, other);
     }
   }
 
@@ -90,13 +90,13 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
    */
   public static Members first(
       Collection<String> names, Map<String, List<String>> addresses, boolean twoNode) {
-    Map<String, One> all = new TreeMap<>();
+    Map<String, MemberEntry> all = new TreeMap<>();
     names.stream()
         .sorted()
         .forEach(
             name -> {
               List<String> where = addresses.getOrDefault(name, List.of());
-              all.put(name, new One(all.size(), where, State.MEMBER));
+              all.put(name, new MemberEntry(all.size(), where, State.MEMBER));
             });
     return new Members(all, all.size(), twoNode);
   }
@@ -108,7 +108,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
 
   /** Parses the output of {@link #text}. Returns empty for null or malformed text. */
   public static Optional<Members> parse(String text) {
-    Map<String, One> all = new TreeMap<>();
+    Map<String, MemberEntry> all = new TreeMap<>();
     int next = 0;
     boolean twoNode = false;
     for (String word : text == null ? new String[0] : text.split(" ")) {
@@ -121,7 +121,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
         List<String> addresses =
             one.group(4).isEmpty() ? List.of() : List.of(one.group(4).split(","));
         int number = Integer.parseInt(one.group(2));
-        all.put(one.group(1), new One(number, addresses, State.of(one.group(3))));
+        all.put(one.group(1), new MemberEntry(number, addresses, State.of(one.group(3))));
       } else {
         return Optional.empty();
       }
@@ -135,7 +135,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     return all.entrySet().stream()
         .map(
             entry -> {
-              One one = entry.getValue();
+              MemberEntry one = entry.getValue();
               String where = String.join(",", one.addresses());
               return entry.getKey() + "#" + one.number() + one.state().sign + "=" + where;
             })
@@ -174,8 +174,8 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
    * Returns a copy with members added or their addresses changed.
    *
    * @param places the addresses of each new or changed member, by name
-   * @throws Require.NotMet if a member is being removed, an address is used twice, or the members'
-   *     numbers of addresses differ
+   * @throws Require.InvalidFieldException if a member is being removed, an address is used twice,
+   *     or the members' numbers of addresses differ
    */
   public Members with(Map<String, List<String>> places) {
     Members others = this;
@@ -187,18 +187,19 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
   }
 
   private Members with(String name, List<String> addresses) {
-    One known = all.get(name);
+    MemberEntry known = all.get(name);
     if (known != null && known.state() == State.REMOVED) {
-      throw new Require.NotMet("[" + name + "] is being removed; add it when that is done");
+      throw new Require.InvalidFieldException(
+          "[" + name + "] is being removed; add it when that is done");
     }
     if (known != null) {
-      return changed(name, old -> new One(old.number(), addresses, old.state()), next);
+      return changed(name, old -> new MemberEntry(old.number(), addresses, old.state()), next);
     }
     int number = next;
-    while (isTaken(number % RANKS)) {
+    while (isTaken(number % RANK_LIMIT)) {
       number++;
     }
-    One added = new One(number, addresses, State.NEW);
+    MemberEntry added = new MemberEntry(number, addresses, State.NEW);
     return changed(name, none -> added, number + 1);
   }
 
@@ -209,7 +210,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
     all.forEach(
         (name, one) -> {
           if (one.addresses().size() != links) {
-            throw new Require.NotMet(
+            throw new Require.InvalidFieldException(
                 "["
                     + first
                     + "] has ["
@@ -223,7 +224,7 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
           for (String address : one.addresses()) {
             String owner = owners.put(address, name);
             if (owner != null) {
-              throw new Require.NotMet(
+              throw new Require.InvalidFieldException(
                   "[" + address + "] would be the address of [" + owner + "] and [" + name + "]");
             }
           }
@@ -231,19 +232,19 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
   }
 
   private boolean isTaken(int rank) {
-    return all.values().stream().anyMatch(one -> one.number() % RANKS == rank);
+    return all.values().stream().anyMatch(one -> one.number() % RANK_LIMIT == rank);
   }
 
   /**
    * Returns the rank that distinguishes a member's epochs from those of others: from 0 to {@link
-   * #RANKS}, exclusive.
+   * #RANK_LIMIT}, exclusive.
    */
   public int rank(String name) {
-    return all.get(name).number() % RANKS;
+    return all.get(name).number() % RANK_LIMIT;
   }
 
   /** Returns the list with one member marked as being removed. */
-  public Members removing(String name) {
+  public Members withMemberRemoving(String name) {
     return changed(name, one -> one.in(State.REMOVED), next);
   }
 
@@ -256,8 +257,8 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
    * Returns a copy in which new members are promoted to full members, if they are voters and no
    * voter change is in progress.
    */
-  public Members counting(Voters voters) {
-    Map<String, One> others = new TreeMap<>(all);
+  public Members withVotersPromoted(Voters voters) {
+    Map<String, MemberEntry> others = new TreeMap<>(all);
     others.replaceAll(
         (name, one) ->
             one.state() == State.NEW && voters.before() == null && voters.members().contains(name)
@@ -270,18 +271,18 @@ public record Members(Map<String, One> all, int next, boolean twoNode) {
    * Returns whether one of two votes currently suffices. This stops once a third member has become
    * a voter, and holds again once that member is deleted from the list.
    */
-  public boolean isOneOfTwo() {
+  public boolean isTwoNodeQuorum() {
     return twoNode && all.size() - names(State.NEW).size() <= 2;
   }
 
   /** Returns whether one of two votes will suffice once the pending removals are complete. */
-  public boolean willBeOneOfTwo() {
+  public boolean willBeTwoNodeQuorum() {
     return twoNode && names(State.MEMBER).size() <= 2;
   }
 
-  private Members changed(String name, Function<One, One> how, int nextNumber) {
-    Map<String, One> others = new TreeMap<>(all);
-    One one = how.apply(others.get(name));
+  private Members changed(String name, Function<MemberEntry, MemberEntry> how, int nextNumber) {
+    Map<String, MemberEntry> others = new TreeMap<>(all);
+    MemberEntry one = how.apply(others.get(name));
     if (one == null) {
       others.remove(name);
     } else {

@@ -31,14 +31,14 @@ public record PolicyRecord(
   private static final String GOOD = "policies-good";
   private static final String TRIED = "policies-tried";
   private static final String TRIED_BY = "policies-tried-by";
-  private static final String SET_ASIDE = "policies-set-aside-";
+  private static final String QUARANTINED = "policies-set-aside-";
   private static final String UNDECIDED = "undecided";
   private static final String UNUSABLE_BY = "policies-unusable-by-";
 
   /** The maximum number of failed sets that are recorded. */
   private static final int MOST = 8;
 
-  private static final int LONGEST_REASON = 1_000;
+  private static final int MAX_REASON_CHARS = 1_000;
 
   /** The empty record. */
   public static final PolicyRecord NONE =
@@ -71,14 +71,16 @@ public record PolicyRecord(
    */
   private static String writable(String text) {
     String line = text.replaceAll("[^\\x20-\\uD7FF\\uE000-\\uFFFD]+", " ").strip();
-    return line.length() <= LONGEST_REASON ? line : line.substring(0, LONGEST_REASON - 3) + "...";
+    return line.length() <= MAX_REASON_CHARS
+        ? line
+        : line.substring(0, MAX_REASON_CHARS - 3) + "...";
   }
 
   /** Reads the record from the CIB root. Malformed parts are treated as missing. */
   public static PolicyRecord of(Element cib) {
     List<SetAside> setAside = new ArrayList<>();
     for (int i = 0; i < MOST; i++) {
-      String[] parts = cib.get(SET_ASIDE + i, "").split(" ", 4);
+      String[] parts = cib.get(QUARANTINED + i, "").split(" ", 4);
       if (parts.length == 4 && parts[1].matches("\\d{1,9}") && parts[2].matches("\\d{1,18}")) {
         setAside.add(
             new SetAside(parts[0], Integer.parseInt(parts[1]), Long.parseLong(parts[2]), parts[3]));
@@ -103,7 +105,7 @@ public record PolicyRecord(
     for (int i = 0; i < MOST; i++) {
       SetAside one = i < setAside.size() ? setAside.get(i) : null;
       cib.set(
-          SET_ASIDE + i,
+          QUARANTINED + i,
           one == null
               ? null
               : one.policies() + " " + one.times() + " " + one.untilMs() + " " + one.why());
@@ -136,7 +138,7 @@ public record PolicyRecord(
    *
    * @param newest the newest set; null if the operator removed all policies
    */
-  public PolicyRecord corrected(String newest) {
+  public PolicyRecord withFailuresCleared(String newest) {
     return new PolicyRecord(newest, null, null, List.of(), undecided, unusableBy);
   }
 

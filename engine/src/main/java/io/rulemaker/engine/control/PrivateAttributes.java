@@ -17,7 +17,8 @@ public final class PrivateAttributes {
     Element status = cib.child("status");
     if (status != null) {
       for (Element state : status.children("node_state")) {
-        String value = StatusDocument.transientAttribute(state, StatusDocument.blockOf(true), name);
+        String value =
+            StatusDocument.transientAttribute(state, StatusDocument.attributeBlockName(true), name);
         if (value != null && state.get("uname") != null) {
           values.put(state.get("uname"), value);
         }

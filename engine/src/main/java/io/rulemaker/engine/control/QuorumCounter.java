@@ -138,12 +138,13 @@ public final class QuorumCounter {
   }
 
   /** Returns whether one of two votes suffices, so that each member may have quorum alone. */
-  public boolean oneOfTwo() {
-    return isOneOfTwo(voters.members()) || (voters.before() != null && isOneOfTwo(voters.before()));
+  public boolean usesTwoNodeQuorum() {
+    return isTwoNodeQuorum(voters.members())
+        || (voters.before() != null && isTwoNodeQuorum(voters.before()));
   }
 
-  private boolean isOneOfTwo(Set<String> counted) {
-    return members.isOneOfTwo()
+  private boolean isTwoNodeQuorum(Set<String> counted) {
+    return members.isTwoNodeQuorum()
         && counted.size() == 2
         && counted.stream().noneMatch(Voters::isWitness);
   }
@@ -154,7 +155,7 @@ public final class QuorumCounter {
   }
 
   /** Records that another member has seen all members together. */
-  public void learnSawAll() {
+  public void recordAllMembersSeen() {
     sawAll = true;
   }
 
@@ -179,7 +180,7 @@ public final class QuorumCounter {
     }
     Partition partition =
         new Partition(
-            isOneOfTwo(counted),
+            isTwoNodeQuorum(counted),
             settings.waitForAll(),
             sawAll,
             settings.autoTieBreaker() && seen.contains(settings.breaker(counted)));

@@ -42,17 +42,17 @@ public sealed interface Recording extends Message {
       Require.present(cib, "cib");
       failedFencings =
           failedFencings == null ? Map.of() : Require.all(failedFencings, "failedFencings");
-      causes = Require.allOrNone(causes, "causes");
+      causes = Require.copyOrEmpty(causes, "causes");
     }
 
     /** Returns a copy with the given causes for a decision in the next step. */
-    public SegmentBegun decidingFor(List<String> why) {
+    public SegmentBegun withDecisionCauses(List<String> why) {
       return new SegmentBegun(
           atMs, controller, cib, transitions, timers, failedFencings, why, ownPolicies);
     }
 
     /** Returns a copy with the given number of user rules. */
-    public SegmentBegun withOwnPolicies(int rules) {
+    public SegmentBegun withUserRuleCount(int rules) {
       return new SegmentBegun(
           atMs, controller, cib, transitions, timers, failedFencings, causes, rules);
     }
@@ -67,8 +67,8 @@ public sealed interface Recording extends Message {
    */
   record StepTaken(long atMs, List<Event> events, List<Decided> decisions) implements Recording {
     public StepTaken {
-      events = Require.allOrNone(events, "events");
-      decisions = Require.allOrNone(decisions, "decisions");
+      events = Require.copyOrEmpty(events, "events");
+      decisions = Require.copyOrEmpty(decisions, "decisions");
     }
   }
 
@@ -82,8 +82,8 @@ public sealed interface Recording extends Message {
    */
   record Decided(long transition, List<String> causes, List<String> summary, Element graph) {
     public Decided {
-      causes = Require.allOrNone(causes, "causes");
-      summary = Require.allOrNone(summary, "summary");
+      causes = Require.copyOrEmpty(causes, "causes");
+      summary = Require.copyOrEmpty(summary, "summary");
     }
   }
 }

@@ -3,12 +3,12 @@ package io.rulemaker.engine.control;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.config.WatchdogOptions;
 import io.rulemaker.engine.model.Options;
-import io.rulemaker.engine.transition.Limits;
+import io.rulemaker.engine.transition.ConcurrencyLimits;
 import io.rulemaker.engine.value.Durations;
 
 /** The cluster options that the controller uses, as of the last decision. */
 final class Settings {
-  private static final long RECHECK_MS = 15 * 60_000L;
+  private static final long DEFAULT_RECHECK_INTERVAL_MS = 15 * 60_000L;
   private static final int MAX_FENCING_ATTEMPTS = 10;
 
   private final Options options;
@@ -37,7 +37,8 @@ final class Settings {
 
   /** Returns the interval at which an idle cluster is re-evaluated, in ms; 0 for never. */
   long recheckMs() {
-    return Durations.interval(options.texts.get("cluster-recheck-interval")).orElse(RECHECK_MS);
+    return Durations.interval(options.texts.get("cluster-recheck-interval"))
+        .orElse(DEFAULT_RECHECK_INTERVAL_MS);
   }
 
   /** Returns how long to wait for a node's watchdog, in ms; 0 if watchdog fencing is inactive. */
@@ -45,7 +46,7 @@ final class Settings {
     WatchdogOptions watchdog = watchdog();
     // The node may have learned of a longer timeout from the previous leader.
     long leaseMs = FailureTimeout.configured(options.texts::get).map(FailureTimeout::ms).orElse(0L);
-    long waitMs = Math.max(promise.covering(leaseMs).waitMs(), watchdog.minWaitMs());
+    long waitMs = Math.max(promise.extendedToLease(leaseMs).waitMs(), watchdog.minWaitMs());
     return watchdog.isActive() ? waitMs : 0;
   }
 
@@ -57,8 +58,8 @@ final class Settings {
     return number("fencing-max-attempts", number("stonith-max-attempts", MAX_FENCING_ATTEMPTS));
   }
 
-  Limits limits() {
-    return new Limits(
+  ConcurrencyLimits limits() {
+    return new ConcurrencyLimits(
         number("batch-limit", 0), number("node-action-limit", 0), options.migrationLimit);
   }
 

@@ -52,7 +52,7 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     new TreeMap<>(tickets)
         .forEach(
             (name, attributes) -> {
-              Element all = status.childOrNew("tickets");
+              Element all = status.getOrCreateChild("tickets");
               Element state =
                   all.children("ticket_state").stream()
                       .filter(each -> name.equals(each.id()))
@@ -85,7 +85,7 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
    * @param instances the new holders, by node name
    * @param mayBeUp the nodes that have neither been fenced nor shut down
    */
-  public TicketRecord heldBy(Map<String, String> instances, Collection<String> mayBeUp) {
+  public TicketRecord withHolders(Map<String, String> instances, Collection<String> mayBeUp) {
     Map<String, String> all = new TreeMap<>(holders);
     all.keySet().retainAll(mayBeUp);
     all.putAll(instances);

@@ -58,7 +58,7 @@ public record Voters(Set<String> members, Set<String> before) {
   }
 
   /** Returns whether a witness has a vote, or had one before the change in progress. */
-  public boolean haveWitness() {
+  public boolean includesWitness() {
     return members.stream().anyMatch(Voters::isWitness)
         || (before != null && before.stream().anyMatch(Voters::isWitness));
   }
@@ -78,7 +78,7 @@ public record Voters(Set<String> members, Set<String> before) {
   }
 
   /** Begins a change to the given voters. The change must be {@link #settled} later. */
-  public Voters changedTo(Collection<String> others) {
+  public Voters beginChangeTo(Collection<String> others) {
     return new Voters(Set.copyOf(others), members);
   }
 

@@ -51,7 +51,8 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
     return parse(
         state == null
             ? null
-            : StatusDocument.transientAttribute(state, StatusDocument.blockOf(true), ATTRIBUTE));
+            : StatusDocument.transientAttribute(
+                state, StatusDocument.attributeBlockName(true), ATTRIBUTE));
   }
 
   private static Optional<WatchdogPromise> parse(String value) {
@@ -63,7 +64,7 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
   }
 
   /** Returns the promise of a member that may also be using another failure timeout, in ms. */
-  public WatchdogPromise covering(long otherLeaseMs) {
+  public WatchdogPromise extendedToLease(long otherLeaseMs) {
     return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
   }
 

@@ -45,7 +45,7 @@ final class WorkingCib {
   WorkingCib(Element cib) {
     this.cib = cib;
     this.status = new StatusDocument(cib);
-    followConfiguredIds();
+    syncNodeIds();
   }
 
   Element element() {
@@ -66,7 +66,7 @@ final class WorkingCib {
   }
 
   /** Removes and returns the history saved before an action, or null if there is none. */
-  Element recall(TransitionKey key) {
+  Element takeSavedHistory(TransitionKey key) {
     return remembered.remove(key);
   }
 
@@ -89,7 +89,7 @@ final class WorkingCib {
     version().afterConfigurationChange().writeTo(cib);
     cib.set("cib-last-written", time.toString()).set("update-client", origin);
     status.configurationReplaced();
-    followConfiguredIds();
+    syncNodeIds();
     stopUnprobed(time.getEpochSecond());
     for (String node : forgotten) {
       boolean gone =
@@ -105,7 +105,7 @@ final class WorkingCib {
    * Updates node states to the currently configured node IDs, for example after an import. With an
    * old ID, a node would count as never seen and be fenced repeatedly.
    */
-  private void followConfiguredIds() {
+  private void syncNodeIds() {
     Set<String> taken = new LinkedHashSet<>();
     for (Element state : status.nodeStates()) {
       String id = status.configuredId(state.get("uname"));
@@ -173,7 +173,7 @@ final class WorkingCib {
 
   /** Returns the state of a member, adding the member to the configuration if it is new. */
   private Element member(String node) {
-    return status.nodeStateOfUser(node);
+    return status.resolveNodeState(node);
   }
 
   /**
@@ -226,7 +226,7 @@ final class WorkingCib {
     }
     for (Element state : status.nodeStates()) {
       if ("member".equals(state.get("join"))) {
-        FailCountAttributes.startIsImpossible(state, node, nowSeconds);
+        FailCountAttributes.markStartImpossible(state, node, nowSeconds);
       }
     }
     statusChanged();
@@ -243,8 +243,8 @@ final class WorkingCib {
   }
 
   /** Records that a node shut down gracefully or is known to be running no resources. */
-  void takeDown(Element state) {
-    HistoryEffects.takeDown(status, state);
+  void markNodeDown(Element state) {
+    HistoryEffects.markNodeDown(status, state);
     state.set("in_ccm", "0").set("crmd", "0");
     statusChanged();
   }
@@ -277,7 +277,7 @@ final class WorkingCib {
   void setAttribute(Event.AttributeChanged change) {
     StatusDocument.setTransientAttribute(
         nodeState(change.node()),
-        StatusDocument.blockOf(change.forAgents()),
+        StatusDocument.attributeBlockName(change.forAgents()),
         change.name(),
         change.value());
     statusChanged();

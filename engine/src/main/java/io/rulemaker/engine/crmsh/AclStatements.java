@@ -46,9 +46,9 @@ final class AclStatements {
           "attribute", "attribute");
 
   private final Sections sections;
-  private final StatementWords words;
+  private final StatementCursor words;
 
-  AclStatements(Sections sections, StatementWords words) {
+  AclStatements(Sections sections, StatementCursor words) {
     this.sections = sections;
     this.words = words;
   }
@@ -65,14 +65,14 @@ final class AclStatements {
 
   private void role(String id) throws EditException {
     Element replaced = sections.replaced(words, id, "acl_role");
-    FreshIds ids = new FreshIds(sections.configuration(), replaced);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), replaced);
     Element role = new Element("acl_role").set("id", ids.of(id));
     role.set("description", words.takePair("description"));
     permissions(role, ids);
     sections.put(role, replaced);
   }
 
-  private void permissions(Element role, FreshIds ids) throws EditException {
+  private void permissions(Element role, UniqueIdGenerator ids) throws EditException {
     for (int number = 0; RIGHTS.contains(words.peek()); number++) {
       Element permission = role.add(new Element("acl_permission"));
       permission.set("id", ids.of(role.id() + "-" + number)).set("kind", words.next("a right"));
@@ -134,7 +134,7 @@ final class AclStatements {
    * another element.
    */
   private void put(Element fresh) {
-    Element acls = sections.configuration().childOrNew("acls");
+    Element acls = sections.configuration().getOrCreateChild("acls");
     Element replaced =
         acls.children(fresh.name()).stream()
             .filter(known -> fresh.id().equals(known.id()))

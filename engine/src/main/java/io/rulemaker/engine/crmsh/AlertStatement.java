@@ -18,7 +18,8 @@ final class AlertStatement {
    *
    * @return the element, without a parent
    */
-  static Element read(StatementWords words, String id, FreshIds ids) throws EditException {
+  static Element read(StatementCursor words, String id, UniqueIdGenerator ids)
+      throws EditException {
     BlockReader blocks = new BlockReader(words, ids);
     Element alert =
         new Element("alert").set("id", ids.of(id)).set("path", words.next("the program"));
@@ -39,20 +40,20 @@ final class AlertStatement {
     return alert;
   }
 
-  private static void select(StatementWords words, Element alert, FreshIds ids)
+  private static void select(StatementCursor words, Element alert, UniqueIdGenerator ids)
       throws EditException {
-    Element select = alert.childOrNew("select");
+    Element select = alert.getOrCreateChild("select");
     while (true) {
       if (words.take("nodes")) {
-        select.childOrNew("select_nodes");
+        select.getOrCreateChild("select_nodes");
       } else if (words.take("fencing")) {
-        select.childOrNew("select_fencing");
+        select.getOrCreateChild("select_fencing");
       } else if (words.take("resources")) {
-        select.childOrNew("select_resources");
+        select.getOrCreateChild("select_resources");
       } else if (words.peek().equalsIgnoreCase("attributes") && words.peekSecond().equals("{")) {
         words.take("attributes");
         words.take("{");
-        Element attributes = select.childOrNew("select_attributes");
+        Element attributes = select.getOrCreateChild("select_attributes");
         while (!words.take("}")) {
           String name = words.next("} or the name of an attribute");
           attributes

@@ -19,10 +19,10 @@ final class BlockReader {
           "op_meta", "meta_attributes",
           "utilization", "utilization");
 
-  private final StatementWords words;
-  private final FreshIds ids;
+  private final StatementCursor words;
+  private final UniqueIdGenerator ids;
 
-  BlockReader(StatementWords words, FreshIds ids) {
+  BlockReader(StatementCursor words, UniqueIdGenerator ids) {
     this.words = words;
     this.ids = ids;
   }
@@ -47,7 +47,7 @@ final class BlockReader {
     }
     String id = words.takePair("$id");
     block.set("id", ids.of(id == null ? wantedId : id));
-    if (Scores.isBeforeColon(words.peek())) {
+    if (Scores.hasTrailingColon(words.peek())) {
       String word = words.next("the score");
       String score = Scores.read(Scores.withoutColon(word));
       if (score == null) {

@@ -10,9 +10,9 @@ import java.util.Map;
 /** Applies crmsh statements for options, defaults, nodes, tags, fencing levels and alerts. */
 final class ClusterStatements {
   private final Sections sections;
-  private final StatementWords words;
+  private final StatementCursor words;
 
-  ClusterStatements(Sections sections, StatementWords words) {
+  ClusterStatements(Sections sections, StatementCursor words) {
     this.sections = sections;
     this.words = words;
   }
@@ -41,16 +41,16 @@ final class ClusterStatements {
    * new set has a rule, the whole set is replaced.
    */
   private void options(String section, String tag, String usualId) throws EditException {
-    Element owner = sections.configuration().childOrNew(section);
+    Element owner = sections.configuration().getOrCreateChild(section);
     String id = words.takePair("$id");
-    if (Scores.isBeforeColon(words.peek()) && Scores.read(withoutColon(words.peek())) == null) {
+    if (Scores.hasTrailingColon(words.peek()) && Scores.read(withoutColon(words.peek())) == null) {
       id = withoutColon(words.next("the id"));
     }
     if (id == null && !words.has()) {
       throw words.error("NAME=VALUE is missing");
     }
     Element existing = find(owner, tag, id, usualId);
-    FreshIds ids = new FreshIds(sections.configuration(), existing);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), existing);
     String wanted = id != null ? id : existing == null ? usualId : existing.id();
     Element fresh = new BlockReader(words, ids).read(new Element(section), tag, wanted);
     fresh.detach();
@@ -66,7 +66,7 @@ final class ClusterStatements {
   }
 
   private static String withoutColon(String word) {
-    return Scores.isBeforeColon(word) ? Scores.withoutColon(word) : word;
+    return Scores.hasTrailingColon(word) ? Scores.withoutColon(word) : word;
   }
 
   /**
@@ -111,17 +111,17 @@ final class ClusterStatements {
   /** Applies {@code node [ID:] NAME[:TYPE] [attributes …] [utilization …]}. */
   private void node() throws EditException {
     String id = words.takePair("$id");
-    if (Scores.isBeforeColon(words.peek())) {
+    if (Scores.hasTrailingColon(words.peek())) {
       id = withoutColon(words.next("the id"));
     }
     String[] name = words.next("the name of the node").split(":", 2);
-    Element nodes = sections.configuration().childOrNew("nodes");
+    Element nodes = sections.configuration().getOrCreateChild("nodes");
     Element existing =
         nodes.children("node").stream()
             .filter(node -> name[0].equals(node.get("uname")))
             .findFirst()
             .orElse(null);
-    FreshIds ids = new FreshIds(sections.configuration(), existing);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), existing);
     String wanted = existing != null ? existing.id() : id == null ? name[0] : id;
     Element fresh = new Element("node").set("id", wanted).set("uname", name[0]);
     fresh.set("type", name.length > 1 ? name[1] : null);
@@ -156,7 +156,7 @@ final class ClusterStatements {
     String target = null;
     while (words.has()) {
       String word = words.next("a target or devices");
-      if (Scores.isBeforeColon(word)) {
+      if (Scores.hasTrailingColon(word)) {
         target = withoutColon(word);
       } else if (word.startsWith("attr:") || word.startsWith("pattern:")) {
         target = word;
@@ -171,7 +171,7 @@ final class ClusterStatements {
     }
     Element section = new Element("fencing-topology");
     Element old = sections.configuration().child("fencing-topology");
-    FreshIds ids = new FreshIds(sections.configuration(), old);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), old);
     levels.forEach((each, list) -> addLevels(section, ids, each, list));
     if (old == null || !SemanticComparison.same(old, section)) {
       if (old != null) {
@@ -190,7 +190,7 @@ final class ClusterStatements {
   }
 
   private static void addLevels(
-      Element section, FreshIds ids, String target, List<String> deviceLists) {
+      Element section, UniqueIdGenerator ids, String target, List<String> deviceLists) {
     int index = 1;
     for (String devices : deviceLists) {
       Element level = section.add(new Element("fencing-level").set("id", ids.of("fencing")));
@@ -209,7 +209,7 @@ final class ClusterStatements {
   private void alert() throws EditException {
     String id = words.next("the id");
     Element replaced = sections.replaced(words, id, "alert");
-    FreshIds ids = new FreshIds(sections.configuration(), replaced);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), replaced);
     sections.put(AlertStatement.read(words, id, ids), replaced);
   }
 }

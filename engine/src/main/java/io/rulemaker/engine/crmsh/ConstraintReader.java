@@ -13,10 +13,10 @@ import java.util.Set;
 final class ConstraintReader {
   private static final Set<String> KINDS = Set.of("Mandatory", "Optional", "Serialize");
 
-  private final StatementWords words;
-  private final FreshIds ids;
+  private final StatementCursor words;
+  private final UniqueIdGenerator ids;
 
-  ConstraintReader(StatementWords words, FreshIds ids) {
+  ConstraintReader(StatementCursor words, UniqueIdGenerator ids) {
     this.words = words;
     this.ids = ids;
   }
@@ -56,7 +56,7 @@ final class ConstraintReader {
 
   private String score() throws EditException {
     String word = words.next("the score, such as 100:,");
-    String score = Scores.isBeforeColon(word) ? Scores.read(Scores.withoutColon(word)) : null;
+    String score = Scores.hasTrailingColon(word) ? Scores.read(Scores.withoutColon(word)) : null;
     if (score == null) {
       throw words.error("[" + word + "] is no score; write inf:, -inf: or a number and a colon");
     }
@@ -84,7 +84,7 @@ final class ConstraintReader {
   /** Parses {@code order ID [KIND:] FIRST[:ACTION] THEN[:ACTION]} or the resource set form. */
   Element order(String id) throws EditException {
     Element order = new Element("rsc_order").set("id", ids.of(id));
-    if (Scores.isBeforeColon(words.peek())) {
+    if (Scores.hasTrailingColon(words.peek())) {
       order.set("kind", kind(Scores.withoutColon(words.next("the kind"))));
     } else if (KINDS.contains(words.peek())) {
       order.set("kind", words.next("the kind"));
@@ -117,7 +117,7 @@ final class ConstraintReader {
   /** Parses {@code rsc_ticket ID TICKET: RESOURCE[:ROLE]… [loss-policy=]}. */
   Element ticket(String id) throws EditException {
     String ticket = words.next("the ticket");
-    if (!Scores.isBeforeColon(ticket)) {
+    if (!Scores.hasTrailingColon(ticket)) {
       throw words.error("[" + ticket + "] needs a colon behind; write rsc_ticket ID TICKET: …");
     }
     Element constraint = new Element("rsc_ticket").set("id", ids.of(id));

@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** Formats constraints as crmsh statements. */
 final class ConstraintText {
-  private static final Set<String> WRITTEN_APART =
+  private static final Set<String> SEPARATELY_FORMATTED_ATTRIBUTES =
       Set.of(
           "id",
           "rsc",
@@ -114,6 +114,6 @@ final class ConstraintText {
   }
 
   private static String others(Element constraint) {
-    return BlockText.attributes(constraint, WRITTEN_APART);
+    return BlockText.attributes(constraint, SEPARATELY_FORMATTED_ATTRIBUTES);
   }
 }

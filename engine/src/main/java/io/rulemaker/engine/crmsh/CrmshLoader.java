@@ -64,7 +64,7 @@ public final class CrmshLoader {
   }
 
   /** Returns whether the text starts with a crmsh statement. */
-  public static boolean understands(String text) {
+  public static boolean recognizes(String text) {
     String first = Lexer.firstWord(text);
     return VERBS.contains(first) || CONSTRAINTS.contains(first) || IDLE.contains(first);
   }
@@ -83,25 +83,25 @@ public final class CrmshLoader {
     List<Statement> together = new ArrayList<>();
     for (Statement statement : Lexer.statements(text)) {
       if (statement.verb().equals("delete")) {
-        loadTogether(together);
+        applyStatements(together);
         together.clear();
         carryOut(statement);
       } else {
         together.add(statement);
       }
     }
-    loadTogether(together);
+    applyStatements(together);
   }
 
   /**
    * Applies the statements, constraints last. A new clone inherits the existing constraints of its
    * resource, but constraints in the same text must apply to the resource they name.
    */
-  private void loadTogether(List<Statement> statements) throws EditException {
+  private void applyStatements(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);
     for (Statement statement : statements) {
       if (!CONSTRAINTS.contains(statement.verb())) {
-        for (Statement next : definitions.openUpTo(statement)) {
+        for (Statement next : definitions.withPendingDependencies(statement)) {
           carryOut(next);
         }
       }
@@ -114,15 +114,15 @@ public final class CrmshLoader {
   }
 
   private void carryOut(Statement statement) throws EditException {
-    carryOut(new StatementWords(statement.line(), statement.words()), statement.raw());
+    carryOut(new StatementCursor(statement.line(), statement.words()), statement.raw());
   }
 
   /** Applies one statement that has already been split into words. */
   public void statement(List<String> words) throws EditException {
-    carryOut(new StatementWords(0, words), String.join(" ", words));
+    carryOut(new StatementCursor(0, words), String.join(" ", words));
   }
 
-  private void carryOut(StatementWords words, String raw) throws EditException {
+  private void carryOut(StatementCursor words, String raw) throws EditException {
     String verb = words.next("a statement");
     if (IDLE.contains(verb)) {
       return;
@@ -140,7 +140,7 @@ public final class CrmshLoader {
     }
   }
 
-  private void constraint(String verb, StatementWords words) throws EditException {
+  private void constraint(String verb, StatementCursor words) throws EditException {
     String id = words.next("the id");
     String tag =
         switch (verb) {
@@ -150,7 +150,7 @@ public final class CrmshLoader {
           default -> "rsc_colocation";
         };
     Element replaced = sections.replaced(words, id, tag);
-    FreshIds ids = new FreshIds(sections.configuration(), replaced);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), replaced);
     ConstraintReader reader = new ConstraintReader(words, ids);
     Element fresh =
         switch (tag) {
@@ -162,7 +162,7 @@ public final class CrmshLoader {
     sections.put(fresh, replaced);
   }
 
-  private void delete(StatementWords words) throws EditException {
+  private void delete(StatementCursor words) throws EditException {
     do {
       String id = words.next("the id of what is to be deleted");
       try {

@@ -111,7 +111,7 @@ public final class CrmshPrinter {
     String statement = text.of(section, block);
     Element scratch = new Element("configuration");
     boolean exact =
-        readsBack(statement, scratch)
+        canParseBack(statement, scratch)
             && scratch.child(section) != null
             && scratch.child(section).children().size() == 1
             && sameOptions(scratch.child(section).children().get(0), block);
@@ -128,8 +128,8 @@ public final class CrmshPrinter {
     List<Element> members =
         resource.children().stream().filter(ConfigurationTree::isResource).toList();
     Element scratch = new Element("configuration");
-    members.forEach(member -> scratch.childOrNew("resources").add(member.copy()));
-    if (own == null || !sameAfterReading(own, scratch, resource)) {
+    members.forEach(member -> scratch.getOrCreateChild("resources").add(member.copy()));
+    if (own == null || !isUnchangedByRoundTrip(own, scratch, resource)) {
       return xml(resource);
     }
     members.forEach(member -> out.append(withMembers(member)));
@@ -138,13 +138,15 @@ public final class CrmshPrinter {
 
   private String statement(Element element) {
     String statement = text.of(element);
-    return statement != null && sameAfterReading(statement, new Element("configuration"), element)
+    return statement != null
+            && isUnchangedByRoundTrip(statement, new Element("configuration"), element)
         ? statement + "\n"
         : xml(element);
   }
 
-  private static boolean sameAfterReading(String statement, Element scratch, Element element) {
-    if (!readsBack(statement, scratch)) {
+  private static boolean isUnchangedByRoundTrip(
+      String statement, Element scratch, Element element) {
+    if (!canParseBack(statement, scratch)) {
       return false;
     }
     if (element.is("fencing-topology")) {
@@ -157,7 +159,7 @@ public final class CrmshPrinter {
     return read != null && SemanticComparison.same(read, element);
   }
 
-  private static boolean readsBack(String statement, Element scratch) {
+  private static boolean canParseBack(String statement, Element scratch) {
     try {
       new CrmshLoader(scratch, false).load(statement);
       return true;

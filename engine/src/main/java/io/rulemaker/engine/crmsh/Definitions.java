@@ -20,11 +20,11 @@ final class Definitions {
   private static final Set<String> OPTIONS = Set.of("property", "rsc_defaults", "op_defaults");
 
   /** Verbs whose subject is in its own namespace and cannot collide with other element ids. */
-  private static final Set<String> WITH_NAMES_OF_THEIR_OWN =
+  private static final Set<String> SEPARATE_NAMESPACE_VERBS =
       Set.of("node", "user", "acl_target", "acl_group");
 
   private final Map<String, Statement> resources = new HashMap<>();
-  private final Set<Statement> carriedOut = new HashSet<>();
+  private final Set<Statement> executed = new HashSet<>();
 
   Definitions(List<Statement> statements) throws EditException {
     Map<String, Statement> known = new HashMap<>();
@@ -62,7 +62,7 @@ final class Definitions {
       return List.of();
     }
     String name = verb.equals("node") ? nodeOf(statement) : statement.subject();
-    return List.of(WITH_NAMES_OF_THEIR_OWN.contains(verb) ? verb + " " + name : name);
+    return List.of(SEPARATE_NAMESPACE_VERBS.contains(verb) ? verb + " " + name : name);
   }
 
   /**
@@ -75,7 +75,7 @@ final class Definitions {
     if (first.startsWith("$id=")) {
       return List.of(first.substring("$id=".length()));
     }
-    if (Scores.isBeforeColon(first) && Scores.read(Scores.withoutColon(first)) == null) {
+    if (Scores.hasTrailingColon(first) && Scores.read(Scores.withoutColon(first)) == null) {
       return List.of(Scores.withoutColon(first));
     }
     if (words.contains("rule")) {
@@ -92,7 +92,7 @@ final class Definitions {
   private static String nodeOf(Statement statement) {
     List<String> words = statement.words();
     String first = words.size() > 1 ? words.get(1) : "";
-    boolean id = first.startsWith("$id=") || Scores.isBeforeColon(first);
+    boolean id = first.startsWith("$id=") || Scores.hasTrailingColon(first);
     return (id && words.size() > 2 ? words.get(2) : first).split(":", 2)[0];
   }
 
@@ -100,14 +100,14 @@ final class Definitions {
    * Returns the statement, preceded by the not yet applied statements that define the resources it
    * refers to. Returns an empty list if the statement has already been applied.
    */
-  List<Statement> openUpTo(Statement statement) {
+  List<Statement> withPendingDependencies(Statement statement) {
     List<Statement> open = new ArrayList<>();
     collect(statement, open);
     return open;
   }
 
   private void collect(Statement statement, List<Statement> open) {
-    if (!carriedOut.add(statement)) {
+    if (!executed.add(statement)) {
       return;
     }
     boolean names = RESOURCES.contains(statement.verb()) || statement.verb().equals("monitor");

@@ -55,7 +55,7 @@ public final class Lexer {
       char c = text.charAt(at);
       if (c == '#' && words.isEmpty() && word == null) {
         skipLine();
-      } else if (c == '\\' && continues()) {
+      } else if (c == '\\' && isLineContinuation()) {
         endWord();
         continueOnNextLine();
       } else if (c == '\n') {
@@ -112,7 +112,7 @@ public final class Lexer {
    * Returns whether the backslash is followed on its line only by whitespace and an optional
    * comment.
    */
-  private boolean continues() {
+  private boolean isLineContinuation() {
     int next = at + 1;
     while (next < text.length() && text.charAt(next) != '\n' && isBlank(text.charAt(next))) {
       next++;

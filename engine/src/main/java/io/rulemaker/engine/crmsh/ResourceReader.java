@@ -23,11 +23,11 @@ final class ResourceReader {
           "record-pending",
           "description");
 
-  private final StatementWords words;
-  private final FreshIds ids;
+  private final StatementCursor words;
+  private final UniqueIdGenerator ids;
   private final BlockReader blocks;
 
-  ResourceReader(StatementWords words, FreshIds ids) {
+  ResourceReader(StatementCursor words, UniqueIdGenerator ids) {
     this.words = words;
     this.ids = ids;
     this.blocks = new BlockReader(words, ids);
@@ -46,7 +46,7 @@ final class ResourceReader {
       if (words.take("op")) {
         operation(primitive);
       } else if (words.take("operations")) {
-        Element operations = primitive.childOrNew("operations");
+        Element operations = primitive.getOrCreateChild("operations");
         operations.set("id", words.takePair("$id"));
         operations.set("id-ref", words.takePair("$id-ref"));
       } else if (!description(primitive)
@@ -106,7 +106,7 @@ final class ResourceReader {
     while (blocks.readInto(op, "op_params", "op_meta")) {
       // the loop condition consumes each block
     }
-    primitive.childOrNew("operations").add(op);
+    primitive.getOrCreateChild("operations").add(op);
   }
 
   private void addParameters(Element op, List<String[]> parameters) {

@@ -12,9 +12,9 @@ final class ResourceStatements {
   private static final List<String> REFERENCES = List.of("rsc", "with-rsc", "first", "then");
 
   private final Sections sections;
-  private final StatementWords words;
+  private final StatementCursor words;
 
-  ResourceStatements(Sections sections, StatementWords words) {
+  ResourceStatements(Sections sections, StatementCursor words) {
     this.sections = sections;
     this.words = words;
   }
@@ -35,7 +35,7 @@ final class ResourceStatements {
   }
 
   private ResourceReader reader(Element replaced) {
-    return new ResourceReader(words, new FreshIds(sections.configuration(), replaced));
+    return new ResourceReader(words, new UniqueIdGenerator(sections.configuration(), replaced));
   }
 
   private void monitor(String name) throws EditException {
@@ -45,7 +45,7 @@ final class ResourceStatements {
       throw words.error("[" + resource.id() + "] is no primitive: only those have operations");
     }
     Element op = reader(null).monitor(resource.id(), colon < 0 ? null : name.substring(colon + 1));
-    resource.childOrNew("operations").add(op);
+    resource.getOrCreateChild("operations").add(op);
   }
 
   private void collective(String verb, String id) throws EditException {
@@ -105,7 +105,9 @@ final class ResourceStatements {
 
   private void assemble(Element fresh, List<Element> members, Element replaced) {
     Element parent =
-        replaced == null ? sections.configuration().childOrNew("resources") : replaced.parent();
+        replaced == null
+            ? sections.configuration().getOrCreateChild("resources")
+            : replaced.parent();
     int position =
         replaced == null ? parent.children().size() : parent.children().indexOf(replaced);
     if (replaced != null) {

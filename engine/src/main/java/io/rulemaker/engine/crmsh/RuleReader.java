@@ -29,10 +29,10 @@ final class RuleReader {
 
   private static final Set<String> TYPES = Set.of("integer", "number", "string", "version");
 
-  private final StatementWords words;
-  private final FreshIds ids;
+  private final StatementCursor words;
+  private final UniqueIdGenerator ids;
 
-  RuleReader(StatementWords words, FreshIds ids) {
+  RuleReader(StatementCursor words, UniqueIdGenerator ids) {
     this.words = words;
     this.ids = ids;
   }
@@ -65,7 +65,7 @@ final class RuleReader {
 
   /** Parses the score: a number, or the name of an attribute that holds the score. */
   private void readScore(Element rule, String usualScore) throws EditException {
-    if (!Scores.isBeforeColon(words.peek())) {
+    if (!Scores.hasTrailingColon(words.peek())) {
       rule.set("score", usualScore);
       return;
     }
@@ -115,11 +115,11 @@ final class RuleReader {
     }
     String id = ids.of(rule + "-expression");
     String word = words.next("the expression of the rule");
-    boolean compared = COMPARISONS.contains(words.peek());
-    if (word.equals("resource") && !compared) {
+    boolean previousLeftOperand = COMPARISONS.contains(words.peek());
+    if (word.equals("resource") && !previousLeftOperand) {
       return agent(words.next("CLASS:PROVIDER:TYPE")).set("id", id);
     }
-    if (word.equals("op") && !compared) {
+    if (word.equals("op") && !previousLeftOperand) {
       return new Element("op_expression")
           .set("name", words.next("the operation"))
           .set("interval", words.takePair("interval"))

@@ -29,7 +29,7 @@ final class Scores {
   }
 
   /** Returns whether a word, such as a score or an attribute name, has a trailing colon. */
-  static boolean isBeforeColon(String word) {
+  static boolean hasTrailingColon(String word) {
     return word.length() > 1 && word.endsWith(":");
   }
 

@@ -55,7 +55,7 @@ final class Sections {
    *
    * @param tags the XML tags that the existing element is allowed to have
    */
-  Element replaced(StatementWords words, String id, String... tags) throws EditException {
+  Element replaced(StatementCursor words, String id, String... tags) throws EditException {
     Element existing = tree.find(id);
     if (existing == null) {
       return null;
@@ -81,7 +81,7 @@ final class Sections {
    */
   void put(Element fresh, Element replaced) {
     if (replaced == null) {
-      configuration.childOrNew(of(fresh.name())).add(fresh);
+      configuration.getOrCreateChild(of(fresh.name())).add(fresh);
     } else if (!SemanticComparison.same(fresh, replaced)) {
       Element parent = replaced.parent();
       int position = parent.children().indexOf(replaced);

@@ -58,13 +58,13 @@ final class SemanticComparison {
    */
   private static List<Element> byTag(Element element) {
     List<Element> children = new ArrayList<>(element.children());
-    children.removeIf(SemanticComparison::saysNothing);
+    children.removeIf(SemanticComparison::isEmptyBlock);
     children.sort(Comparator.comparing(Element::name));
     return children;
   }
 
   /** Returns whether an element is an empty attribute or operations block. */
-  static boolean saysNothing(Element element) {
+  static boolean isEmptyBlock(Element element) {
     return BLOCKS.contains(element.name())
         && element.children().isEmpty()
         && !element.has("id-ref");

@@ -18,6 +18,6 @@ public record Statement(int line, List<String> words, String raw) {
   /** Returns the word after the verb, without a trailing colon; empty if there is none. */
   String subject() {
     String word = words.size() > 1 ? words.get(1) : "";
-    return Scores.isBeforeColon(word) ? Scores.withoutColon(word) : word;
+    return Scores.hasTrailingColon(word) ? Scores.withoutColon(word) : word;
   }
 }

@@ -73,7 +73,7 @@ final class StatementText {
       out.append(' ').append(BlockText.pair("description", resource.get("description")));
     }
     for (Element child : resource.children()) {
-      if (SemanticComparison.saysNothing(child)) {
+      if (SemanticComparison.isEmptyBlock(child)) {
         continue;
       }
       switch (child.name()) {
@@ -172,7 +172,7 @@ final class StatementText {
       out.append(' ').append(BlockText.pair("description", node.get("description")));
     }
     for (Element block : node.children()) {
-      if (SemanticComparison.saysNothing(block)) {
+      if (SemanticComparison.isEmptyBlock(block)) {
         continue;
       }
       String keyword = block.is("utilization") ? "utilization" : "attributes";

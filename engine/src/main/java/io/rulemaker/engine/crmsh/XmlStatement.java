@@ -24,9 +24,9 @@ final class XmlStatement {
           "acls");
 
   private final Sections sections;
-  private final StatementWords words;
+  private final StatementCursor words;
 
-  XmlStatement(Sections sections, StatementWords words) {
+  XmlStatement(Sections sections, StatementCursor words) {
     this.sections = sections;
     this.words = words;
   }

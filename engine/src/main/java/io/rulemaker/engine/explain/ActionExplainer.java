@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Explains why actions run, are blocked, or are not needed. */
 final class ActionExplainer {
-  private static final int MOST_LISTED = 12;
+  private static final int MAX_LISTED = 12;
 
   private final Cluster cluster;
   private final TransitionOutcome outcome;
@@ -143,11 +143,11 @@ final class ActionExplainer {
       }
     }
     List<String> distinct = names.stream().distinct().sorted().toList();
-    if (distinct.size() <= MOST_LISTED) {
+    if (distinct.size() <= MAX_LISTED) {
       return distinct;
     }
-    List<String> cut = new ArrayList<>(distinct.subList(0, MOST_LISTED));
-    cut.add("… and " + (distinct.size() - MOST_LISTED) + " more");
+    List<String> cut = new ArrayList<>(distinct.subList(0, MAX_LISTED));
+    cut.add("… and " + (distinct.size() - MAX_LISTED) + " more");
     return cut;
   }
 }

@@ -36,7 +36,7 @@ public record ExplainedEffect(String subject, String what, String because) {
       if (!decided.isEmpty()) {
         because.add(decided);
       }
-      because.addAll(explainer.avoidable(row.resource()));
+      because.addAll(explainer.describeAvoidableRestarts(row.resource()));
       list.add(
           new ExplainedEffect(
               row.resource().id,

@@ -50,8 +50,8 @@ public final class Explainer {
     return new ResourceExplanation(
         resource.id,
         resource.config.agent().toString(),
-        PlaceText.text(resource, PlaceText.now(resource)),
-        PlaceText.text(resource, outcome().of(resource)),
+        PlacementText.text(resource, PlacementText.now(resource)),
+        PlacementText.text(resource, outcome().of(resource)),
         obstacle.isEmpty() ? decided(resource, choice) : obstacle,
         !obstacle.isEmpty(),
         notes(resource, asked),
@@ -74,8 +74,8 @@ public final class Explainer {
   }
 
   /** Explains the restarts that a configuration change could avoid; empty if there are none. */
-  public List<String> avoidable(Resource resource) {
-    return new Restarts(outcome()).avoidable(resource);
+  public List<String> describeAvoidableRestarts(Resource resource) {
+    return new RestartExplainer(outcome()).describeAvoidableRestarts(resource);
   }
 
   /**
@@ -91,7 +91,7 @@ public final class Explainer {
       return "";
     }
     List<Condition> conditions =
-        Conditions.of(cluster, resource).stream().filter(Condition::isObstacle).toList();
+        ConditionExplainer.of(cluster, resource).stream().filter(Condition::isObstacle).toList();
     if (!conditions.isEmpty() && conditions.get(0).ofCluster()) {
       return conditions.get(0).text();
     }
@@ -113,7 +113,7 @@ public final class Explainer {
     return cluster.nodes.stream().anyMatch(Node::available)
         ? ""
         : cluster.nodes.stream()
-            .map(node -> node.name + " is " + Conditions.nodeObstacle(node))
+            .map(node -> node.name + " is " + ConditionExplainer.nodeObstacle(node))
             .collect(Collectors.joining(", "));
   }
 
@@ -121,15 +121,15 @@ public final class Explainer {
    * Describes what decided the placement, and notes if the resource will not reach the chosen node.
    */
   private String decided(Resource resource, Reason.Choice choice) {
-    return Choices.sentence(resource, choice)
-        + mostly(resource, choice)
-        + (isHeldBack(resource, choice) ? "; but it is held back" : "");
+    return ChoiceExplainer.sentence(resource, choice)
+        + describeMainContribution(resource, choice)
+        + (isBlockedOnChosenNode(resource, choice) ? "; but it is held back" : "");
   }
 
   /**
    * Describes the largest contribution to the score difference, if scores decided the placement.
    */
-  private String mostly(Resource resource, Reason.Choice choice) {
+  private String describeMainContribution(Resource resource, Reason.Choice choice) {
     if (choice == null || choice.by() != Criterion.SCORE || !choice.over().available()) {
       return "";
     }
@@ -148,14 +148,14 @@ public final class Explainer {
       return "[" + contribution.source() + "]";
     }
     String rule =
-        Sources.isRule(contribution.source())
+        ScoreSources.isRule(contribution.source())
             ? contribution.source()
             : new Derivation(contribution.source(), contribution.text()).toString();
     return rule + " for " + String.join(", ", contribution.facts());
   }
 
   /** Returns whether a resource will not be running on its chosen node after the transition. */
-  private boolean isHeldBack(Resource resource, Reason.Choice choice) {
+  private boolean isBlockedOnChosenNode(Resource resource, Reason.Choice choice) {
     return resource instanceof Primitive
         && choice != null
         && choice.node() != null
@@ -166,8 +166,8 @@ public final class Explainer {
     return new ActionExplainer(cluster, outcome());
   }
 
-  private Standings standings() {
-    return new Standings(cluster, recording, outcome());
+  private PlacementOutcomes standings() {
+    return new PlacementOutcomes(cluster, recording, outcome());
   }
 
   /** Returns the transition outcome, computing it on first use. */
@@ -196,7 +196,7 @@ public final class Explainer {
    */
   private List<String> notes(Resource resource, boolean asked) {
     List<String> notes = new ArrayList<>();
-    Conditions.of(cluster, resource).forEach(condition -> notes.add(condition.text()));
+    ConditionExplainer.of(cluster, resource).forEach(condition -> notes.add(condition.text()));
     boolean alone = resource.parent instanceof Group && !outcome().of(resource.parent).isEmpty();
     if ((asked || alone) && resource.config.requestedRole() != Role.STOPPED) {
       standings().everywhere(resource, cluster.nodes).stream()
@@ -204,17 +204,17 @@ public final class Explainer {
           .forEach(notes::add);
     }
     Reason.Choice choice = choice(resource);
-    if (asked && isHeldBack(resource, choice)) {
+    if (asked && isBlockedOnChosenNode(resource, choice)) {
       on(resource, choice.node()).points().stream()
           .filter(point -> notes.stream().noneMatch(point::contains))
           .forEach(notes::add);
     }
     if (asked) {
-      Waits waits = new Waits(cluster, outcome());
+      DependencyExplainer waits = new DependencyExplainer(cluster, outcome());
       cluster.actions.stream()
           .filter(action -> action.is(Task.START) && outcome().has(action))
           .filter(start -> start.resource == resource || resource.isAncestorOf(start.resource))
-          .flatMap(waits::fencedBefore)
+          .flatMap(waits::nodesToFenceBefore)
           .map(node -> node.name)
           .distinct()
           .map(
@@ -225,7 +225,7 @@ public final class Explainer {
           .forEach(notes::add);
     }
     if (resource instanceof Primitive) {
-      notes.addAll(avoidable(resource));
+      notes.addAll(describeAvoidableRestarts(resource));
     }
     if (asked) {
       notes.addAll(changedRules());
@@ -287,11 +287,12 @@ public final class Explainer {
       Resource resource, Node node, int score, boolean set, String source) {
     Because rule = rules.behind(resource, node, source).orElse(null);
     if (rule == null) {
-      return new Contribution(score, set, Sources.name(source), Sources.meaning(source), List.of());
-    }
-    if (Sources.isRule(source)) {
       return new Contribution(
-          score, set, Sources.name(source), Sources.meaning(source), rule.facts());
+          score, set, ScoreSources.name(source), ScoreSources.meaning(source), List.of());
+    }
+    if (ScoreSources.isRule(source)) {
+      return new Contribution(
+          score, set, ScoreSources.name(source), ScoreSources.meaning(source), rule.facts());
     }
     boolean constraint = rules.isConstraint(source);
     return new Contribution(
@@ -320,8 +321,8 @@ public final class Explainer {
           new NodeExplanation(
               node.name,
               resource.placement.allowed().score(node),
-              PlaceText.assigned(resource).contains(node),
-              Conditions.nodeObstacle(node),
+              PlacementText.assigned(resource).contains(node),
+              ConditionExplainer.nodeObstacle(node),
               contributions(resource, node)));
     }
     list.sort(

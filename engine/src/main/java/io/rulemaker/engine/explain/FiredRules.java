@@ -36,25 +36,25 @@ final class FiredRules {
             demand instanceof Stickiness stays
                     && concerns(stays.resource(), resource)
                     && stays.node().equals(node.name)
-                    && says(source, stays.source())
+                    && matchesSource(source, stays.source())
                 || demand instanceof NodeBan ban
                     && concerns(ban.resource(), resource)
                     && (ban.node().isEmpty() || ban.node().equals(node.name))
-                    && says(source, ban.source())
+                    && matchesSource(source, ban.source())
                 || demand instanceof LocationScore location
                     && concerns(location.resource(), resource)
                     && location.scores().containsKey(node.name)
-                    && says(source, location.source())
+                    && matchesSource(source, location.source())
                 || demand instanceof HealthScore health
                     && health.node().equals(node.name)
-                    && says(source, health.source())
+                    && matchesSource(source, health.source())
                 || demand instanceof ShutdownLock lock
                     && concerns(lock.resource(), resource)
                     && source.equals(ShutdownLock.SOURCE));
   }
 
   /** Returns the rule that forbids promoting a clone's instances. */
-  Optional<Because> behindVeto(Resource clone) {
+  Optional<Because> findVetoRule(Resource clone) {
     return find(demand -> demand instanceof PromotionVeto veto && veto.resource().equals(clone.id));
   }
 
@@ -86,8 +86,8 @@ final class FiredRules {
   }
 
   /** Matches a source. For a user policy, the recorded source is prefixed with the rule. */
-  private static boolean says(String source, String given) {
-    return source.equals(given) || Sources.isRule(source) && source.endsWith(given);
+  private static boolean matchesSource(String source, String given) {
+    return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);
   }
 
   private static boolean concerns(String id, Resource resource) {

@@ -15,7 +15,7 @@ public final class PlacementReasons implements PlacementRecorder {
   private record Entry(Resource resource, Reason reason) {}
 
   private final List<Entry> journal = new ArrayList<>();
-  private final List<Integer> trialStarts = new ArrayList<>();
+  private final List<Integer> tentativeStartIndexes = new ArrayList<>();
 
   /** Returns the reasons for a resource, oldest first. */
   List<Reason> of(Resource resource) {
@@ -61,12 +61,12 @@ public final class PlacementReasons implements PlacementRecorder {
 
   @Override
   public void trial(Resource instance, Node node) {
-    trialStarts.add(journal.size());
+    tentativeStartIndexes.add(journal.size());
   }
 
   @Override
-  public void trialEnded(Resource instance, boolean kept) {
-    int start = trialStarts.remove(trialStarts.size() - 1);
+  public void tentativePlacementEnded(Resource instance, boolean kept) {
+    int start = tentativeStartIndexes.remove(tentativeStartIndexes.size() - 1);
     if (!kept) {
       List<Entry> tail = journal.subList(start, journal.size());
       tail.removeIf(entry -> entry.resource == instance || instance.isAncestorOf(entry.resource));

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.explain;
 
 import io.rulemaker.engine.Decision;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Action;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
@@ -25,16 +25,16 @@ import java.util.Set;
  */
 final class TransitionOutcome {
   private final Cluster cluster;
-  private final DeviceReach reach;
+  private final FenceDeviceCoverage reach;
   private final Map<Primitive, Map<Node, Role>> places = new HashMap<>();
-  private final Set<Action> carriedOut = new HashSet<>();
+  private final Set<Action> executed = new HashSet<>();
 
   TransitionOutcome(Decision decision) {
     this.cluster = decision.cluster();
-    this.reach = new DeviceReach(cluster);
+    this.reach = new FenceDeviceCoverage(cluster);
     for (Resource resource : cluster.resources) {
       for (Primitive primitive : resource.primitives()) {
-        places.put(primitive, new LinkedHashMap<>(PlaceText.now(primitive)));
+        places.put(primitive, new LinkedHashMap<>(PlacementText.now(primitive)));
       }
     }
     TransitionRun.walk(
@@ -47,12 +47,12 @@ final class TransitionOutcome {
 
   /** Returns the nodes of a resource and its children, with the highest role on each. */
   Map<Node, Role> of(Resource resource) {
-    return PlaceText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
+    return PlacementText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
   }
 
   /** Returns whether an action runs. */
   boolean has(Action action) {
-    return carriedOut.contains(action);
+    return executed.contains(action);
   }
 
   /** Returns the configuration change that would let a device fence a node. */
@@ -62,12 +62,12 @@ final class TransitionOutcome {
 
   /** Returns whether the transition fences a node. */
   boolean fences(Node node) {
-    return carriedOut.stream().anyMatch(action -> isFencing(action) && action.node() == node);
+    return executed.stream().anyMatch(action -> isFencing(action) && action.node() == node);
   }
 
   /** Returns whether an action fences a node that no device can reach. */
-  boolean isHopeless(Action action) {
-    return isFencing(action) && reach.isOutOfReach(action.node());
+  boolean isUnreachableFencing(Action action) {
+    return isFencing(action) && reach.isUnfenceable(action.node());
   }
 
   static boolean isFencing(Action action) {
@@ -77,13 +77,13 @@ final class TransitionOutcome {
   }
 
   private TransitionGraph possible(TransitionGraph graph) {
-    if (cluster.actions.stream().noneMatch(this::isHopeless)) {
+    if (cluster.actions.stream().noneMatch(this::isUnreachableFencing)) {
       return graph;
     }
     return new TransitionGraph(
         graph.options(),
         graph.synapses().stream()
-            .filter(synapse -> !isHopeless(action(synapse.action())))
+            .filter(synapse -> !isUnreachableFencing(action(synapse.action())))
             .toList());
   }
 
@@ -93,13 +93,14 @@ final class TransitionOutcome {
   }
 
   private void carryOut(Action action) {
-    carriedOut.add(action);
+    executed.add(action);
     if (isFencing(action)) {
       places.values().forEach(nodes -> nodes.remove(action.node()));
     } else if (action.resource instanceof Primitive primitive && action.node() != null) {
       Map<Node, Role> nodes = places.get(primitive);
       switch (action.task()) {
-        case START, MIGRATE_FROM -> nodes.put(action.node(), PlaceText.afterStart(primitive));
+        case START, MIGRATE_FROM ->
+            nodes.put(action.node(), PlacementText.roleAfterStart(primitive));
         case STOP -> nodes.remove(action.node());
         case PROMOTE -> nodes.put(action.node(), Role.PROMOTED);
         case DEMOTE -> nodes.put(action.node(), Role.UNPROMOTED);

@@ -2,10 +2,10 @@ package io.rulemaker.engine.fence;
 
 import io.rulemaker.engine.act.Notifications;
 import io.rulemaker.engine.model.Action;
+import io.rulemaker.engine.model.ActionPrerequisite;
 import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Kind;
-import io.rulemaker.engine.model.Needs;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
@@ -28,9 +28,9 @@ final class FencedResources {
   /**
    * The managed primitives in resource order, each with its actions that require quorum or fencing.
    */
-  private final List<Concerned> concerned = new ArrayList<>();
+  private final List<AffectedResource> concerned = new ArrayList<>();
 
-  private record Concerned(Primitive resource, List<Action> needy) {}
+  private record AffectedResource(Primitive resource, List<Action> needy) {}
 
   FencedResources(Cluster cluster) {
     this.cluster = cluster;
@@ -43,9 +43,9 @@ final class FencedResources {
     if (concerned.isEmpty()) {
       collect(cluster.resources);
     }
-    for (Concerned one : concerned) {
+    for (AffectedResource one : concerned) {
       orderStarts(one, fencing);
-      stopWithNode(one.resource, fencing);
+      markStopsImplied(one.resource, fencing);
     }
   }
 
@@ -53,7 +53,7 @@ final class FencedResources {
     for (Resource resource : resources) {
       if (resource instanceof Primitive primitive) {
         if (primitive.isManaged()) {
-          concerned.add(new Concerned(primitive, needy(primitive)));
+          concerned.add(new AffectedResource(primitive, needy(primitive)));
         }
       } else {
         collect(resource.children());
@@ -65,7 +65,7 @@ final class FencedResources {
     List<Action> needy = new ArrayList<>(2);
     List<Action> all = resource.plan.actions;
     for (int i = all.size() - 1; i >= 0; i--) {
-      if (needs(all.get(i)) != Needs.NOTHING) {
+      if (needs(all.get(i)) != ActionPrerequisite.NOTHING) {
         needy.add(all.get(i));
       }
     }
@@ -76,20 +76,20 @@ final class FencedResources {
    * Returns an action's prerequisite. The first step of a live migration has the same prerequisite
    * as the start it replaces.
    */
-  private static Needs needs(Action action) {
+  private static ActionPrerequisite needs(Action action) {
     boolean begins =
         action.is(Task.MIGRATE_TO)
             || (action.is(Task.MIGRATE_FROM) && action.resource.migrationTarget() != null);
     return begins && action.migratable() ? action.resource.config.needs() : action.needs();
   }
 
-  private void orderStarts(Concerned one, Action fencing) {
+  private void orderStarts(AffectedResource one, Action fencing) {
     Node target = fencing.node();
     for (Action action : one.needy) {
       // An action that requires fencing always waits, so skip the costly per-pair node table
       // lookup.
       WaitForFencing wait =
-          needs(action) == Needs.FENCING
+          needs(action) == ActionPrerequisite.FENCING
               ? ask(new NeedyAction(true, action.is(Task.START), false, false))
               : ask(
                   new NeedyAction(
@@ -124,7 +124,7 @@ final class FencedResources {
         || !resource.parent.seen.knownOn(node);
   }
 
-  private void stopWithNode(Primitive resource, Action fencing) {
+  private void markStopsImplied(Primitive resource, Action fencing) {
     Node target = fencing.node();
     boolean implied = resource.config.needsFencing() || target.isGuest();
     boolean bundled = resource.enclosingBundle() != null;

@@ -80,7 +80,7 @@ public record FencingLevel(
   boolean isFor(String node, Map<String, String> attributes) {
     return switch (kind) {
       case NAME -> name.equalsIgnoreCase(node);
-      case PATTERN -> pattern.finds(node);
+      case PATTERN -> pattern.matchesAnywhere(node);
       case ATTRIBUTE -> value.equals(attributes.get(name));
     };
   }

@@ -51,9 +51,9 @@ final class ActionAttributes {
           }
         });
     for (Resource r = action.resource; r != null; r = r.parent) {
-      addStructure(r, meta);
+      addHierarchyAttributes(r, meta);
     }
-    if (ActionRecords.showsNode(action)) {
+    if (ActionRecords.includesNode(action)) {
       meta.put("on_node", action.node().name);
       meta.put("on_node_uuid", action.node().id);
     }
@@ -63,7 +63,7 @@ final class ActionAttributes {
     return meta;
   }
 
-  private static void addStructure(Resource resource, Map<String, String> into) {
+  private static void addHierarchyAttributes(Resource resource, Map<String, String> into) {
     if (resource instanceof Primitive primitive) {
       put(into, "clone", ActionRecords.instanceNumber(primitive));
       put(into, "remote_node", primitive.config.meta("remote-node"));

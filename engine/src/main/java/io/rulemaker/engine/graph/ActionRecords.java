@@ -40,7 +40,7 @@ final class ActionRecords {
   /** Returns the header that identifies an action in the inputs of other actions. */
   static ActionHead head(Action action) {
     String historyKey = historyKey(action);
-    Node node = showsNode(action) ? action.node() : null;
+    Node node = includesNode(action) ? action.node() : null;
     Node router = node == null ? null : router(action);
     return new ActionHead(
         action.id,
@@ -68,7 +68,7 @@ final class ActionRecords {
    * Returns whether an action's record includes its node. Pseudo-actions have no node, except for
    * guest fencing.
    */
-  static boolean showsNode(Action action) {
+  static boolean includesNode(Action action) {
     return action.node() != null && (!action.pseudo() || action.is(Task.STONITH));
   }
 
@@ -119,7 +119,7 @@ final class ActionRecords {
       id = history;
       longId = resource.id;
     } else if (!resource.isUnique() && resource.enclosingClone() != null) {
-      id = unnumbered(resource.id);
+      id = withoutInstanceNumber(resource.id);
       longId = history != null && !history.equals(id) ? history : resource.id;
     }
     return new GraphAction.Instance(
@@ -130,7 +130,7 @@ final class ActionRecords {
         resource.config.agent().type());
   }
 
-  private static String unnumbered(String id) {
+  private static String withoutInstanceNumber(String id) {
     int colon = id.lastIndexOf(':');
     return colon < 0 ? id : id.substring(0, colon);
   }

@@ -50,11 +50,11 @@ final class AffectedNodes {
         !action.pseudo()
             && action.resource != null
             && action.resource.config.remoteConnection()
-            && !comesFromMigration(action);
+            && !isCausedByMigration(action);
     return disconnects ? List.of(action.resource.id) : List.of();
   }
 
-  private static boolean comesFromMigration(Action stop) {
+  private static boolean isCausedByMigration(Action stop) {
     for (Link input : stop.inputs) {
       if (input.other.resource == stop.resource && input.other.is(Task.MIGRATE_FROM)) {
         return true;

@@ -35,7 +35,7 @@ final class SynapseCollector {
     }
     added.set(action.id);
     int priority = action.resource == null ? 0 : Math.max(0, action.resource.priority());
-    if (goesFirst(action)) {
+    if (hasTopPriority(action)) {
       priority = Score.INFINITY;
     }
     List<ActionHead> inputs = new ArrayList<>();
@@ -51,7 +51,7 @@ final class SynapseCollector {
    * Returns whether an action gets the highest priority. This applies to completion events of
    * clones and bundles, and to post-notifications.
    */
-  private static boolean goesFirst(Action action) {
+  private static boolean hasTopPriority(Action action) {
     return switch (action.task()) {
       case RUNNING, STOPPED, PROMOTED, DEMOTED -> !(action.resource instanceof Group);
       default -> "post".equals(action.meta.get("notify_type"));

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.history;
 
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.port.Require;
 import java.time.Instant;
 import java.util.List;
@@ -30,7 +30,7 @@ public record Incident(
     String what,
     List<String> failures,
     List<Outage> outages,
-    List<Happening> decisions,
+    List<TimelineEvent> decisions,
     String longest,
     String hindrance,
     String remedy) {

@@ -3,10 +3,10 @@ package io.rulemaker.engine.history;
 import static io.rulemaker.engine.history.Incident.QUIET_MS;
 
 import io.rulemaker.engine.history.Incident.Outage;
-import io.rulemaker.engine.history.Timeline.Act;
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.ExecutedAction;
 import io.rulemaker.engine.history.Timeline.Kind;
-import io.rulemaker.engine.history.Timeline.Stay;
+import io.rulemaker.engine.history.Timeline.RunPeriod;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 final class IncidentFinder {
   private final Timeline timeline;
-  private final List<Gap> gaps;
+  private final List<OutagePeriod> gaps;
   private final List<Draft> drafts = new ArrayList<>();
 
   IncidentFinder(Timeline timeline) {
@@ -30,34 +30,34 @@ final class IncidentFinder {
   }
 
   /** A period during which a service should have been running but was not. */
-  private record Gap(Stay last, String to, long endMs) {
+  private record OutagePeriod(RunPeriod last, String to, long endMs) {
     Outage outage() {
       return new Outage(last.service(), last.node(), to, endMs - last.toMs());
     }
   }
 
   /** A period of continuous cluster activity. */
-  private record Busy(long fromMs, long toMs, List<Happening> happenings) {
-    List<Happening> of(Kind kind) {
+  private record BusyPeriod(long fromMs, long toMs, List<TimelineEvent> happenings) {
+    List<TimelineEvent> of(Kind kind) {
       return happenings.stream().filter(each -> each.kind() == kind).toList();
     }
   }
 
   /** An incident under construction, which later busy periods may extend. */
   private static final class Draft {
-    final Happening cause;
-    final List<Gap> gaps;
-    final List<Happening> happenings = new ArrayList<>();
+    final TimelineEvent cause;
+    final List<OutagePeriod> gaps;
+    final List<TimelineEvent> happenings = new ArrayList<>();
     long toMs;
 
-    Draft(Happening cause, List<Gap> gaps, Busy busy) {
+    Draft(TimelineEvent cause, List<OutagePeriod> gaps, BusyPeriod busy) {
       this.cause = cause;
       this.gaps = gaps;
-      this.toMs = gaps.stream().mapToLong(Gap::endMs).max().orElse(0);
+      this.toMs = gaps.stream().mapToLong(OutagePeriod::endMs).max().orElse(0);
       add(busy);
     }
 
-    void add(Busy busy) {
+    void add(BusyPeriod busy) {
       toMs = Math.max(toMs, busy.toMs());
       busy.happenings().stream()
           .filter(each -> each.atMs() >= cause.atMs())
@@ -66,7 +66,7 @@ final class IncidentFinder {
   }
 
   List<Incident> find() {
-    for (Busy busy : busyPeriods()) {
+    for (BusyPeriod busy : busyPeriods()) {
       Draft draft = draft(busy);
       Draft before =
           drafts.stream()
@@ -82,7 +82,7 @@ final class IncidentFinder {
     return drafts.stream().map(this::incident).toList();
   }
 
-  private List<Busy> busyPeriods() {
+  private List<BusyPeriod> busyPeriods() {
     List<long[]> all = new ArrayList<>();
     timeline.happenings().stream()
         .filter(each -> each.kind() != Kind.NEWS)
@@ -101,8 +101,8 @@ final class IncidentFinder {
     return spans.stream().map(span -> busy(span[0], span[1])).toList();
   }
 
-  private Busy busy(long fromMs, long toMs) {
-    return new Busy(
+  private BusyPeriod busy(long fromMs, long toMs) {
+    return new BusyPeriod(
         fromMs,
         toMs,
         timeline.happenings().stream()
@@ -111,13 +111,13 @@ final class IncidentFinder {
   }
 
   /** Returns the incident that begins in a busy period; null if none does. */
-  private Draft draft(Busy busy) {
-    List<Happening> failures = busy.of(Kind.FAILURE);
+  private Draft draft(BusyPeriod busy) {
+    List<TimelineEvent> failures = busy.of(Kind.FAILURE);
     if (!failures.isEmpty()) {
       return new Draft(failures.get(0), gapsSince(failures.get(0).atMs(), busy.toMs()), busy);
     }
     // A move also interrupts a service, but restores it before the cluster becomes idle.
-    List<Gap> lost =
+    List<OutagePeriod> lost =
         gapsSince(busy.fromMs(), busy.toMs()).stream()
             .filter(gap -> gap.endMs() > busy.toMs() && gap.outage().ms() > QUIET_MS)
             .toList();
@@ -132,45 +132,45 @@ final class IncidentFinder {
   /**
    * Returns the gaps caused by a failure. A gap may start shortly before the failure is detected.
    */
-  private List<Gap> gapsSince(long fromMs, long toMs) {
+  private List<OutagePeriod> gapsSince(long fromMs, long toMs) {
     return gaps.stream()
         .filter(gap -> gap.last().toMs() >= fromMs - QUIET_MS && gap.last().toMs() <= toMs)
         .filter(gap -> gap.endMs() >= fromMs)
         .toList();
   }
 
-  private static List<Gap> gaps(Timeline timeline) {
-    Map<String, List<Stay>> services = new TreeMap<>();
-    for (Stay stay : timeline.stays()) {
+  private static List<OutagePeriod> gaps(Timeline timeline) {
+    Map<String, List<RunPeriod>> services = new TreeMap<>();
+    for (RunPeriod stay : timeline.stays()) {
       services.computeIfAbsent(stay.service(), each -> new ArrayList<>()).add(stay);
     }
-    List<Gap> gaps = new ArrayList<>();
-    for (List<Stay> stays : services.values()) {
-      stays.sort(Comparator.comparingLong(Stay::fromMs));
-      Stay last = stays.get(0);
-      for (Stay next : stays.subList(1, stays.size())) {
+    List<OutagePeriod> gaps = new ArrayList<>();
+    for (List<RunPeriod> stays : services.values()) {
+      stays.sort(Comparator.comparingLong(RunPeriod::fromMs));
+      RunPeriod last = stays.get(0);
+      for (RunPeriod next : stays.subList(1, stays.size())) {
         add(gaps, last, next.node(), next.fromMs());
         last = next.toMs() > last.toMs() ? next : last;
       }
-      if (last.toMs() != Timeline.LASTS) {
+      if (last.toMs() != Timeline.ONGOING) {
         add(gaps, last, "", timeline.toMs());
       }
     }
-    gaps.sort(Comparator.comparingLong((Gap gap) -> gap.outage().ms()).reversed());
+    gaps.sort(Comparator.comparingLong((OutagePeriod gap) -> gap.outage().ms()).reversed());
     return gaps;
   }
 
-  private static void add(List<Gap> gaps, Stay last, String to, long backMs) {
+  private static void add(List<OutagePeriod> gaps, RunPeriod last, String to, long backMs) {
     boolean needed = last.neededMs() >= backMs;
     long endMs = needed ? backMs : last.neededMs();
     if (endMs > last.toMs()) {
-      gaps.add(new Gap(last, needed ? to : Incident.ON_REQUEST, endMs));
+      gaps.add(new OutagePeriod(last, needed ? to : Incident.ON_REQUEST, endMs));
     }
   }
 
   private Incident incident(Draft draft) {
     long fromMs = draft.cause.atMs();
-    List<Outage> outages = draft.gaps.stream().map(Gap::outage).toList();
+    List<Outage> outages = draft.gaps.stream().map(OutagePeriod::outage).toList();
     boolean lasts = outages.stream().anyMatch(outage -> outage.to().isEmpty());
     return new Incident(
         Instant.ofEpochSecond(Math.floorDiv(fromMs, 1000L)).toString(),
@@ -180,7 +180,7 @@ final class IncidentFinder {
         draft.cause.text(),
         draft.happenings.stream()
             .filter(each -> each.kind() == Kind.FAILURE)
-            .map(Happening::text)
+            .map(TimelineEvent::text)
             .distinct()
             .toList(),
         outages,
@@ -198,7 +198,7 @@ final class IncidentFinder {
         .orElse("");
   }
 
-  private static String words(Act act) {
+  private static String words(ExecutedAction act) {
     String what = act.resource().isEmpty() ? act.task() : act.task() + " of " + act.resource();
     return what + " on " + act.node() + " took " + Incident.seconds(act.toMs() - act.fromMs());
   }

@@ -11,10 +11,14 @@ import java.util.List;
  * @param stays the periods during which services ran on each node
  */
 public record Timeline(
-    long fromMs, long toMs, List<Happening> happenings, List<Act> acts, List<Stay> stays) {
+    long fromMs,
+    long toMs,
+    List<TimelineEvent> happenings,
+    List<ExecutedAction> acts,
+    List<RunPeriod> stays) {
 
-  /** The end time of a {@code Stay} that is still ongoing. */
-  public static final long LASTS = Long.MAX_VALUE;
+  /** The end time of a {@code RunPeriod} that is still ongoing. */
+  public static final long ONGOING = Long.MAX_VALUE;
 
   public Timeline {
     happenings = Require.all(happenings, "happenings");
@@ -54,9 +58,10 @@ public record Timeline(
    * @param text a one-line description
    * @param details for a decision, its effects as shown in the transition summary
    */
-  public record Happening(long atMs, Kind kind, String subject, String text, List<String> details) {
-    public Happening {
-      details = Require.allOrNone(details, "details");
+  public record TimelineEvent(
+      long atMs, Kind kind, String subject, String text, List<String> details) {
+    public TimelineEvent {
+      details = Require.copyOrEmpty(details, "details");
     }
   }
 
@@ -68,24 +73,24 @@ public record Timeline(
    * @param task the task, such as {@code start} or {@code fence}
    * @param failure why it failed; empty if it succeeded
    */
-  public record Act(
+  public record ExecutedAction(
       long fromMs, long toMs, String node, String resource, String task, String failure) {}
 
   /**
    * A period during which a service ran on a node.
    *
    * @param service the service name, or {@code NAME (promoted)} for its promoted role
-   * @param toMs the end time; {@link #LASTS} if it is still running
-   * @param neededMs until when it was supposed to run on any node; {@link #LASTS} unless it was
+   * @param toMs the end time; {@link #ONGOING} if it is still running
+   * @param neededMs until when it was supposed to run on any node; {@link #ONGOING} unless it was
    *     stopped on request, deleted or made unmanaged
    */
-  public record Stay(String service, String node, long fromMs, long toMs, long neededMs) {
-    Stay until(long endMs) {
-      return new Stay(service, node, fromMs, Math.max(fromMs, endMs), neededMs);
+  public record RunPeriod(String service, String node, long fromMs, long toMs, long neededMs) {
+    RunPeriod until(long endMs) {
+      return new RunPeriod(service, node, fromMs, Math.max(fromMs, endMs), neededMs);
     }
 
-    Stay neededUntil(long endMs) {
-      return new Stay(service, node, fromMs, toMs, Math.min(neededMs, endMs));
+    RunPeriod neededUntil(long endMs) {
+      return new RunPeriod(service, node, fromMs, toMs, Math.min(neededMs, endMs));
     }
   }
 }

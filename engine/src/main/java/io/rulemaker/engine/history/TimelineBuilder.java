@@ -6,17 +6,17 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Recording;
-import io.rulemaker.engine.history.Timeline.Act;
-import io.rulemaker.engine.history.Timeline.Happening;
+import io.rulemaker.engine.history.Timeline.ExecutedAction;
 import io.rulemaker.engine.history.Timeline.Kind;
-import io.rulemaker.engine.history.Timeline.Stay;
+import io.rulemaker.engine.history.Timeline.RunPeriod;
+import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.port.ExitCode;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.report.ExitText;
-import io.rulemaker.engine.survive.Services;
+import io.rulemaker.engine.survive.ServiceLocations;
 import io.rulemaker.engine.transition.GraphXml;
 import io.rulemaker.engine.value.Booleans;
 import io.rulemaker.engine.value.Task;
@@ -33,10 +33,10 @@ public final class TimelineBuilder {
   private static final String QUORUM = "there is a quorum again";
 
   private volatile long detectionMs;
-  private final List<Happening> happenings = new ArrayList<>();
-  private final List<Act> acts = new ArrayList<>();
-  private final List<Stay> over = new ArrayList<>();
-  private final Map<String, Stay> running = new LinkedHashMap<>();
+  private final List<TimelineEvent> happenings = new ArrayList<>();
+  private final List<ExecutedAction> acts = new ArrayList<>();
+  private final List<RunPeriod> over = new ArrayList<>();
+  private final Map<String, RunPeriod> running = new LinkedHashMap<>();
   private final Map<String, Long> fencings = new LinkedHashMap<>();
   private long fromMs = -1;
   private long toMs;
@@ -61,8 +61,8 @@ public final class TimelineBuilder {
     happenings.addAll(kept.happenings());
     quorate = hasQuorum(happenings);
     acts.addAll(kept.acts());
-    for (Stay stay : kept.stays()) {
-      if (stay.toMs() == Timeline.LASTS) {
+    for (RunPeriod stay : kept.stays()) {
+      if (stay.toMs() == Timeline.ONGOING) {
         running.put(key(stay.service(), stay.node()), stay);
       } else {
         over.add(stay);
@@ -71,7 +71,7 @@ public final class TimelineBuilder {
   }
 
   /** Adds the next line of a recording and returns the resulting timeline events. */
-  public List<Happening> take(Recording line) {
+  public List<TimelineEvent> take(Recording line) {
     int before = happenings.size();
     read(line);
     return List.copyOf(happenings.subList(before, happenings.size()));
@@ -112,7 +112,7 @@ public final class TimelineBuilder {
     quorum(atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     configured(atMs, beginning.cib().child("configuration"));
     ClusterSnapshot snapshot = new ClusterSnapshot(beginning.cib().copy(), atMs / 1000);
-    runs(atMs, Services.of(new Scheduler(PolicySet.builtIn()).observe(snapshot)));
+    runs(atMs, ServiceLocations.of(new Scheduler(PolicySet.builtIn()).observe(snapshot)));
   }
 
   /** Records which services should run from now on, so that a requested stop is not an outage. */
@@ -121,14 +121,14 @@ public final class TimelineBuilder {
     cib.add(configuration.copy());
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
-    wanted = Services.wanted(new Scheduler(PolicySet.builtIn()).observe(snapshot));
+    wanted = ServiceLocations.wanted(new Scheduler(PolicySet.builtIn()).observe(snapshot));
     over.replaceAll(stay -> wanted.contains(stay.service()) ? stay : stay.neededUntil(atMs));
   }
 
   /** Returns whether the cluster has quorum after the given events. */
-  static boolean hasQuorum(List<Happening> happenings) {
+  static boolean hasQuorum(List<TimelineEvent> happenings) {
     return happenings.stream()
-        .map(Happening::text)
+        .map(TimelineEvent::text)
         .filter(text -> text.equals(NO_QUORUM) || text.equals(QUORUM))
         .reduce((first, second) -> second)
         .orElse(QUORUM)
@@ -148,7 +148,7 @@ public final class TimelineBuilder {
    * @param places the nodes of each service
    */
   public void runs(long atMs, Map<String, Set<String>> places) {
-    Map<String, Stay> before = new LinkedHashMap<>(running);
+    Map<String, RunPeriod> before = new LinkedHashMap<>(running);
     places.forEach(
         (service, nodes) ->
             nodes.forEach(
@@ -164,7 +164,7 @@ public final class TimelineBuilder {
     if (event instanceof Event.MembershipChanged change) {
       for (String node : change.lost()) {
         happened(atMs, Kind.FAILURE, node, node + " was lost");
-        allEnds(atMs - detectionMs, node);
+        closeAllPeriods(atMs - detectionMs, node);
       }
       change.joined().forEach(node -> happened(atMs, Kind.NEWS, node, node + " joined"));
       change.left().forEach(node -> happened(atMs, Kind.NEWS, node, node + " left"));
@@ -173,7 +173,7 @@ public final class TimelineBuilder {
       configured(atMs, change.configuration());
     } else if (event instanceof Event.RemoteLost lost) {
       happened(atMs, Kind.FAILURE, lost.node(), lost.node() + " was lost");
-      allEnds(atMs, lost.node());
+      closeAllPeriods(atMs, lost.node());
     } else if (event instanceof Event.RemoteJoined joined) {
       happened(atMs, Kind.NEWS, joined.node(), joined.node() + " joined");
     } else if (event instanceof Event.OperationFinished end) {
@@ -184,7 +184,7 @@ public final class TimelineBuilder {
       long beganMs = fencings.getOrDefault(node, atMs);
       fencings.remove(node);
       String failure = end.result().succeeded() ? "" : "failed: " + end.result().reason();
-      acts.add(new Act(beganMs, atMs, node, "", on ? "unfence" : "fence", failure));
+      acts.add(new ExecutedAction(beganMs, atMs, node, "", on ? "unfence" : "fence", failure));
       if (!on) {
         happened(
             atMs,
@@ -192,8 +192,8 @@ public final class TimelineBuilder {
             node,
             "fencing of " + node + " " + (failure.isEmpty() ? "is done" : failure));
       }
-      if (end.makesDown()) {
-        allEnds(atMs, node);
+      if (end.confirmsTargetDown()) {
+        closeAllPeriods(atMs, node);
       }
     }
   }
@@ -201,10 +201,10 @@ public final class TimelineBuilder {
   private void operation(long atMs, Event.OperationFinished end) {
     OperationRequest request = end.request();
     OperationResult result = end.result();
-    if (result.status() == ExecutionStatus.CANCELLED || result.wasUntold()) {
+    if (result.status() == ExecutionStatus.CANCELLED || result.wasUndelivered()) {
       return;
     }
-    String service = Services.name(request.resource());
+    String service = ServiceLocations.name(request.resource());
     String node = request.node();
     long beganMs = atMs - result.execTimeMs();
     if (request.is(Task.MONITOR)) {
@@ -215,18 +215,18 @@ public final class TimelineBuilder {
     switch (request.type()) {
       case START, MIGRATE_FROM -> {
         if (failure.isEmpty()) {
-          runsIfServes(atMs, request, service);
+          recordRunningIfServing(atMs, request, service);
         }
       }
       case PROMOTE -> {
         if (failure.isEmpty()) {
-          runsIfServes(atMs, request, Services.promoted(service));
+          recordRunningIfServing(atMs, request, ServiceLocations.promoted(service));
         }
       }
-      case DEMOTE -> ends(beganMs, Services.promoted(service), node);
+      case DEMOTE -> ends(beganMs, ServiceLocations.promoted(service), node);
       case STOP -> {
         ends(beganMs, service, node);
-        ends(beganMs, Services.promoted(service), node);
+        ends(beganMs, ServiceLocations.promoted(service), node);
       }
       case MIGRATE_TO -> {
         // The service keeps running until the target node takes over.
@@ -235,7 +235,7 @@ public final class TimelineBuilder {
         return; // does not affect which services run
       }
     }
-    acts.add(new Act(beganMs, atMs, node, request.resource(), request.task(), failure));
+    acts.add(new ExecutedAction(beganMs, atMs, node, request.resource(), request.task(), failure));
     if (!failure.isEmpty()) {
       happened(atMs, Kind.FAILURE, service, words(request, failure));
     }
@@ -243,7 +243,7 @@ public final class TimelineBuilder {
 
   /**
    * Handles a probe or monitor result: success records the service as running, and failure ends its
-   * {@code Stay}.
+   * {@code RunPeriod}.
    */
   private void monitored(long atMs, Event.OperationFinished end, String service) {
     OperationRequest request = end.request();
@@ -255,14 +255,14 @@ public final class TimelineBuilder {
                 || exitCode == ExitCode.DEGRADED
                 || exitCode == ExitCode.DEGRADED_PROMOTED);
     if (runs) {
-      runsIfServes(atMs, request, service);
+      recordRunningIfServing(atMs, request, service);
       if (exitCode == ExitCode.PROMOTED || exitCode == ExitCode.DEGRADED_PROMOTED) {
-        runsIfServes(atMs, request, Services.promoted(service));
+        recordRunningIfServing(atMs, request, ServiceLocations.promoted(service));
       }
     } else if (running.containsKey(key(service, request.node()))) {
       happened(atMs, Kind.FAILURE, service, words(request, failure(request, end.result())));
       ends(atMs, service, request.node());
-      ends(atMs, Services.promoted(service), request.node());
+      ends(atMs, ServiceLocations.promoted(service), request.node());
     }
   }
 
@@ -271,7 +271,8 @@ public final class TimelineBuilder {
   }
 
   private static String failure(OperationRequest request, OperationResult result) {
-    if (result.status() == ExecutionStatus.DONE && !request.failsWith(result.exitCode())) {
+    if (result.status() == ExecutionStatus.DONE
+        && !request.isUnexpectedExitCode(result.exitCode())) {
       return "";
     }
     String what =
@@ -286,7 +287,7 @@ public final class TimelineBuilder {
     if (!summary.isEmpty()) {
       List<String> lines =
           summary.stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
-      happenings.add(new Happening(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
+      happenings.add(new TimelineEvent(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
     }
   }
 
@@ -301,10 +302,10 @@ public final class TimelineBuilder {
 
   private void happened(long atMs, Kind kind, String subject, String text) {
     passed(atMs);
-    happenings.add(new Happening(atMs, kind, subject, text, List.of()));
+    happenings.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
   }
 
-  private void runsIfServes(long atMs, OperationRequest request, String service) {
+  private void recordRunningIfServing(long atMs, OperationRequest request, String service) {
     if (!"stonith".equals(request.agent().standard())) {
       runs(atMs, service, request.node());
     }
@@ -313,18 +314,18 @@ public final class TimelineBuilder {
   private void runs(long atMs, String service, String node) {
     passed(atMs);
     running.putIfAbsent(
-        key(service, node), new Stay(service, node, atMs, Timeline.LASTS, Timeline.LASTS));
+        key(service, node), new RunPeriod(service, node, atMs, Timeline.ONGOING, Timeline.ONGOING));
   }
 
   private void ends(long atMs, String service, String node) {
-    Stay stay = running.remove(key(service, node));
+    RunPeriod stay = running.remove(key(service, node));
     if (stay != null) {
       boolean needed = wanted == null || wanted.contains(service);
       over.add(needed ? stay.until(atMs) : stay.until(atMs).neededUntil(atMs));
     }
   }
 
-  private void allEnds(long atMs, String node) {
+  private void closeAllPeriods(long atMs, String node) {
     List.copyOf(running.values()).stream()
         .filter(stay -> stay.node().equals(node))
         .forEach(stay -> ends(atMs, stay.service(), node));
@@ -351,13 +352,13 @@ public final class TimelineBuilder {
 
   /** Returns the timeline so far. */
   public Timeline build() {
-    List<Stay> stays = new ArrayList<>(over);
+    List<RunPeriod> stays = new ArrayList<>(over);
     stays.addAll(running.values());
     return new Timeline(fromMs, toMs, happenings, acts, stays);
   }
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */
-  public void setDetection(long ms) {
+  public void setFailureDetectionMs(long ms) {
     detectionMs = ms;
   }
 }

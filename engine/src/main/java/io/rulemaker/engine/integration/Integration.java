@@ -47,12 +47,12 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
 
     private final List<String> needed;
     private final Set<String> possible;
-    private final List<String> neededToReceive;
+    private final List<String> requiredReceiveParameters;
 
-    Kind(List<String> needed, Set<String> possible, List<String> neededToReceive) {
+    Kind(List<String> needed, Set<String> possible, List<String> requiredReceiveParameters) {
       this.needed = needed;
       this.possible = possible;
-      this.neededToReceive = neededToReceive;
+      this.requiredReceiveParameters = requiredReceiveParameters;
     }
 
     /** Returns the name used in the configuration. */
@@ -82,7 +82,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     if (!id.matches(NAME)) {
       return Optional.of("[" + id + "] is no name: begin with a letter, then letters, digits, - _");
     }
-    List<String> needed = receives ? kind.neededToReceive : kind.needed;
+    List<String> needed = receives ? kind.requiredReceiveParameters : kind.needed;
     if (needed == null) {
       return Optional.of("nothing comes in by [" + kind.text() + "]; use webhook, kafka or mqtt");
     }
@@ -114,7 +114,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
    * security.protocol}, is accepted as a Kafka client property.
    */
   private boolean knows(String name) {
-    return (receives ? kind.neededToReceive : kind.needed).contains(name)
+    return (receives ? kind.requiredReceiveParameters : kind.needed).contains(name)
         || kind.possible.contains(name)
         || (receives ? MAPPING.contains(name) : name.equals(EVENTS))
         || kind == Kind.KAFKA && name.indexOf('.') > 0;
@@ -172,7 +172,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     remove(configuration, id);
     Element element =
         configuration
-            .childOrNew(SECTION)
+            .getOrCreateChild(SECTION)
             .add(new Element(ONE))
             .set("id", id)
             .set("kind", kind.text())

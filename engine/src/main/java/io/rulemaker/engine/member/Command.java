@@ -12,7 +12,7 @@ import java.util.Set;
 public sealed interface Command extends Message {
 
   /** Returns whether this command requests a graceful shutdown of the given node. */
-  default boolean asksToLeave(String node) {
+  default boolean requestsShutdownOf(String node) {
     return this instanceof Happen happen
         && happen.event() instanceof Event.ShutdownRequested request
         && request.node().equals(node);
@@ -30,7 +30,7 @@ public sealed interface Command extends Message {
       Require.name(user, "user");
       groups = Require.all(groups, "groups");
       if (Require.present(command, "command") instanceof AskedBy) {
-        throw new Require.NotMet("command is asked for by two users");
+        throw new Require.InvalidFieldException("command is asked for by two users");
       }
     }
   }
@@ -48,8 +48,8 @@ public sealed interface Command extends Message {
    * @param what a human-readable description, such as {@code resource web was moved to s2}
    * @param origin the program and its user, such as {@code rulemaker resource move on s1 by root}
    * @param undoAfterMs the time in ms after which the change is reverted unless {@link
-   *     ConfirmChange} arrives first; 0 for a permanent change; {@link #TAKES_BACK} to revert the
-   *     unconfirmed change
+   *     ConfirmChange} arrives first; 0 for a permanent change; {@link #REVERTS_UNCONFIRMED} to
+   *     revert the unconfirmed change
    * @param written when the expected version was written, as recorded in its root element; null if
    *     unknown. Needed because an isolated member may have written a different version with the
    *     same number.
@@ -63,20 +63,20 @@ public sealed interface Command extends Message {
       String written)
       implements Command {
     /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
-    public static final long TAKES_BACK = -1;
+    public static final long REVERTS_UNCONFIRMED = -1;
 
     /** The maximum number of characters kept from a client-supplied origin. */
-    private static final int LONGEST_CLAIM = 200;
+    private static final int MAX_ORIGIN_LENGTH = 200;
 
     public ChangeConfiguration {
       if (!Require.present(configuration, "configuration").is("configuration")) {
-        throw new Require.NotMet(
+        throw new Require.InvalidFieldException(
             "configuration is an element [" + configuration.name() + "]; send <configuration>");
       }
       what = what == null ? "the configuration was changed" : line(what, "what");
       origin = origin == null ? "unknown" : line(origin, "origin");
-      if (undoAfterMs != TAKES_BACK) {
-        Require.notNegative(undoAfterMs, "undoAfterMs");
+      if (undoAfterMs != REVERTS_UNCONFIRMED) {
+        Require.nonNegative(undoAfterMs, "undoAfterMs");
       }
     }
 
@@ -107,11 +107,11 @@ public sealed interface Command extends Message {
      *
      * @param who the user, such as {@code ann over https}
      */
-    public ChangeConfiguration signedBy(String who) {
+    public ChangeConfiguration withOriginUser(String who) {
       if (origin.endsWith(" by " + who)) {
         return this;
       }
-      String claimed = origin.substring(0, Math.min(origin.length(), LONGEST_CLAIM));
+      String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
       return new ChangeConfiguration(
           expected, configuration, what, who + " (" + claimed + ")", undoAfterMs, written);
     }
@@ -137,7 +137,7 @@ public sealed interface Command extends Message {
               || event instanceof Event.HistoryCleared
               || event instanceof Event.ShutdownRequested;
       if (!allowed) {
-        throw new Require.NotMet(
+        throw new Require.InvalidFieldException(
             "event ["
                 + event.getClass().getSimpleName()
                 + "] cannot be asked for: it happens or it does not");
@@ -153,13 +153,13 @@ public sealed interface Command extends Message {
    */
   record Dampen(Event.AttributeChanged change, long delayMs) implements Command {
     /** The maximum delay, in ms; longer delays are rejected. */
-    private static final long LONGEST_MS = 24 * 3_600_000L;
+    private static final long MAX_DELAY_MS = 24 * 3_600_000L;
 
     public Dampen {
       Require.present(change, "change");
-      if (delayMs < 0 || delayMs > LONGEST_MS) {
-        throw new Require.NotMet(
-            "delayMs [" + delayMs + "] is not between [0] and [" + LONGEST_MS + "], a day");
+      if (delayMs < 0 || delayMs > MAX_DELAY_MS) {
+        throw new Require.InvalidFieldException(
+            "delayMs [" + delayMs + "] is not between [0] and [" + MAX_DELAY_MS + "], a day");
       }
     }
   }
@@ -175,7 +175,8 @@ public sealed interface Command extends Message {
     public FenceNow {
       Require.name(node, "node");
       if (!ACTIONS.contains(Require.name(action, "action"))) {
-        throw new Require.NotMet("action [" + action + "] is none of off, reboot, on");
+        throw new Require.InvalidFieldException(
+            "action [" + action + "] is none of off, reboot, on");
       }
     }
   }
@@ -197,13 +198,14 @@ public sealed interface Command extends Message {
   record Place(String node, List<String> addresses) {
     public Place {
       if (!Require.name(node, "node").matches("[A-Za-z0-9._-]+")) {
-        throw new Require.NotMet(
+        throw new Require.InvalidFieldException(
             "node [" + node + "] is no name; use letters, digits, '.', '_', '-'");
       }
-      addresses = Require.allOrNone(addresses, "addresses");
+      addresses = Require.copyOrEmpty(addresses, "addresses");
       for (String address : addresses) {
         if (!address.matches("[^\\s,#]+:\\d{1,5}")) {
-          throw new Require.NotMet("address [" + address + "] is none; write host:port");
+          throw new Require.InvalidFieldException(
+              "address [" + address + "] is none; write host:port");
         }
       }
     }
@@ -270,9 +272,9 @@ public sealed interface Command extends Message {
   record Collect(String node, long fromMs, long toMs, long offset) implements Command {
     public Collect {
       Require.name(node, "node");
-      Require.notNegative(fromMs, "fromMs");
-      Require.notNegative(toMs, "toMs");
-      Require.notNegative(offset, "offset");
+      Require.nonNegative(fromMs, "fromMs");
+      Require.nonNegative(toMs, "toMs");
+      Require.nonNegative(offset, "offset");
     }
   }
 
@@ -285,8 +287,8 @@ public sealed interface Command extends Message {
    */
   record Record(long epoch, long after) implements Command {
     public Record {
-      Require.notNegative(epoch, "epoch");
-      Require.notNegative(after, "after");
+      Require.nonNegative(epoch, "epoch");
+      Require.nonNegative(after, "after");
     }
   }
 }

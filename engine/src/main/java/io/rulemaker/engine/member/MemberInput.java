@@ -4,7 +4,7 @@ import io.rulemaker.engine.Decision;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.Message;
-import io.rulemaker.engine.survive.Survival;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import java.util.List;
 
 /** The inputs of a member. */
@@ -76,7 +76,7 @@ public sealed interface MemberInput {
    * The predicted impact of each failure, computed from the input of a {@link
    * MemberOutput.KeepInput}.
    */
-  record SurvivalFound(Survival survival) implements MemberInput {}
+  record SurvivalFound(ResilienceSummary survival) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
   record Happened(Event event) implements MemberInput {}

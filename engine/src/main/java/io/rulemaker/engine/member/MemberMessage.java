@@ -17,7 +17,7 @@ public sealed interface MemberMessage extends Message {
   /**
    * Returns whether members accept this message from an executor, which does not hold a member key.
    */
-  static boolean mayComeFromExecutors(Message message) {
+  static boolean isAllowedFromExecutor(Message message) {
     return message instanceof Report || message instanceof Attend || message instanceof Forward;
   }
 
@@ -144,11 +144,12 @@ public sealed interface MemberMessage extends Message {
       implements MemberMessage {
     public Heartbeat {
       if (!FailureTimeout.isValid(leaseMs)) {
-        throw new Require.NotMet("leaseMs [" + leaseMs + "] is not a valid failure timeout");
+        throw new Require.InvalidFieldException(
+            "leaseMs [" + leaseMs + "] is not a valid failure timeout");
       }
       Require.epoch(epoch, "epoch");
       followers = Require.all(followers, "followers");
-      fenced = Require.allOrNone(fenced, "fenced");
+      fenced = Require.copyOrEmpty(fenced, "fenced");
       Require.present(document, "document");
     }
   }
@@ -280,7 +281,7 @@ public sealed interface MemberMessage extends Message {
     public StatusUpdate {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
-      gone = Require.allOrNone(gone, "gone"); // not sent by older leaders
+      gone = Require.copyOrEmpty(gone, "gone"); // not sent by older leaders
       taken = Require.all(taken, "taken");
       notes = Require.all(notes, "notes");
       fencings = fencings == null ? null : Require.all(fencings, "fencings");
@@ -372,7 +373,7 @@ public sealed interface MemberMessage extends Message {
     public Attend {
       Require.epoch(epoch, "epoch");
       Require.name(instance, "instance");
-      busy = Require.allOrNone(busy, "busy");
+      busy = Require.copyOrEmpty(busy, "busy");
     }
   }
 

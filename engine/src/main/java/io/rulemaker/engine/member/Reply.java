@@ -7,8 +7,8 @@ import io.rulemaker.engine.history.Timeline;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.port.PeerLink;
 import io.rulemaker.engine.port.Require;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.survive.RuntimeFacts;
-import io.rulemaker.engine.survive.Survival;
 import io.rulemaker.rules.PolicySource;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ public sealed interface Reply extends Message {
    */
   record Done(String text, List<String> warnings) implements Reply {
     public Done {
-      warnings = Require.allOrNone(warnings, "warnings"); // not sent by older services
+      warnings = Require.copyOrEmpty(warnings, "warnings"); // not sent by older services
     }
 
     /** Creates a reply without warnings. */
@@ -94,8 +94,8 @@ public sealed interface Reply extends Message {
       members = Require.all(members, "members");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
-      links = Require.allOrNone(links, "links"); // not sent by older services
-      policies = Require.allOrNone(policies, "policies");
+      links = Require.copyOrEmpty(links, "links"); // not sent by older services
+      policies = Require.copyOrEmpty(policies, "policies");
       findings = findings == null ? Findings.NONE : findings;
       voting = voting == null ? Voting.NONE : voting;
     }
@@ -193,7 +193,7 @@ public sealed interface Reply extends Message {
    * @param shadow what policies in shadow mode would have done; null if unknown
    * @param survival the predicted impact of each failure; null if unknown
    */
-  record Findings(Shadow shadow, Survival survival) {
+  record Findings(Shadow shadow, ResilienceSummary survival) {
     public static final Findings NONE = new Findings(null, null);
 
     /** Returns the leader's runtime facts about the cluster that are not in the CIB. */
@@ -205,7 +205,7 @@ public sealed interface Reply extends Message {
       return new Findings(news, survival);
     }
 
-    public Findings with(Survival news) {
+    public Findings with(ResilienceSummary news) {
       return new Findings(shadow, news);
     }
   }
@@ -284,7 +284,7 @@ public sealed interface Reply extends Message {
       Element configuration) {
     public Past {
       Require.present(version, "version");
-      policies = Require.allOrNone(policies, "policies");
+      policies = Require.copyOrEmpty(policies, "policies");
     }
   }
 

@@ -13,14 +13,14 @@ import io.rulemaker.engine.port.Message;
  */
 public final class StepHeartbeats {
   /** The maximum duration of a step before it is considered hung, in ms. */
-  static final long LONGEST_STEP_MS = 20_000;
+  static final long MAX_STEP_DURATION_MS = 20_000;
 
   private MemberMessage.Heartbeat last;
   private long beganMs;
   private boolean busy;
 
   /** Records the start of a step. */
-  public synchronized void began(long nowMs) {
+  public synchronized void recordStepStart(long nowMs) {
     beganMs = nowMs;
     busy = true;
   }
@@ -50,7 +50,7 @@ public final class StepHeartbeats {
    * @return null if no step is running, the step hangs, or the member is not the leader
    */
   public synchronized Message due(long nowMs) {
-    boolean hangs = nowMs - beganMs > LONGEST_STEP_MS;
+    boolean hangs = nowMs - beganMs > MAX_STEP_DURATION_MS;
     if (!busy || last == null || hangs) {
       return null;
     }

@@ -12,16 +12,16 @@ public final class Timers {
   public static final String ELECTION = "election";
 
   /** The timeout for responses to a vote request. */
-  public static final String CLAIM = "claim";
+  public static final String VOTE_REQUEST = "claim";
 
   /** The timeout for a quorum to confirm a leader whose lease is in doubt. */
-  public static final String PROVE = "prove";
+  public static final String CONFIRM_LEASE = "prove";
 
   /** The timeout for a node that is shutting down to stop its resources. */
   public static final String ESCALATION = "escalation";
 
   /** The timeout for the leader to acknowledge a {@code Farewell}. */
-  public static final String FAREWELL = "farewell";
+  public static final String LEAVE_REQUEST = "farewell";
 
   /** Triggers a recovering member's next announcement of its state. */
   public static final String RECOVERY = "recovery";

@@ -14,7 +14,7 @@ public record Voting(List<String> recovering, WitnessVerdict witness) {
   public static final Voting NONE = new Voting(List.of(), null);
 
   public Voting {
-    recovering = Require.allOrNone(recovering, "recovering");
+    recovering = Require.copyOrEmpty(recovering, "recovering");
   }
 
   /** Whether the witness would vote for this member if the other member failed. */

@@ -31,7 +31,7 @@ public sealed interface WitnessMessage extends Message {
     public AskVote {
       Require.name(node, "node");
       Require.epoch(epoch, "epoch");
-      Require.notNegative(leaseMs, "leaseMs");
+      Require.nonNegative(leaseMs, "leaseMs");
       Require.present(document, "document");
     }
   }

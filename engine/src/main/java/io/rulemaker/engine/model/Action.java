@@ -31,12 +31,12 @@ public final class Action {
   private boolean inGraph;
   private boolean migratable;
   private boolean reissued;
-  private int neededFirsts;
+  private int minRunnablePredecessors;
   private String reason;
   private Map<String, String> parameters;
 
   /** Meta-attributes of the operation, printed as {@code CRM_meta_*}. */
-  public final SharedTable meta = new SharedTable();
+  public final CopyOnWriteSortedMap meta = new CopyOnWriteSortedMap();
 
   /**
    * The links to this action's predecessors, oldest first. The rules of chapter 07 traverse them in
@@ -66,7 +66,7 @@ public final class Action {
    * The number of outputs at which they get indexed; a fencing may precede every action in a
    * cluster.
    */
-  private static final int MANY_OUTPUTS = 16;
+  private static final int OUTPUT_INDEX_THRESHOLD = 16;
 
   private Map<Action, int[]> outputIndex;
 
@@ -94,7 +94,7 @@ public final class Action {
     outputs.add(link);
     if (outputIndex != null) {
       index(link);
-    } else if (outputs.size() == MANY_OUTPUTS) {
+    } else if (outputs.size() == OUTPUT_INDEX_THRESHOLD) {
       outputIndex = new IdentityHashMap<>();
       outputs.forEach(this::index);
     }
@@ -213,22 +213,24 @@ public final class Action {
   }
 
   /** Returns how many predecessors must be runnable (kind MIN); 0 if there is no minimum. */
-  public int neededFirsts() {
-    return neededFirsts;
+  public int minRunnablePredecessors() {
+    return minRunnablePredecessors;
   }
 
   /** Sets how many predecessors must be runnable for this action to be runnable (kind MIN). */
-  public void needFirsts(int minimum) {
-    neededFirsts = minimum;
+  public void setMinRunnablePredecessors(int minimum) {
+    minRunnablePredecessors = minimum;
   }
 
   /**
    * Returns the action's prerequisite. Only starts and promotions have one, because only they can
    * make a resource active twice (CF-58).
    */
-  public Needs needs() {
+  public ActionPrerequisite needs() {
     boolean up = task == Task.START || task == Task.PROMOTE;
-    return up && resource instanceof Primitive ? resource.config.needs() : Needs.NOTHING;
+    return up && resource instanceof Primitive
+        ? resource.config.needs()
+        : ActionPrerequisite.NOTHING;
   }
 
   /** Returns the reason shown to operators, or null if none was recorded. */
@@ -242,7 +244,7 @@ public final class Action {
   }
 
   /** Sets the reason, unless one is already recorded. */
-  public void explainFirst(String why) {
+  public void setReasonIfAbsent(String why) {
     reason = reason == null ? why : reason;
   }
 

@@ -48,7 +48,7 @@ public final class Bundle extends Resource {
   }
 
   /** Sets the bundle's settings and the clone of its inner primitive, which may be null. */
-  public void contain(Settings read, Clone clone) {
+  public void setContents(Settings read, Clone clone) {
     settings = read;
     inner = clone;
   }

@@ -56,10 +56,10 @@ public final class Cluster {
   public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
 
   /** The {@code on-fail} values set by user policies, keyed by {@code resource/operation}. */
-  public final Map<String, String> demandedOnFail = new HashMap<>();
+  public final Map<String, String> policyOnFail = new HashMap<>();
 
   /** The {@code migration-threshold} values set by user policies, by resource. */
-  public final Map<Resource, Integer> demandedThresholds = new HashMap<>();
+  public final Map<Resource, Integer> policyThresholds = new HashMap<>();
 
   /** Records placement reasons, the first of which arise while the status is being read. */
   public final PlacementRecorder placementRecorder;
@@ -220,13 +220,13 @@ public final class Cluster {
 
   /** Returns the number of failures that bans a resource from a node; 0 means never. */
   public int migrationThreshold(Resource resource) {
-    return demandedThresholds.getOrDefault(resource, resource.config.migrationThreshold());
+    return policyThresholds.getOrDefault(resource, resource.config.migrationThreshold());
   }
 
   /**
    * Registers a time, in seconds since the Unix epoch, at which the decision may change (CF-12).
    */
-  public void offerRecheck(long epochSeconds) {
+  public void requestRecheckAt(long epochSeconds) {
     if (epochSeconds > now) {
       recheckAt = Math.min(recheckAt, epochSeconds);
     }
@@ -272,7 +272,7 @@ public final class Cluster {
   public Action newAction(String key, Resource resource, String operation, Node node) {
     if (resource != null) {
       return newAction(
-          resource.plan.keyedOrNew(key, Task.of(operation)), resource, operation, node);
+          resource.plan.getOrCreateKeyed(key, Task.of(operation)), resource, operation, node);
     }
     Action action = append(key, null, operation, 0, node);
     nodeActions.computeIfAbsent(key, k -> new ArrayList<>(1)).add(action);

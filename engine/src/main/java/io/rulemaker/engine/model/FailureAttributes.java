@@ -47,8 +47,8 @@ public final class FailureAttributes {
   }
 
   /** Returns the failures recorded under this name, with or without an instance number. */
-  public Failures ofAnyNumber(String name) {
-    return find(byNameWithoutNumber, InstanceIds.withoutNumber(name));
+  public Failures forAnyInstance(String name) {
+    return find(byNameWithoutNumber, InstanceIds.stripInstanceNumber(name));
   }
 
   /** Looks up a name as a pattern in which a dot matches any character (ST-40). */
@@ -111,7 +111,7 @@ public final class FailureAttributes {
     if (hash > prefix.length() && underscore > hash + 1 && isNumber(attribute, underscore + 1)) {
       String name = attribute.substring(prefix.length(), hash);
       byName.merge(name, failures, Failures::and);
-      byNameWithoutNumber.merge(InstanceIds.withoutNumber(name), failures, Failures::and);
+      byNameWithoutNumber.merge(InstanceIds.stripInstanceNumber(name), failures, Failures::and);
     }
   }
 

@@ -39,7 +39,7 @@ public final class KeyedActions {
   private final List<Action> withoutNode = new ArrayList<>(0);
   private Action[] byNode = {};
   private int indexed;
-  private boolean sameNodeTwice;
+  private boolean hasDuplicateNode;
 
   KeyedActions(String key, Task task) {
     this.key = key;
@@ -110,9 +110,9 @@ public final class KeyedActions {
     if (node == null) {
       return newest();
     }
-    if (all.size() > FEW && !sameNodeTwice) {
+    if (all.size() > FEW && !hasDuplicateNode) {
       updateIndex();
-      if (!sameNodeTwice) {
+      if (!hasDuplicateNode) {
         return node.index < byNode.length ? byNode[node.index] : null;
       }
     }
@@ -128,11 +128,11 @@ public final class KeyedActions {
    * Returns the actions on a node, oldest first. An action without a node matches any node (AC-2).
    */
   public List<Action> matching(Node node) {
-    if (all.size() <= FEW || sameNodeTwice) {
+    if (all.size() <= FEW || hasDuplicateNode) {
       return scan(node);
     }
     updateIndex();
-    if (sameNodeTwice || !withoutNode.isEmpty()) {
+    if (hasDuplicateNode || !withoutNode.isEmpty()) {
       return scan(node);
     }
     Action there = node.index < byNode.length ? byNode[node.index] : null;
@@ -165,7 +165,7 @@ public final class KeyedActions {
    */
   public Action adoptOldest(Node node) {
     Action found = null;
-    if (all.size() <= FEW || sameNodeTwice) {
+    if (all.size() <= FEW || hasDuplicateNode) {
       for (Action action : all) {
         if (action.node() == null || action.node() == node) {
           found = action;
@@ -190,7 +190,7 @@ public final class KeyedActions {
    * none.
    */
   public Action oldestExactlyOn(Node node) {
-    if (all.size() > FEW && !sameNodeTwice) {
+    if (all.size() > FEW && !hasDuplicateNode) {
       updateIndex();
       return node.index < byNode.length ? byNode[node.index] : null;
     }
@@ -226,7 +226,7 @@ public final class KeyedActions {
       byNode = Arrays.copyOf(byNode, Math.max(slot + 1, 2 * byNode.length));
     }
     if (byNode[slot] != null) {
-      sameNodeTwice = true;
+      hasDuplicateNode = true;
     } else {
       byNode[slot] = action;
     }

@@ -283,7 +283,7 @@ public final class Node {
   }
 
   /** Adjusts the number of assigned primitives; a negative value decreases it. */
-  public void addAssigned(int more) {
+  public void adjustAssignedCount(int more) {
     assignedCount += more;
   }
 

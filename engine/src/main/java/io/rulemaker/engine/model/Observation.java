@@ -99,7 +99,7 @@ public final class Observation {
   }
 
   /** Sets the instance's name in the operation history; null if that is its id. */
-  public void recordedAs(String name) {
+  public void setHistoryName(String name) {
     historyName = name;
   }
 
@@ -186,7 +186,7 @@ public final class Observation {
   }
 
   /** Disallows live migration even if it is configured (ST-37). */
-  public void ruleOutMigration() {
+  public void disallowMigration() {
     migrationRuledOut = true;
   }
 
@@ -196,7 +196,7 @@ public final class Observation {
   }
 
   /** Prevents failures from expiring, as required for a blocking failure (ST-41). */
-  public void keepFailures() {
+  public void preventFailureExpiry() {
     failureTimeoutMs = 0;
   }
 

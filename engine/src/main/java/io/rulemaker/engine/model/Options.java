@@ -1,6 +1,6 @@
 package io.rulemaker.engine.model;
 
-import io.rulemaker.engine.value.HealthColours;
+import io.rulemaker.engine.value.HealthScores;
 import io.rulemaker.engine.value.Integers;
 import io.rulemaker.engine.value.Score;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class Options {
   public final int healthBase;
 
   /** The scores of the words {@code red}, {@code yellow} and {@code green} (CF-27). */
-  public final HealthColours healthColours;
+  public final HealthScores healthColours;
 
   /** The raw value, which is copied to the graph unchanged. */
   public final String clusterDelay;
@@ -71,9 +71,9 @@ public final class Options {
    */
   public Options(Map<String, String> texts, BiConsumer<String, String> problems) {
     this.texts = texts;
-    OptionTexts given = new OptionTexts(texts, problems);
+    OptionValues given = new OptionValues(texts, problems);
     fencingEnabled = given.flag("fencing-enabled", "stonith-enabled", true);
-    fencingAction = given.exactWord("fencing-action", "stonith-action", List.of("reboot", "off"));
+    fencingAction = given.parseChoice("fencing-action", "stonith-action", List.of("reboot", "off"));
     fencingTimeout = given.duration("fencing-timeout", "stonith-timeout", "60s");
     haveWatchdog = given.flag("have-watchdog", false);
     concurrentFencing = given.flag("concurrent-fencing", true);
@@ -109,16 +109,16 @@ public final class Options {
   }
 
   /** Returns the scores of red, yellow and green under a health strategy (CF-27). */
-  private static HealthColours colours(String strategy, OptionTexts given) {
-    HealthColours chosen =
-        new HealthColours(
+  private static HealthScores colours(String strategy, OptionValues given) {
+    HealthScores chosen =
+        new HealthScores(
             given.score("node-health-red", -Score.INFINITY),
             given.score("node-health-yellow", 0),
             given.score("node-health-green", 0));
     return switch (strategy) {
-      case "none" -> new HealthColours(0, 0, 0);
-      case "migrate-on-red" -> new HealthColours(-Score.INFINITY, 0, 0);
-      case "only-green" -> new HealthColours(-Score.INFINITY, -Score.INFINITY, 0);
+      case "none" -> new HealthScores(0, 0, 0);
+      case "migrate-on-red" -> new HealthScores(-Score.INFINITY, 0, 0);
+      case "only-green" -> new HealthScores(-Score.INFINITY, -Score.INFINITY, 0);
       default -> chosen;
     };
   }

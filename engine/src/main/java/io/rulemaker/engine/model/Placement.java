@@ -13,7 +13,7 @@ public final class Placement {
   private Node assigned;
   private int assignedScore;
   private boolean decided;
-  private Node takenOff;
+  private Node unassignedFrom;
   private Lock lock;
   private int priority;
   private boolean exclusiveDiscovery;
@@ -35,10 +35,10 @@ public final class Placement {
   boolean countsAsUnpromoted;
 
   /** Colocations in which this resource is the dependent, most important first (PL-27). */
-  public final List<Colocation> thisWith = new ArrayList<>();
+  public final List<Colocation> dependentColocations = new ArrayList<>();
 
   /** Colocations in which this resource is the primary, most important first (PL-27). */
-  public final List<Colocation> withThis = new ArrayList<>();
+  public final List<Colocation> primaryColocations = new ArrayList<>();
 
   /** Promoted-role location constraints (CL-30). */
   public final List<LocationPreference> locations = new ArrayList<>();
@@ -101,13 +101,13 @@ public final class Placement {
   /**
    * Returns the node from which orderings removed the resource after assignment (CL-40), or null.
    */
-  public Node takenOff() {
-    return takenOff;
+  public Node unassignedFrom() {
+    return unassignedFrom;
   }
 
   /** Records that orderings removed the resource from its assigned node. */
-  public void takeOff() {
-    takenOff = assigned;
+  public void markUnassigned() {
+    unassignedFrom = assigned;
   }
 
   /** Returns the active shutdown lock, or null if there is none. */
@@ -141,7 +141,7 @@ public final class Placement {
   }
 
   /** Restricts probes to the nodes where a location constraint specifies exclusive discovery. */
-  public void discoverExclusively() {
+  public void enableExclusiveDiscovery() {
     exclusiveDiscovery = true;
   }
 

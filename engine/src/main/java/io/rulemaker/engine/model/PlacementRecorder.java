@@ -3,7 +3,7 @@ package io.rulemaker.engine.model;
 /**
  * Receives placement reasons as they arise: what contributed to a resource's score on a node, which
  * colocations were ignored, and which criterion decided. Tentative assignments of clone instances
- * are also reported, between {@link #trial} and {@link #trialEnded}.
+ * are also reported, between {@link #trial} and {@link #tentativePlacementEnded}.
  */
 public interface PlacementRecorder {
   /** A no-op recorder; when it is used, no reasons are computed. */
@@ -75,7 +75,7 @@ public interface PlacementRecorder {
   default void trial(Resource instance, Node node) {}
 
   /** Called when the tentative assignment is kept or undone. */
-  default void trialEnded(Resource instance, boolean kept) {}
+  default void tentativePlacementEnded(Resource instance, boolean kept) {}
 
   /** Called when an instance is chosen or rejected for promotion (CL-35). */
   default void promotion(Resource instance, boolean promoted, int score, String why) {}

@@ -57,7 +57,7 @@ public final class Plan {
   }
 
   /** Returns the actions with this key, ignoring case, creating an empty group if necessary. */
-  public KeyedActions keyedOrNew(String key, Task task) {
+  public KeyedActions getOrCreateKeyed(String key, Task task) {
     KeyedActions known = keyed(key);
     if (known != null) {
       return known;
@@ -109,7 +109,7 @@ public final class Plan {
   }
 
   /** Abandons a migration in progress. */
-  public void forgetMigration() {
+  public void abandonMigration() {
     migrationForgotten = true;
   }
 
@@ -119,7 +119,7 @@ public final class Plan {
   }
 
   /** Excludes a node, so that the resource is not even probed there. */
-  public void leaveUnprobed(Node node) {
+  public void excludeFromProbing(Node node) {
     unprobed.add(node);
   }
 }

@@ -13,7 +13,7 @@ public record Problem(Severity severity, String where, String message, String re
    * Returns whether a user-defined rule caused the problem; such a message starts with the rule and
    * its file.
    */
-  public boolean ofPolicy() {
+  public boolean isCausedByPolicy() {
     return message.startsWith("rule \"");
   }
 

@@ -151,7 +151,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
   }
 
   /** Returns the outermost ancestor, including bundles, or this resource if there is none. */
-  public Resource topWithBundle() {
+  public Resource rootIncludingBundle() {
     Resource top = this;
     while (top.parent != null) {
       top = top.parent;
@@ -161,7 +161,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   /** Returns the bundle that contains this resource, or null. */
   public Bundle enclosingBundle() {
-    Resource top = topWithBundle();
+    Resource top = rootIncludingBundle();
     return top instanceof Bundle bundle && bundle != this ? bundle : null;
   }
 

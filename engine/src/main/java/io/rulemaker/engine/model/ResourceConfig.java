@@ -44,7 +44,7 @@ public record ResourceConfig(
     MultipleActive multipleActive,
     boolean managed,
     boolean maintenance,
-    Needs needs,
+    ActionPrerequisite needs,
     boolean needsUnfencing,
     Role requestedRole) {
 
@@ -65,7 +65,7 @@ public record ResourceConfig(
 
   /** Returns whether the resource may start only after lost nodes have been fenced. */
   public boolean needsFencing() {
-    return needs == Needs.FENCING;
+    return needs == ActionPrerequisite.FENCING;
   }
 
   /** Returns whether the resource is counted and shown as disabled. */

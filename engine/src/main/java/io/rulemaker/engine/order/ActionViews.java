@@ -62,7 +62,7 @@ public final class ActionViews {
     }
     int anywhere = remembered(action);
     return node != null && resource instanceof Clone
-        ? ofInstances(action, node) | (anywhere & RUNNABLE)
+        ? instancesView(action, node) | (anywhere & RUNNABLE)
         : anywhere;
   }
 
@@ -70,9 +70,9 @@ public final class ActionViews {
    * Returns the view of an instance's action as seen by its clone, restricted to a node unless that
    * is null.
    */
-  int ofInstance(Action action, Node node) {
+  int instanceView(Action action, Node node) {
     if (action.resource instanceof Group group) {
-      return node == null ? remembered(action) : ofGroup(action, group, node);
+      return node == null ? remembered(action) : groupView(action, group, node);
     }
     return own(action);
   }
@@ -97,11 +97,11 @@ public final class ActionViews {
 
   private int compute(Action action) {
     return action.resource instanceof Group group
-        ? ofGroup(action, group, null)
-        : ofInstances(action, null);
+        ? groupView(action, group, null)
+        : instancesView(action, null);
   }
 
-  private int ofGroup(Action action, Group group, Node node) {
+  private int groupView(Action action, Group group, Node node) {
     MemberActions below =
         memberActions.computeIfAbsent(action, absent -> new MemberActions(action, group));
     List<Action> members = node == null ? below.all : below.on(node);
@@ -124,11 +124,11 @@ public final class ActionViews {
     return view;
   }
 
-  private int ofInstances(Action action, Node node) {
+  private int instancesView(Action action, Node node) {
     InstanceActions below =
         instanceActions.computeIfAbsent(action, absent -> new InstanceActions(action));
     boolean required = false;
-    boolean runnable = node != null && below.leavesOtherNodesAlone(node);
+    boolean runnable = node != null && below.hasInstanceWithNothingToStop(node);
     List<Action> counted = node == null ? below.all : below.on(node);
     for (int i = 0, n = counted.size(); i < n; i++) {
       if (required && runnable && !below.ofGroups) {
@@ -136,7 +136,7 @@ public final class ActionViews {
         // also updates them.
         break;
       }
-      int view = ofInstance(counted.get(i), node);
+      int view = instanceView(counted.get(i), node);
       required |= (view & OPTIONAL) == 0;
       runnable |= (view & RUNNABLE) != 0;
     }
@@ -187,7 +187,7 @@ public final class ActionViews {
     private final List<Action> all = new ArrayList<>();
     private final Map<Node, List<Action>> byNode = new HashMap<>();
     private final boolean ofGroups;
-    private final boolean groupsGoDown;
+    private final boolean groupsDeactivate;
     private int groups;
 
     InstanceActions(Action action) {
@@ -197,7 +197,7 @@ public final class ActionViews {
       Task below = atomic ? Tasks.atomic(task) : task;
       ofGroups = !atomic;
       Task atomicTask = Tasks.atomic(below);
-      groupsGoDown = atomicTask == Task.STOP || atomicTask == Task.DEMOTE;
+      groupsDeactivate = atomicTask == Task.STOP || atomicTask == Task.DEMOTE;
       for (Resource instance : instances) {
         add(instance, below, atomicTask);
       }
@@ -205,7 +205,7 @@ public final class ActionViews {
 
     private static List<? extends Resource> instances(Resource resource, Task ownTask, Task task) {
       if (resource instanceof Bundle bundle
-          && (Tasks.isNotification(ownTask) || Tasks.isAboutPromotion(task))) {
+          && (Tasks.isNotification(ownTask) || Tasks.isPromoteOrDemote(task))) {
         return bundle.inner() == null ? List.of() : bundle.inner().instances;
       }
       return Tasks.parts(resource);
@@ -255,8 +255,8 @@ public final class ActionViews {
      * Returns whether some group instance has nothing to stop or demote on a node. Such a group
      * counts as runnable there, since members without the action do not block a stop or demotion.
      */
-    boolean leavesOtherNodesAlone(Node node) {
-      return groupsGoDown && groups > on(node).size();
+    boolean hasInstanceWithNothingToStop(Node node) {
+      return groupsDeactivate && groups > on(node).size();
     }
   }
 }

@@ -15,13 +15,13 @@ import java.util.Map;
  */
 final class Changes {
   private int clock;
-  private int everythingAt;
+  private int globalChangeAt;
 
   /** The time of each action's last change, indexed by action id. */
   private int[] changedAt = new int[64];
 
   /** The time of the last change to an action of each collective or its descendants. */
-  private final Map<Resource, Integer> belowChangedAt = new IdentityHashMap<>();
+  private final Map<Resource, Integer> subtreeChangedAt = new IdentityHashMap<>();
 
   /** Returns the current logical time, counted in changes. */
   int now() {
@@ -35,9 +35,9 @@ final class Changes {
     if (resource == null || !resource.isCollective()) {
       changed = action.id < changedAt.length ? changedAt[action.id] : 0;
     } else {
-      changed = belowChangedAt.getOrDefault(resource, 0);
+      changed = subtreeChangedAt.getOrDefault(resource, 0);
     }
-    return Math.max(changed, everythingAt);
+    return Math.max(changed, globalChangeAt);
   }
 
   /** Records that the flags of an action changed. */
@@ -48,14 +48,14 @@ final class Changes {
     changedAt[action.id] = ++clock;
     for (Resource r = action.resource; r != null; r = r.parent) {
       if (r.isCollective()) {
-        belowChangedAt.put(r, clock);
+        subtreeChangedAt.put(r, clock);
       }
     }
   }
 
   /** Records a change that may affect any action, such as a changed assignment. */
-  void everythingChanged() {
-    everythingAt = ++clock;
+  void markAllChanged() {
+    globalChangeAt = ++clock;
   }
 
   void require(Action action, Action because) {

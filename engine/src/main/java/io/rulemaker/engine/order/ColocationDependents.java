@@ -20,16 +20,16 @@ final class ColocationDependents {
   }
 
   /** Blocks the mandatory dependents of an action if it is an unrunnable start or promotion. */
-  void blockBehind(Action action) {
+  void blockColocatedDependents(Action action) {
     if (action.runnable()
         || action.resource == null
         || !(action.is(Task.START) || action.is(Task.PROMOTE))) {
       return;
     }
-    Resource top = action.resource.topWithBundle();
+    Resource top = action.resource.rootIncludingBundle();
     // For a group this includes colocations with its members, since no member runs where another
     // cannot.
-    List<Colocation> colocations = ColocationLists.withThis(top);
+    List<Colocation> colocations = ColocationLists.primaryColocations(top);
     if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
       return;
     }
@@ -59,9 +59,9 @@ final class ColocationDependents {
       Action action = actions.get(i);
       if (action.runnable() && action.intervalMs == 0) {
         action.forbid();
-        action.explainFirst("colocation with " + because.id);
+        action.setReasonIfAbsent("colocation with " + because.id);
         changes.changed(action);
-        propagation.blockBehind(action);
+        propagation.blockColocatedDependents(action);
         propagation.update(action);
       }
     }

@@ -9,7 +9,7 @@ import io.rulemaker.engine.value.Task;
 
 /** Determines which actions are executed and which of their inputs they wait for (OG-39, OG-40). */
 final class GraphRelevance {
-  private static final int ONLY_SORTS =
+  private static final int ORDER_ONLY_KINDS =
       Kind.ORDER | Kind.GRAPH_FIRST | Kind.GRAPH_THEN | Kind.GUEST_OK;
 
   private GraphRelevance() {}
@@ -44,7 +44,7 @@ final class GraphRelevance {
   static boolean includes(Link link, Action then) {
     Action first = link.other;
     int kinds = link.kinds();
-    if (kinds == Kind.NONE || isVoidWhileUnrunnable(first, kinds)) {
+    if (kinds == Kind.NONE || isIgnoredWhileUnrunnable(first, kinds)) {
       return false;
     }
     if (first.migratable()
@@ -53,21 +53,21 @@ final class GraphRelevance {
       return false;
     }
     if (kinds == Kind.LOAD || kinds == Kind.ANTI) {
-      boolean holds = kinds == Kind.LOAD ? sharesLoad(first, then) : makesRoom(first, then);
+      boolean holds = kinds == Kind.LOAD ? sharesLoad(first, then) : freesCapacity(first, then);
       if (!holds) {
         link.disable();
       }
       return holds;
     }
-    if (isStopGivenUp(first, then)) {
+    if (isAbandonedStop(first, then)) {
       return false;
     }
     return first.required() || first.alwaysInGraph() || includes(first);
   }
 
-  private static boolean isVoidWhileUnrunnable(Action first, int kinds) {
+  private static boolean isIgnoredWhileUnrunnable(Action first, int kinds) {
     return !first.runnable()
-        && ((kinds & ~ONLY_SORTS) == 0 || (kinds & (Kind.MIN | Kind.MIG_GATE)) != 0);
+        && ((kinds & ~ORDER_ONLY_KINDS) == 0 || (kinds & (Kind.MIN | Kind.MIG_GATE)) != 0);
   }
 
   private static boolean sharesLoad(Action first, Action then) {
@@ -77,7 +77,7 @@ final class GraphRelevance {
     return first.node() == then.node() && first.required();
   }
 
-  private static boolean makesRoom(Action first, Action then) {
+  private static boolean freesCapacity(Action first, Action then) {
     return !Changes.differ(first.node(), then.node()) && first.required();
   }
 
@@ -85,7 +85,7 @@ final class GraphRelevance {
    * Returns whether {@code first} stops a failed, unmanaged resource; such a stop does not block a
    * clone.
    */
-  private static boolean isStopGivenUp(Action first, Action then) {
+  private static boolean isAbandonedStop(Action first, Action then) {
     Resource stopped = first.resource;
     return first.is(Task.STOP)
         && stopped != null

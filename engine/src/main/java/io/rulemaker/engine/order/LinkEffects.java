@@ -12,7 +12,7 @@ import java.util.Map;
 /** Applies a link by applying each of its kinds in a fixed order (OG-26). */
 final class LinkEffects {
   /** The kinds that have no effect on flags when neither action belongs to a collective. */
-  private static final int INERT =
+  private static final int NO_EFFECT_KINDS =
       Kind.ORDER | Kind.SERIAL | Kind.LOAD | Kind.ANTI | Kind.IF_UNMIG | Kind.GUEST_OK;
 
   private static final int[] LATE_KINDS = {
@@ -21,14 +21,14 @@ final class LinkEffects {
 
   private final Changes changes;
   private final ActionViews views;
-  private final LinkPush links;
+  private final LinkPropagation links;
 
   /**
    * The number of runnable predecessors found for each action that needs a minimum number of them.
    */
-  private final Map<Action, Integer> runnableFirsts = new HashMap<>();
+  private final Map<Action, Integer> runnablePredecessorCounts = new HashMap<>();
 
-  LinkEffects(Changes changes, ActionViews views, LinkPush links) {
+  LinkEffects(Changes changes, ActionViews views, LinkPropagation links) {
     this.changes = changes;
     this.views = views;
     this.links = links;
@@ -40,12 +40,12 @@ final class LinkEffects {
    * @param link the input copy held by {@code then}
    * @param firstNode the node of {@code first}, used for the view of {@code then}
    * @param thenNode the node of {@code then}, used for the view of {@code first}
-   * @return a combination of {@link PairRule#FIRST} and {@link PairRule#THEN} that indicates whose
-   *     flags changed
+   * @return a combination of {@link ActionPairUpdater#FIRST} and {@link ActionPairUpdater#THEN}
+   *     that indicates whose flags changed
    */
   int apply(Link link, Action then, Node firstNode, Node thenNode) {
     Action first = link.other;
-    if ((link.kinds() & ~INERT) == 0 && isSingle(first) && isSingle(then)) {
+    if ((link.kinds() & ~NO_EFFECT_KINDS) == 0 && isSingle(first) && isSingle(then)) {
       return 0;
     }
     int view = views.of(first, thenNode);
@@ -56,8 +56,8 @@ final class LinkEffects {
       node = first.node();
     }
     int changed = spread(link, first, then, node, view);
-    spreadIntoGraph(link, first, then, view, thenView);
-    return changed | blockBehindBlocked(link, first, then);
+    propagateGraphInclusion(link, first, then, view, thenView);
+    return changed | blockDependentsOfBlocked(link, first, then);
   }
 
   private static boolean isSingle(Action action) {
@@ -88,7 +88,7 @@ final class LinkEffects {
     if (link.has(Kind.MIN) && resource == null && (view & ActionViews.RUNNABLE) != 0) {
       count(then);
     }
-    changed |= spreadBlocking(link, first, then, node, view);
+    changed |= propagateBlocking(link, first, then, node, view);
     for (int kind : LATE_KINDS) {
       if (link.has(kind) && resource != null) {
         changed |= links.push(resource, first, then, node, view, kind);
@@ -97,7 +97,7 @@ final class LinkEffects {
     return changed;
   }
 
-  private int spreadBlocking(Link link, Action first, Action then, Node node, int view) {
+  private int propagateBlocking(Link link, Action first, Action then, Node node, int view) {
     boolean unrunnable = (view & ActionViews.RUNNABLE) == 0;
     int changed = 0;
     if (link.has(Kind.REMOTE_PROBE) && then.resource != null) {
@@ -117,17 +117,18 @@ final class LinkEffects {
   }
 
   private void count(Action then) {
-    if (runnableFirsts.merge(then, 1, Integer::sum) >= then.neededFirsts()) {
+    if (runnablePredecessorCounts.merge(then, 1, Integer::sum) >= then.minRunnablePredecessors()) {
       then.allow();
     }
   }
 
   /** Resets the count of an action's runnable predecessors. */
   void recount(Action then) {
-    runnableFirsts.remove(then);
+    runnablePredecessorCounts.remove(then);
   }
 
-  private void spreadIntoGraph(Link link, Action first, Action then, int view, int thenView) {
+  private void propagateGraphInclusion(
+      Link link, Action first, Action then, int view, int thenView) {
     if (link.has(Kind.GRAPH_THEN) && first.runnable() && (view & ActionViews.OPTIONAL) == 0) {
       then.keepInGraph();
     }
@@ -141,7 +142,7 @@ final class LinkEffects {
    * (OG-26.15). No reason is recorded: the resource is already shown as blocked, and any other
    * reason for the action is more informative.
    */
-  private int blockBehindBlocked(Link link, Action first, Action then) {
+  private int blockDependentsOfBlocked(Link link, Action first, Action then) {
     boolean stuck =
         (link.kinds() & (Kind.FORCE | Kind.NEED | Kind.RESTART)) != 0
             && first.is(Task.STOP)
@@ -153,7 +154,7 @@ final class LinkEffects {
       return 0;
     }
     changes.forbid(then);
-    return PairRule.THEN;
+    return ActionPairUpdater.THEN;
   }
 
   private int requireIf(boolean condition, Action then, Action first) {
@@ -161,7 +162,7 @@ final class LinkEffects {
       return 0;
     }
     changes.require(then, first);
-    return PairRule.THEN;
+    return ActionPairUpdater.THEN;
   }
 
   private int forbidIf(boolean condition, Action then, Action first) {
@@ -169,7 +170,7 @@ final class LinkEffects {
       return 0;
     }
     changes.forbid(then, first);
-    return PairRule.THEN;
+    return ActionPairUpdater.THEN;
   }
 
   private int forbidNeeded(Action first, Action then, int view) {
@@ -177,6 +178,6 @@ final class LinkEffects {
       return 0;
     }
     changes.forbid(first, then);
-    return PairRule.FIRST;
+    return ActionPairUpdater.FIRST;
   }
 }

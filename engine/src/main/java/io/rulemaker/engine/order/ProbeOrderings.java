@@ -52,7 +52,7 @@ final class ProbeOrderings {
     Resource collective = link.other.resource;
     if ((link.kinds() & Kind.BLOCK) != 0
         || !link.other.is(Task.START)
-        || !Tasks.isMultiple(collective)
+        || !Tasks.isCloneOrBundle(collective)
         || !collective.isAncestorOf(probe.resource)) {
       return;
     }
@@ -90,9 +90,9 @@ final class ProbeOrderings {
         ordering.kinds() == Kind.ANTI || ordering.kinds() == Kind.LOAD
             ? ordering.kinds()
             : Kind.ORDER | (ordering.kinds() & (Kind.IF_UNMIG | Kind.SAME_NODE));
-    for (Action then : StoredOrderings.thens(ordering)) {
+    for (Action then : StoredOrderings.findThenActions(ordering)) {
       for (Action probe : probes) {
-        if (!isBeyond(probe, then)) {
+        if (!isIndependentOfProbe(probe, then)) {
           Orderings.link(probe, then, kinds);
         }
       }
@@ -109,7 +109,7 @@ final class ProbeOrderings {
    * Returns whether an action need not wait for a probe: it unfences the probe's node or shuts down
    * another node.
    */
-  private static boolean isBeyond(Action probe, Action then) {
+  private static boolean isIndependentOfProbe(Action probe, Action then) {
     if (then.is(Task.DO_SHUTDOWN)) {
       return then.node() != probe.node();
     }

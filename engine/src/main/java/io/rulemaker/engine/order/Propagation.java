@@ -25,23 +25,23 @@ final class Propagation {
   private static final int MAX_DEPTH = 250;
 
   private final Changes changes = new Changes();
-  private final Completion completion;
+  private final CompletionEvents completion;
   private final LinkEffects effects;
   private final ColocationDependents dependents;
-  private final ArrayDeque<Runnable> putOff = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> deferredUpdates = new ArrayDeque<>();
   private int depth;
 
   Propagation(Cluster cluster) {
     ActionViews views = new ActionViews(cluster, changes);
-    completion = new Completion(cluster);
-    effects = new LinkEffects(changes, views, new LinkPush(cluster, this, changes, views));
+    completion = new CompletionEvents(cluster);
+    effects = new LinkEffects(changes, views, new LinkPropagation(cluster, this, changes, views));
     dependents = new ColocationDependents(this, changes);
   }
 
   /** Phase E: unrunnable starts and promotions block their colocation dependents (OG-19). */
   void blockDependents(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
-      blockBehind(actions.get(i));
+      blockColocatedDependents(actions.get(i));
       catchUp();
     }
   }
@@ -55,23 +55,24 @@ final class Propagation {
   }
 
   private void catchUp() {
-    while (!putOff.isEmpty()) {
-      putOff.poll().run();
+    while (!deferredUpdates.isEmpty()) {
+      deferredUpdates.poll().run();
     }
   }
 
   /** Updates an action and, transitively, all actions affected by its changes (OG-25). */
   void update(Action then) {
     if (depth == MAX_DEPTH) {
-      putOff.add(() -> update(then));
+      deferredUpdates.add(() -> update(then));
       return;
     }
     depth++;
     int before = Changes.flags(then);
-    boolean changed = then.neededFirsts() > 0 ? countInputs(then, before) : applyInputs(then);
+    boolean changed =
+        then.minRunnablePredecessors() > 0 ? countInputs(then, before) : applyInputs(then);
     if (changed) {
       if ((before & 2) != 0 && !then.runnable()) {
-        blockBehind(then);
+        blockColocatedDependents(then);
       }
       update(then);
       updateOutputs(then);
@@ -80,13 +81,13 @@ final class Propagation {
   }
 
   /** Blocks the colocation dependents of an unrunnable action's resource (OG-19). */
-  void blockBehind(Action action) {
+  void blockColocatedDependents(Action action) {
     if (depth == MAX_DEPTH) {
-      putOff.add(() -> blockBehind(action));
+      deferredUpdates.add(() -> blockColocatedDependents(action));
       return;
     }
     depth++;
-    dependents.blockBehind(action);
+    dependents.blockColocatedDependents(action);
     depth--;
   }
 
@@ -147,11 +148,11 @@ final class Propagation {
     }
     boolean firstChanged = cancelFirst(link, first, then);
     boolean thenChanged;
-    Action substitute = concernsOthers(first, then) ? completion.of(first) : first;
+    Action substitute = affectsOtherResources(first, then) ? completion.of(first) : first;
     if (substitute == first) {
       int changed = effects.apply(link, then, firstNode, thenNode);
-      firstChanged |= (changed & PairRule.FIRST) != 0;
-      thenChanged = (changed & PairRule.THEN) != 0;
+      firstChanged |= (changed & ActionPairUpdater.FIRST) != 0;
+      thenChanged = (changed & ActionPairUpdater.THEN) != 0;
     } else {
       thenChanged = Orderings.link(substitute, then, link.kinds());
       if (thenChanged) {
@@ -165,7 +166,7 @@ final class Propagation {
     return thenChanged;
   }
 
-  private static boolean concernsOthers(Action first, Action then) {
+  private static boolean affectsOtherResources(Action first, Action then) {
     Resource resource = first.resource;
     return resource != null
         && then.resource != null

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.order;
 
-import io.rulemaker.engine.constraint.Inverse;
+import io.rulemaker.engine.constraint.InverseTasks;
 import io.rulemaker.engine.model.Action;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Group;
@@ -9,7 +9,7 @@ import io.rulemaker.engine.model.Link;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
-import io.rulemaker.engine.place.Compatibility;
+import io.rulemaker.engine.place.InstancePairing;
 import io.rulemaker.engine.value.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class RestartProbes {
   private final int[] visited;
   private final ArrayDeque<Action> toVisit = new ArrayDeque<>();
   private int visit;
-  private BitSet worthVisiting;
+  private BitSet relevantActions;
 
   /** Records the current links, before flag propagation. */
   RestartProbes(Cluster cluster) {
@@ -46,8 +46,8 @@ final class RestartProbes {
 
   /** Adds the links; call once it is known which resources will stop. */
   void add() {
-    worthVisiting = leadingToRestarts();
-    if (!worthVisiting.isEmpty()) {
+    relevantActions = findActionsLeadingToRestart();
+    if (!relevantActions.isEmpty()) {
       cluster.resources.forEach(this::addFor);
     }
   }
@@ -56,11 +56,11 @@ final class RestartProbes {
    * Returns the actions from which links lead to the start or promotion of a resource that is being
    * stopped or demoted.
    */
-  private BitSet leadingToRestarts() {
+  private BitSet findActionsLeadingToRestart() {
     BitSet leading = new BitSet();
     for (Action action : cluster.actions) {
-      if (goesDown(action)) {
-        for (Action up : action.resource.plan.actionsCreatedFor(Inverse.of(action.task()))) {
+      if (isStoppingOrDemoting(action)) {
+        for (Action up : action.resource.plan.actionsCreatedFor(InverseTasks.of(action.task()))) {
           toVisit.push(up);
         }
       }
@@ -77,7 +77,7 @@ final class RestartProbes {
     return leading;
   }
 
-  private static boolean goesDown(Action action) {
+  private static boolean isStoppingOrDemoting(Action action) {
     return (action.is(Task.STOP) || action.is(Task.DEMOTE))
         && !action.pseudo()
         && (action.required() || action.alwaysInGraph())
@@ -92,7 +92,7 @@ final class RestartProbes {
     for (Action probe : ProbeOrderings.probes(resource)) {
       List<Link> outputs = probe.outputs;
       for (int i = outputsBefore[probe.id] - 1; i >= 0; i--) {
-        for (Action down : downAfter(probe, outputs.get(i).other)) {
+        for (Action down : findDeactivationsAfter(probe, outputs.get(i).other)) {
           probe.addOutput(down, Kind.ORDER);
           down.inputs.add(new Link(probe, Kind.ORDER));
         }
@@ -104,22 +104,22 @@ final class RestartProbes {
    * Returns the stops and demotions of the resources that restart after an action that waits for a
    * probe.
    */
-  private List<Action> downAfter(Action probe, Action start) {
+  private List<Action> findDeactivationsAfter(Action probe, Action start) {
     List<Action> downs = new ArrayList<>();
     visit++;
     toVisit.push(start);
     while (!toVisit.isEmpty()) {
       Action action = toVisit.pop();
-      if (visited[action.id] == visit || !worthVisiting.get(action.id)) {
+      if (visited[action.id] == visit || !relevantActions.get(action.id)) {
         continue;
       }
       visited[action.id] = visit;
       if (action.resource instanceof Primitive primitive && primitive != probe.resource) {
-        collectDowns(action, primitive, downs);
+        collectDeactivations(action, primitive, downs);
       }
       List<Link> outputs = action.outputs;
       for (int i = 0, n = outputsBefore[action.id]; i < n; i++) {
-        if (leadsOn(probe, action, outputs.get(i))) {
+        if (shouldFollowLink(probe, action, outputs.get(i))) {
           toVisit.push(outputs.get(i).other);
         }
       }
@@ -127,17 +127,17 @@ final class RestartProbes {
     return downs;
   }
 
-  private static void collectDowns(Action up, Primitive primitive, List<Action> into) {
+  private static void collectDeactivations(Action up, Primitive primitive, List<Action> into) {
     if (up.is(Task.START) || up.is(Task.PROMOTE)) {
-      for (Action down : primitive.plan.actionsCreatedFor(Inverse.of(up.task()))) {
-        if (goesDown(down)) {
+      for (Action down : primitive.plan.actionsCreatedFor(InverseTasks.of(up.task()))) {
+        if (isStoppingOrDemoting(down)) {
           into.add(down);
         }
       }
     }
   }
 
-  private boolean leadsOn(Action probe, Action action, Link link) {
+  private boolean shouldFollowLink(Action probe, Action action, Link link) {
     if ((link.kinds() & Kind.FORCE) != 0) {
       return true;
     }
@@ -151,12 +151,12 @@ final class RestartProbes {
       return false;
     }
     return !Tasks.interleaves(collective)
-        || Compatibility.instance(
+        || InstancePairing.instance(
                 cluster,
                 probe.resource,
                 collective,
                 Role.UNKNOWN,
-                Compatibility.By.ASSIGNED_AT_FIRST)
+                InstancePairing.PairingBasis.ASSIGNED_AT_FIRST)
             == below;
   }
 }

@@ -33,9 +33,9 @@ final class StoredOrderings {
     List<Action> firsts = firsts(ordering);
     for (int i = 0, n = firsts.size(); i < n; i++) {
       Action first = firsts.get(i);
-      for (Action then : thens(ordering)) {
+      for (Action then : findThenActions(ordering)) {
         if (first == then) {
-          reportSelf(first);
+          reportSelfOrdering(first);
           continue;
         }
         boolean abort =
@@ -53,7 +53,7 @@ final class StoredOrderings {
    * Reports an action ordered before itself. It could never be satisfied, and a typo must not stall
    * the cluster.
    */
-  private void reportSelf(Action action) {
+  private void reportSelfOrdering(Action action) {
     cluster.error(
         null,
         "an ordering of [" + action.key + "] before itself is ignored",
@@ -67,7 +67,9 @@ final class StoredOrderings {
     Resource resource = ordering.firstResource();
     Task task = ordering.firstTask();
     List<Action> found = Actions.withTask(resource, task, null);
-    if (!found.isEmpty() || resource == ordering.thenResource() || neverHappens(resource, task)) {
+    if (!found.isEmpty()
+        || resource == ordering.thenResource()
+        || isRedundantTask(resource, task)) {
       return found;
     }
     return List.of(ActionFactory.request(cluster, resource, task, null, true));
@@ -77,7 +79,7 @@ final class StoredOrderings {
    * Returns whether the task stops a stopped resource or demotes an unpromoted one, which blocks
    * nothing.
    */
-  private static boolean neverHappens(Resource resource, Task task) {
+  private static boolean isRedundantTask(Resource resource, Task task) {
     return switch (task) {
       case STOP -> currentRole(resource) == Role.STOPPED;
       case DEMOTE -> currentRole(resource) == Role.UNPROMOTED;
@@ -99,7 +101,7 @@ final class StoredOrderings {
   }
 
   /** Returns the actions on the {@code then} side of an ordering. */
-  static List<Action> thens(Ordering ordering) {
+  static List<Action> findThenActions(Ordering ordering) {
     return ordering.then() != null
         ? List.of(ordering.then())
         : Actions.withTask(ordering.thenResource(), ordering.thenTask(), null);

@@ -54,7 +54,7 @@ final class Tasks {
    * Returns whether a task is a promotion or demotion, which a bundle applies to the resources
    * inside its containers.
    */
-  static boolean isAboutPromotion(Task task) {
+  static boolean isPromoteOrDemote(Task task) {
     Task atomic = atomic(task);
     return atomic == Task.PROMOTE || atomic == Task.DEMOTE;
   }
@@ -81,8 +81,8 @@ final class Tasks {
    */
   static boolean isInterleaved(Action first, Action then) {
     if (first.resource == then.resource
-        || !isMultiple(first.resource)
-        || !isMultiple(then.resource)) {
+        || !isCloneOrBundle(first.resource)
+        || !isCloneOrBundle(then.resource)) {
       return false;
     }
     boolean down = then.key.endsWith("_stop_0") || then.key.endsWith("_demote_0");
@@ -90,7 +90,7 @@ final class Tasks {
   }
 
   /** Returns whether a resource is a clone or a bundle. */
-  static boolean isMultiple(Resource resource) {
+  static boolean isCloneOrBundle(Resource resource) {
     return resource instanceof Clone || resource instanceof Bundle;
   }
 

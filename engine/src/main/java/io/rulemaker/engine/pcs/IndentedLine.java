@@ -20,7 +20,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
   private static final Pattern PAIR = Pattern.compile("([^\\s=\"']+)=(?:\"([^\"]*)\"|(\\S*))");
 
   /** Matches parenthesized annotations at the end of a line, such as {@code (score:50) (id:x)}. */
-  private static final Pattern REMARK =
+  private static final Pattern ANNOTATION_PATTERN =
       Pattern.compile(
           "\\((?:([\\w-]+)[:=]\\s*([^()]*)|(non-symmetrical)|(Mandatory|Optional|Serialize))\\)");
 
@@ -104,7 +104,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
    */
   Map<String, String> remarks() {
     Map<String, String> remarks = new LinkedHashMap<>();
-    Matcher matcher = REMARK.matcher(text);
+    Matcher matcher = ANNOTATION_PATTERN.matcher(text);
     while (matcher.find()) {
       if (matcher.group(3) != null) {
         remarks.put("symmetrical", "false");
@@ -125,7 +125,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
    * versions add.
    */
   String plain() {
-    return REMARK
+    return ANNOTATION_PATTERN
         .matcher(text)
         .replaceAll(" ")
         .replaceAll("\\bresource (?:pattern )?'([^']*)'", "$1")

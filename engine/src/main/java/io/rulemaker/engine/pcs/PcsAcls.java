@@ -12,13 +12,13 @@ final class PcsAcls {
   private static final List<String> RIGHTS = List.of("read", "write", "deny");
 
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
   private final Element acls;
 
-  PcsAcls(ConfigurationEdit edit, PcsWords words) {
+  PcsAcls(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     this.words = words;
-    this.acls = edit.result().childOrNew("acls");
+    this.acls = edit.result().getOrCreateChild("acls");
   }
 
   String carryOut() throws EditException {
@@ -48,7 +48,7 @@ final class PcsAcls {
   }
 
   private String createRole(String id) throws EditException {
-    refuseKnown("acl_role", id);
+    rejectDuplicateId("acl_role", id);
     Element role = acls.add(new Element("acl_role").set("id", id));
     words.pairs().forEach(role::set); // the description
     permissions(role);
@@ -69,7 +69,7 @@ final class PcsAcls {
                 + "] is no permission: write read|write|deny, then xpath PATH or id ID");
       }
       role.add(new Element("acl_permission"))
-          .set("id", edit.tree().freeId(role.id() + "-" + right))
+          .set("id", edit.tree().unusedId(role.id() + "-" + right))
           .set("kind", right)
           .set(kind.equals("id") ? "reference" : "xpath", words.next("what it is for"));
     }
@@ -90,7 +90,7 @@ final class PcsAcls {
   }
 
   private String createHolder(String tag, String name) throws EditException {
-    refuseKnown(tag, name);
+    rejectDuplicateId(tag, name);
     Element holder = new Element(tag).set("id", name);
     for (String role : words.rest()) {
       holder.add(new Element("role").set("id", find("acl_role", role).id()));
@@ -132,7 +132,7 @@ final class PcsAcls {
     return "deleted " + id;
   }
 
-  private void refuseKnown(String tag, String id) throws EditException {
+  private void rejectDuplicateId(String tag, String id) throws EditException {
     if (holder(tag, id) != null) {
       throw new EditException(
           EditException.Kind.EXISTS, "[" + id + "] exists already; choose another name");

@@ -10,9 +10,9 @@ import java.util.Map;
 /** Implements {@code pcs alert …}: programs that run on events, and their recipients. */
 final class PcsAlerts {
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
 
-  PcsAlerts(ConfigurationEdit edit, PcsWords words) {
+  PcsAlerts(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     this.words = words;
   }
@@ -26,11 +26,11 @@ final class PcsAlerts {
       return recipient();
     }
     String verb = words.next("create, update, remove or recipient");
-    Element alerts = edit.result().childOrNew("alerts");
+    Element alerts = edit.result().getOrCreateChild("alerts");
     return switch (verb) {
       case "create" -> {
         Map<String, String> pairs = words.pairs();
-        yield create(alerts, "alert", edit.tree().freeId("alert"), pairs, "path");
+        yield create(alerts, "alert", edit.tree().unusedId("alert"), pairs, "path");
       }
       case "update" -> update(words.next("the id of the alert"));
       case "remove", "delete" -> delete(words.rest());
@@ -51,7 +51,7 @@ final class PcsAlerts {
     if (!verb.equals("add")) {
       throw new EditException("[" + verb + "] is none of add, update, remove");
     }
-    String id = edit.tree().freeId(owner.id() + "-recipient");
+    String id = edit.tree().unusedId(owner.id() + "-recipient");
     return create(owner, "recipient", id, words.pairs(), "value");
   }
 

@@ -12,9 +12,9 @@ final class PcsBundles {
   private static final Set<String> ENGINES = Set.of("docker", "podman", "rkt");
 
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
 
-  PcsBundles(ConfigurationEdit edit, PcsWords words) {
+  PcsBundles(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     this.words = words;
   }
@@ -37,7 +37,7 @@ final class PcsBundles {
       if (bundle.children().stream().noneMatch(child -> ENGINES.contains(child.name()))) {
         throw new EditException("write 'container docker|podman image=…' behind [" + id + "]");
       }
-      edit.result().childOrNew("resources").add(bundle);
+      edit.result().getOrCreateChild("resources").add(bundle);
       metaOf(id);
       return "created " + id;
     }
@@ -119,7 +119,7 @@ final class PcsBundles {
       id += "-" + pairs.get(named);
     }
     Element mapping = part.add(new Element(tag));
-    mapping.set("id", pairs.getOrDefault("id", edit.tree().freeId(id)));
+    mapping.set("id", pairs.getOrDefault("id", edit.tree().unusedId(id)));
     set(mapping, pairs);
   }
 

@@ -20,7 +20,7 @@ public final class PcsChange {
    * @throws EditException if the command is invalid; the message is one line for the operator
    */
   public static String apply(ConfigurationEdit edit, List<String> words) throws EditException {
-    PcsWords left = new PcsWords(words);
+    PcsArguments left = new PcsArguments(words);
     String subject = left.next("resource, stonith, constraint, alert, acl or tag");
     return switch (subject) {
       case "resource" -> new PcsResources(edit, left, false).carryOut();

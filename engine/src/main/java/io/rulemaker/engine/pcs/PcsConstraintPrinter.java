@@ -10,10 +10,10 @@ import java.util.stream.Collectors;
 /** Prints constraints in the format of {@code pcs constraint config}. */
 final class PcsConstraintPrinter {
   private final List<Element> constraints;
-  private final PcsLines out;
+  private final PcsOutputBuilder out;
 
-  PcsConstraintPrinter(Element configuration, PcsLines out) {
-    this.constraints = configuration.childOrNew("constraints").children();
+  PcsConstraintPrinter(Element configuration, PcsOutputBuilder out) {
+    this.constraints = configuration.getOrCreateChild("constraints").children();
     this.out = out;
   }
 
@@ -79,8 +79,8 @@ final class PcsConstraintPrinter {
     return discovery == null ? "" : " (resource-discovery=" + discovery + ")";
   }
 
-  static void rule(Element rule, int level, PcsLines out) {
-    String options = PcsLines.inOneLine(PcsLines.attributes(rule, "id"));
+  static void rule(Element rule, int level, PcsOutputBuilder out) {
+    String options = PcsOutputBuilder.formatInline(PcsOutputBuilder.attributes(rule, "id"));
     out.add(level, "Rule: " + options, rule);
     for (Element part : rule.children()) {
       if (part.is("rule")) {
@@ -90,7 +90,7 @@ final class PcsConstraintPrinter {
       out.add(level + 1, ("Expression: " + expression(part)).stripTrailing(), part);
       for (Element date : part.children()) {
         String name = date.is("duration") ? "Duration: " : "Date Spec: ";
-        out.add(level + 2, name + PcsLines.written(date), date);
+        out.add(level + 2, name + PcsOutputBuilder.written(date), date);
       }
     }
   }
@@ -111,7 +111,7 @@ final class PcsConstraintPrinter {
           ? part.get("attribute") + " " + operation + " " + type + part.get("value")
           : part.has("attribute")
               ? operation + " " + part.get("attribute")
-              : PcsLines.written(part);
+              : PcsOutputBuilder.written(part);
     }
     return switch (operation) {
       case "gt" -> "date gt " + part.get("start");
@@ -148,7 +148,8 @@ final class PcsConstraintPrinter {
       line.append(" with ").append(colocation.get("with-rsc"));
       for (String option : List.of("score", "rsc-role", "with-rsc-role")) {
         if (colocation.has(option)) {
-          line.append(" (" + option + ":" + PcsLines.role(option, colocation.get(option)) + ")");
+          line.append(
+              " (" + option + ":" + PcsOutputBuilder.role(option, colocation.get(option)) + ")");
         }
       }
       out.add(1, line.toString(), colocation);
@@ -160,8 +161,12 @@ final class PcsConstraintPrinter {
     out.add(0, "Ticket Constraints:");
     for (Element ticket : of("rsc_ticket", false)) {
       String role =
-          ticket.has("rsc-role") ? PcsLines.role("rsc-role", ticket.get("rsc-role")) + " " : "";
-      String options = PcsLines.inOneLine(PcsLines.attributes(ticket, "id", "rsc", "rsc-role"));
+          ticket.has("rsc-role")
+              ? PcsOutputBuilder.role("rsc-role", ticket.get("rsc-role")) + " "
+              : "";
+      String options =
+          PcsOutputBuilder.formatInline(
+              PcsOutputBuilder.attributes(ticket, "id", "rsc", "rsc-role"));
       out.add(1, role + ticket.get("rsc") + " " + options, ticket);
     }
     sets("rsc_ticket");
@@ -177,8 +182,9 @@ final class PcsConstraintPrinter {
           constraint.children("resource_set").stream()
               .map(this::set)
               .collect(Collectors.joining(" "));
-      Map<String, String> options = PcsLines.attributes(constraint, "id");
-      String more = options.isEmpty() ? "" : " setoptions " + PcsLines.inOneLine(options);
+      Map<String, String> options = PcsOutputBuilder.attributes(constraint, "id");
+      String more =
+          options.isEmpty() ? "" : " setoptions " + PcsOutputBuilder.formatInline(options);
       out.add(2, sets + more, constraint);
     }
   }
@@ -186,7 +192,7 @@ final class PcsConstraintPrinter {
   private String set(Element set) {
     String names =
         set.children("resource_ref").stream().map(Element::id).collect(Collectors.joining(" "));
-    String options = PcsLines.inOneLine(PcsLines.attributes(set, "id"));
+    String options = PcsOutputBuilder.formatInline(PcsOutputBuilder.attributes(set, "id"));
     return "set " + names + (options.isEmpty() ? "" : " " + options) + out.id(set);
   }
 }

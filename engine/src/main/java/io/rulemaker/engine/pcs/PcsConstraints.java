@@ -21,9 +21,9 @@ final class PcsConstraints {
       Set.of("started", "stopped", "master", "slave", "promoted", "unpromoted");
 
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
 
-  PcsConstraints(ConfigurationEdit edit, PcsWords words) {
+  PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     this.words = words;
   }
@@ -87,10 +87,10 @@ final class PcsConstraints {
       if (verb.equals("avoids")) {
         score = score.startsWith("-") ? score.substring(1) : "-" + score;
       }
-      edit.tree().requirePlace(node);
+      edit.tree().requireRunnableNode(node);
       String id = "location-" + first.replaceAll("[^\\w.-]", "") + "-" + node;
       edit.result()
-          .childOrNew("constraints")
+          .getOrCreateChild("constraints")
           .removeChildren(old -> old.id() != null && old.id().startsWith(id + "-"));
       statement(List.of("location", id + "-" + score, resource, score + ":", node));
       made.add(node + " (" + score + ")");
@@ -115,7 +115,8 @@ final class PcsConstraints {
   private String rule(String named, String resource) throws EditException {
     Map<String, String> options = words.pairs();
     String id = options.getOrDefault("constraint-id", "location-" + named);
-    List<String> statement = new ArrayList<>(List.of("location", edit.tree().freeId(id), resource));
+    List<String> statement =
+        new ArrayList<>(List.of("location", edit.tree().unusedId(id), resource));
     if (options.containsKey("resource-discovery")) {
       statement.add("resource-discovery=" + options.get("resource-discovery"));
     }
@@ -244,7 +245,7 @@ final class PcsConstraints {
    */
   private String forget(String tag, String one, String other) throws EditException {
     List<String> named = words.rest();
-    Element constraints = edit.result().childOrNew("constraints");
+    Element constraints = edit.result().getOrCreateChild("constraints");
     int before = constraints.children().size();
     constraints.removeChildren(
         constraint ->
@@ -296,12 +297,12 @@ final class PcsConstraints {
       constraint.set("score", "INFINITY");
     }
     String id = constraint.has("id") ? constraint.id() : prefix + "_set_" + String.join("_", names);
-    constraint.set("id", edit.tree().freeId(id));
+    constraint.set("id", edit.tree().unusedId(id));
     int number = 0;
     for (Element set : constraint.children("resource_set")) {
-      set.set("id", edit.tree().freeId(constraint.id() + "-set-" + number++));
+      set.set("id", edit.tree().unusedId(constraint.id() + "-set-" + number++));
     }
-    edit.result().childOrNew("constraints").add(constraint);
+    edit.result().getOrCreateChild("constraints").add(constraint);
     return prefix + " of " + String.join(", ", names);
   }
 

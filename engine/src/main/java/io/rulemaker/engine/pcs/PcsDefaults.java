@@ -16,7 +16,7 @@ final class PcsDefaults {
   private static final String BLOCK = "meta_attributes";
 
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
   private final String section;
 
   /**
@@ -24,7 +24,7 @@ final class PcsDefaults {
    *
    * @param section {@code rsc_defaults} or {@code op_defaults}
    */
-  PcsDefaults(ConfigurationEdit edit, PcsWords words, String section) {
+  PcsDefaults(ConfigurationEdit edit, PcsArguments words, String section) {
     this.edit = edit;
     this.words = words;
     this.section = section;
@@ -41,7 +41,7 @@ final class PcsDefaults {
     if (pairs.isEmpty()) {
       throw new EditException("NAME=VALUE is missing behind [defaults]");
     }
-    Element owner = edit.result().childOrNew(section);
+    Element owner = edit.result().getOrCreateChild(section);
     String id = section.startsWith("op") ? "op-options" : "rsc-options";
     pairs.forEach(
         (name, value) ->
@@ -76,7 +76,7 @@ final class PcsDefaults {
 
   /** Returns the defaults set with the given id; fails if there is none. */
   private Element find(String id) throws EditException {
-    return edit.result().childOrNew(section).children(BLOCK).stream()
+    return edit.result().getOrCreateChild(section).children(BLOCK).stream()
         .filter(set -> id.equals(set.id()))
         .findFirst()
         .orElseThrow(
@@ -95,7 +95,7 @@ final class PcsDefaults {
     Map<String, String> values = words.pairs();
     String given = values.remove("id");
     String score = values.remove("score");
-    String id = given == null ? edit.tree().freeId(section + "-" + BLOCK) : given;
+    String id = given == null ? edit.tree().unusedId(section + "-" + BLOCK) : given;
     if (edit.tree().find(id) != null) {
       throw new EditException(
           EditException.Kind.EXISTS, "id [" + id + "] exists already; choose another one");

@@ -20,14 +20,14 @@ final class PcsGroups {
    * @param words the command, whose {@code --before} and {@code --after} options specify a position
    *     in the group
    */
-  PcsGroups(ConfigurationEdit edit, PcsWords words) {
+  PcsGroups(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     before = words.option("--before");
     after = words.option("--after");
   }
 
   /** Parses an optional position given as {@code before} or {@code after} without dashes. */
-  void readPlace(PcsWords words) throws EditException {
+  void parsePosition(PcsArguments words) throws EditException {
     if (words.take("before")) {
       before = words.next("a member of the group");
     } else if (words.take("after")) {
@@ -80,7 +80,7 @@ final class PcsGroups {
    * Removes members from a group and places them after it as standalone resources. If no members or
    * all of them are given, the group is dissolved.
    */
-  String takeOut(String id, List<String> members) throws EditException {
+  String removeFromGroup(String id, List<String> members) throws EditException {
     Element group = edit.tree().resource(id);
     long all = group.children().stream().filter(ConfigurationTree::isResource).count();
     if (members.isEmpty() || members.size() == all) {

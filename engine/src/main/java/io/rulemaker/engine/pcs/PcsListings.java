@@ -12,15 +12,15 @@ import java.util.function.Predicate;
 /** Prints alerts, permissions, tags, and node and resource attributes in the format of pcs. */
 final class PcsListings {
   private final Element configuration;
-  private final PcsLines out;
+  private final PcsOutputBuilder out;
 
-  PcsListings(Element configuration, PcsLines out) {
+  PcsListings(Element configuration, PcsOutputBuilder out) {
     this.configuration = configuration;
     this.out = out;
   }
 
   private List<Element> children(String section) {
-    return configuration.childOrNew(section).children();
+    return configuration.getOrCreateChild(section).children();
   }
 
   void alerts() {
@@ -45,10 +45,13 @@ final class PcsListings {
 
   private void options(Element owner, String indent) {
     for (Element block : owner.children("instance_attributes")) {
-      out.add(0, indent + "Options: " + PcsLines.inOneLine(PcsLines.pairs(block)));
+      out.add(
+          0, indent + "Options: " + PcsOutputBuilder.formatInline(PcsOutputBuilder.pairs(block)));
     }
     for (Element block : owner.children("meta_attributes")) {
-      out.add(0, indent + "Meta options: " + PcsLines.inOneLine(PcsLines.pairs(block)));
+      out.add(
+          0,
+          indent + "Meta options: " + PcsOutputBuilder.formatInline(PcsOutputBuilder.pairs(block)));
     }
   }
 
@@ -58,7 +61,7 @@ final class PcsListings {
     out.space();
     holders("User: ", "acl_target");
     holders("Group: ", "acl_group");
-    for (Element role : configuration.childOrNew("acls").children("acl_role")) {
+    for (Element role : configuration.getOrCreateChild("acls").children("acl_role")) {
       out.add(0, "Role: " + role.id());
       if (role.has("description")) {
         out.add(1, "Description: " + role.get("description"));
@@ -69,7 +72,8 @@ final class PcsListings {
                 ? "xpath " + permission.get("xpath")
                 : permission.has("reference")
                     ? "id " + permission.get("reference")
-                    : PcsLines.inOneLine(PcsLines.attributes(permission, "id", "kind"));
+                    : PcsOutputBuilder.formatInline(
+                        PcsOutputBuilder.attributes(permission, "id", "kind"));
         out.add(
             1,
             "Permission: " + permission.get("kind") + " " + object + " (" + permission.id() + ")");
@@ -78,7 +82,7 @@ final class PcsListings {
   }
 
   private void holders(String kind, String tag) {
-    for (Element holder : configuration.childOrNew("acls").children(tag)) {
+    for (Element holder : configuration.getOrCreateChild("acls").children(tag)) {
       out.add(0, kind + holder.id());
       out.add(
           1, "Roles: " + String.join(" ", holder.children().stream().map(Element::id).toList()));
@@ -115,9 +119,9 @@ final class PcsListings {
     for (Element owner : owners(kind)) {
       String name = owner.get("uname", owner.id());
       Map<String, String> pairs = new TreeMap<>();
-      owner.children(block).forEach(each -> pairs.putAll(PcsLines.pairs(each)));
+      owner.children(block).forEach(each -> pairs.putAll(PcsOutputBuilder.pairs(each)));
       if (!pairs.isEmpty() && (names.isEmpty() || names.contains(name))) {
-        out.add(0, " " + name + ": " + PcsLines.inOneLine(pairs));
+        out.add(0, " " + name + ": " + PcsOutputBuilder.formatInline(pairs));
       }
     }
   }
@@ -125,7 +129,7 @@ final class PcsListings {
   private List<Element> owners(String kind) {
     return kind.equals("node")
         ? children("nodes")
-        : within(configuration.childOrNew("resources"), ConfigurationTree::isResource);
+        : within(configuration.getOrCreateChild("resources"), ConfigurationTree::isResource);
   }
 
   /** Prints the constraints that refer to each of the given resources. */

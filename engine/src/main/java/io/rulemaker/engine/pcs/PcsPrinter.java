@@ -29,7 +29,7 @@ public final class PcsPrinter {
 
   /** Returns the whole configuration as {@code pcs config} prints it. */
   public String all() {
-    PcsLines out = new PcsLines(true);
+    PcsOutputBuilder out = new PcsOutputBuilder(true);
     Map<String, String> options = properties();
     out.add(0, "Cluster Name: " + options.getOrDefault("cluster-name", ""));
     String nodes =
@@ -73,7 +73,7 @@ public final class PcsPrinter {
    * @return the text; null if there is no such section
    */
   public String section(String name, List<String> words, boolean ids) {
-    PcsLines out = new PcsLines(ids);
+    PcsOutputBuilder out = new PcsOutputBuilder(ids);
     PcsConstraintPrinter constraints = new PcsConstraintPrinter(configuration, out);
     PcsListings listings = new PcsListings(configuration, out);
     switch (name) {
@@ -119,7 +119,7 @@ public final class PcsPrinter {
   }
 
   private List<Element> children(String section) {
-    return configuration.childOrNew(section).children();
+    return configuration.getOrCreateChild(section).children();
   }
 
   private List<Element> all(String tag) {
@@ -141,7 +141,7 @@ public final class PcsPrinter {
     return ids.contains(resource.id());
   }
 
-  private void resources(Predicate<Element> wanted, int level, PcsLines out) {
+  private void resources(Predicate<Element> wanted, int level, PcsOutputBuilder out) {
     List<Element> found = new ArrayList<>();
     for (Element top : children("resources")) {
       if (wanted.test(top)) {
@@ -160,7 +160,7 @@ public final class PcsPrinter {
     found.forEach(each -> resource(each, level, out));
   }
 
-  private void resource(Element resource, int level, PcsLines out) {
+  private void resource(Element resource, int level, PcsOutputBuilder out) {
     switch (resource.name()) {
       case "primitive" -> {
         String provider = resource.has("provider") ? " provider=" + resource.get("provider") : "";
@@ -188,29 +188,31 @@ public final class PcsPrinter {
         .forEach(child -> resource(child, level + 1, out));
   }
 
-  private static void blocks(Element owner, String tag, String heading, int level, PcsLines out) {
+  private static void blocks(
+      Element owner, String tag, String heading, int level, PcsOutputBuilder out) {
     for (Element block : owner.children(tag)) {
       out.add(level, heading + ": " + block.id());
-      PcsLines.pairs(block)
-          .forEach((name, value) -> out.add(level + 1, PcsLines.pair(name, value)));
+      PcsOutputBuilder.pairs(block)
+          .forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
     }
   }
 
-  private static void operation(Element operation, int level, PcsLines out) {
+  private static void operation(Element operation, int level, PcsOutputBuilder out) {
     out.add(level, operation.get("name") + ": " + operation.id());
-    Map<String, String> pairs = new LinkedHashMap<>(PcsLines.attributes(operation, "id", "name"));
-    operation.children().forEach(block -> pairs.putAll(PcsLines.pairs(block)));
-    pairs.forEach((name, value) -> out.add(level + 1, PcsLines.pair(name, value)));
+    Map<String, String> pairs =
+        new LinkedHashMap<>(PcsOutputBuilder.attributes(operation, "id", "name"));
+    operation.children().forEach(block -> pairs.putAll(PcsOutputBuilder.pairs(block)));
+    pairs.forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
   }
 
-  private static void bundle(Element bundle, int level, PcsLines out) {
+  private static void bundle(Element bundle, int level, PcsOutputBuilder out) {
     for (Element part : bundle.children()) {
       switch (part.name()) {
-        case "docker" -> out.add(level, "Docker: " + PcsLines.written(part));
-        case "podman" -> out.add(level, "Podman: " + PcsLines.written(part));
-        case "rkt" -> out.add(level, "Rkt: " + PcsLines.written(part));
+        case "docker" -> out.add(level, "Docker: " + PcsOutputBuilder.written(part));
+        case "podman" -> out.add(level, "Podman: " + PcsOutputBuilder.written(part));
+        case "rkt" -> out.add(level, "Rkt: " + PcsOutputBuilder.written(part));
         case "network" -> {
-          out.add(level, "Network: " + PcsLines.written(part));
+          out.add(level, "Network: " + PcsOutputBuilder.written(part));
           mappings("Port Mapping:", part, level, out);
         }
         case "storage" -> mappings("Storage Mapping:", part, level, out);
@@ -219,16 +221,16 @@ public final class PcsPrinter {
     }
   }
 
-  private static void mappings(String heading, Element owner, int level, PcsLines out) {
+  private static void mappings(String heading, Element owner, int level, PcsOutputBuilder out) {
     if (!owner.children().isEmpty()) {
       out.add(level, heading);
       for (Element mapping : owner.children()) {
-        out.add(level + 1, PcsLines.written(mapping) + " (" + mapping.id() + ")");
+        out.add(level + 1, PcsOutputBuilder.written(mapping) + " (" + mapping.id() + ")");
       }
     }
   }
 
-  private void levels(int indent, PcsLines out) {
+  private void levels(int indent, PcsOutputBuilder out) {
     Map<String, Map<Integer, String>> targets = new LinkedHashMap<>();
     for (Element level : children("fencing-topology")) {
       String target =
@@ -248,25 +250,27 @@ public final class PcsPrinter {
         });
   }
 
-  private void defaults(String section, int level, PcsLines out) {
+  private void defaults(String section, int level, PcsOutputBuilder out) {
     if (children(section).isEmpty()) {
       out.add(level, "No defaults set");
     }
     for (Element set : children(section)) {
       String score = set.has("score") ? " score=" + set.get("score") : "";
       out.add(level, "Meta Attrs: " + set.id() + score);
-      PcsLines.pairs(set).forEach((name, value) -> out.add(level + 1, PcsLines.pair(name, value)));
+      PcsOutputBuilder.pairs(set)
+          .forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
       set.children("rule").forEach(rule -> PcsConstraintPrinter.rule(rule, level + 1, out));
     }
   }
 
   private Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
-    children("crm_config").forEach(set -> PcsLines.pairs(set).forEach(properties::putIfAbsent));
+    children("crm_config")
+        .forEach(set -> PcsOutputBuilder.pairs(set).forEach(properties::putIfAbsent));
     return properties;
   }
 
-  private void properties(List<String> names, PcsLines out) {
+  private void properties(List<String> names, PcsOutputBuilder out) {
     out.add(0, "Cluster Properties:");
     properties()
         .forEach(

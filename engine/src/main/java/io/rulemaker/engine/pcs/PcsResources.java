@@ -17,17 +17,17 @@ final class PcsResources {
   /** The interval of the default monitor added to a new resource that does not specify one. */
   private static final String MONITOR = "10s";
 
-  private static final String DEVICE_MONITOR = "60s";
+  private static final String DEVICE_MONITOR_INTERVAL = "60s";
 
   /** Maps names used before Pacemaker 2.1 to their current names. */
-  private static final Map<String, String> NEWER =
+  private static final Map<String, String> LEGACY_NAME_MAP =
       Map.of("master-max", "promoted-max", "master-node-max", "promoted-node-max");
 
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
   private final boolean devices;
 
-  PcsResources(ConfigurationEdit edit, PcsWords words, boolean devices) {
+  PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices) {
     this.edit = edit;
     this.words = words;
     this.devices = devices;
@@ -58,7 +58,7 @@ final class PcsResources {
         return new PcsBundles(edit, words).carryOut();
       }
       case "ungroup" -> {
-        return new PcsGroups(edit, words).takeOut(words.next("the group"), words.rest());
+        return new PcsGroups(edit, words).removeFromGroup(words.next("the group"), words.rest());
       }
       case "op" -> {
         return operation();
@@ -67,7 +67,7 @@ final class PcsResources {
         return new PcsDefaults(edit, words, "rsc_defaults").carryOut();
       }
       case "level" -> {
-        return new PcsLevels(edit, words).carryOut();
+        return new PcsFencingLevels(edit, words).carryOut();
       }
       default ->
           throw new EditException(
@@ -102,25 +102,25 @@ final class PcsResources {
         addPairs(primitive, "meta", words.pairs());
       } else if (words.take("group")) {
         group = words.next("the group");
-        groups.readPlace(words);
+        groups.parsePosition(words);
       } else if (words.take("bundle")) {
         bundle = words.next("the bundle");
-      } else if (isCopying(words.peek())) {
-        copies = copying(words.next("clone"), id);
+      } else if (isCloneKeyword(words.peek())) {
+        copies = buildCloneStatement(words.next("clone"), id);
       } else {
         words.end();
       }
     }
     if (!monitored) {
       primitive.addAll(
-          List.of("op", "monitor", "interval=" + (devices ? DEVICE_MONITOR : MONITOR)));
+          List.of("op", "monitor", "interval=" + (devices ? DEVICE_MONITOR_INTERVAL : MONITOR)));
     }
     statement(primitive);
     if (words.option("--disabled") != null) {
       edit.meta(id, "target-role", "Stopped");
     }
     for (String option : List.of("--clone", "--master", "--promotable")) {
-      copies = words.option(option) == null ? copies : copying(option.substring(2), id);
+      copies = words.option(option) == null ? copies : buildCloneStatement(option.substring(2), id);
     }
     if (!copies.isEmpty()) {
       statement(copies);
@@ -136,10 +136,10 @@ final class PcsResources {
   }
 
   private static boolean isKeyword(String word) {
-    return List.of("op", "meta", "group", "bundle").contains(word) || isCopying(word);
+    return List.of("op", "meta", "group", "bundle").contains(word) || isCloneKeyword(word);
   }
 
-  private static boolean isCopying(String word) {
+  private static boolean isCloneKeyword(String word) {
     return List.of("clone", "promotable", "master").contains(word);
   }
 
@@ -153,7 +153,7 @@ final class PcsResources {
   }
 
   /** Builds the statement that clones a resource from the remaining arguments. */
-  private List<String> copying(String verb, String resource) throws EditException {
+  private List<String> buildCloneStatement(String verb, String resource) throws EditException {
     boolean promotable = !verb.equals("clone");
     String id = resource + (verb.equals("master") ? "-master" : "-clone");
     if (words.has() && !words.atPair() && !isKeyword(words.peek())) {
@@ -167,7 +167,8 @@ final class PcsResources {
     }
     if (!pairs.isEmpty()) {
       statement.add("meta");
-      pairs.forEach((name, value) -> statement.add(NEWER.getOrDefault(name, name) + "=" + value));
+      pairs.forEach(
+          (name, value) -> statement.add(LEGACY_NAME_MAP.getOrDefault(name, name) + "=" + value));
     }
     return statement;
   }
@@ -181,10 +182,10 @@ final class PcsResources {
     List<String> statement;
     if (verb.equals("master") && edit.tree().findResource(first) == null && words.has()) {
       String resource = words.next("the resource");
-      statement = copying(verb, resource);
+      statement = buildCloneStatement(verb, resource);
       statement.set(1, first);
     } else {
-      statement = copying(verb, edit.tree().resource(first).id());
+      statement = buildCloneStatement(verb, edit.tree().resource(first).id());
     }
     words.end();
     statement(statement);
@@ -209,7 +210,10 @@ final class PcsResources {
     boolean collective = !resource.is("primitive");
     for (Map.Entry<String, String> pair : words.pairs().entrySet()) {
       if (collective) {
-        edit.meta(id, NEWER.getOrDefault(pair.getKey(), pair.getKey()), orNull(pair.getValue()));
+        edit.meta(
+            id,
+            LEGACY_NAME_MAP.getOrDefault(pair.getKey(), pair.getKey()),
+            orNull(pair.getValue()));
       } else {
         edit.parameter(id, pair.getKey(), orNull(pair.getValue()));
       }
@@ -236,7 +240,7 @@ final class PcsResources {
   /** Updates the first operation with the given name, or adds one if there is none. */
   private void setOperation(Element resource, String name, Map<String, String> pairs)
       throws EditException {
-    for (Element op : resource.childOrNew("operations").children("op")) {
+    for (Element op : resource.getOrCreateChild("operations").children("op")) {
       if (name.equals(op.get("name"))) {
         pairs.forEach((key, value) -> op.set(key, orNull(value)));
         return;
@@ -254,11 +258,11 @@ final class PcsResources {
     String interval = pairs.getOrDefault("interval", "0s");
     Element op =
         new Element("op")
-            .set("id", edit.tree().freeId(resource.id() + "-" + name + "-" + interval))
+            .set("id", edit.tree().unusedId(resource.id() + "-" + name + "-" + interval))
             .set("name", name)
             .set("interval", interval);
     pairs.forEach(op::set);
-    resource.childOrNew("operations").add(op);
+    resource.getOrCreateChild("operations").add(op);
   }
 
   private String operation() throws EditException {
@@ -280,7 +284,7 @@ final class PcsResources {
       addOperation(resource, name, pairs);
       return resource.id() + " has " + name + " " + pairs;
     }
-    Element operations = resource.childOrNew("operations");
+    Element operations = resource.getOrCreateChild("operations");
     int before = operations.children().size();
     operations.removeChildren(
         op ->
@@ -326,7 +330,7 @@ final class PcsResources {
     List<String> members = words.rest();
     return switch (verb) {
       case "add" -> new PcsGroups(edit, words).putInto(group, members);
-      case "remove" -> new PcsGroups(edit, words).takeOut(group, members);
+      case "remove" -> new PcsGroups(edit, words).removeFromGroup(group, members);
       case "delete" -> delete(List.of(group));
       default -> throw new EditException("[" + verb + "] is none of add, remove, delete");
     };

@@ -8,9 +8,9 @@ import java.util.List;
 /** Implements {@code pcs tag …}. A tag is a name for a set of resources. */
 final class PcsTags {
   private final ConfigurationEdit edit;
-  private final PcsWords words;
+  private final PcsArguments words;
 
-  PcsTags(ConfigurationEdit edit, PcsWords words) {
+  PcsTags(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     this.words = words;
   }
@@ -39,7 +39,7 @@ final class PcsTags {
     }
     Element tag = new Element("tag").set("id", id);
     add(tag, words.rest());
-    edit.result().childOrNew("tags").add(tag);
+    edit.result().getOrCreateChild("tags").add(tag);
     return "created " + id;
   }
 

@@ -24,7 +24,7 @@ final class AssignmentRun implements AutoCloseable {
   final Cluster cluster;
   final ScoreListener scores;
   final PlacementRecorder recorder;
-  final NodeValues values;
+  final NodeAttributeResolver values;
   final ScoreTables lines;
   final ColocationEffects effects;
 
@@ -37,7 +37,7 @@ final class AssignmentRun implements AutoCloseable {
    * Constraints that user policies derive from the placement so far; null if there are no such
    * policies.
    */
-  private final PlannedDemands planned;
+  private final PlacementDependentConstraints planned;
 
   private final PrimitiveAssignment primitives;
   private final GroupAssignment groups;
@@ -50,14 +50,14 @@ final class AssignmentRun implements AutoCloseable {
     this.cluster = cluster;
     this.scores = scores;
     this.recorder = cluster.placementRecorder;
-    this.values = new NodeValues(cluster);
+    this.values = new NodeAttributeResolver(cluster);
     this.lines = new ScoreTables(scores);
     this.effects = new ColocationEffects(this);
     this.primitives = new PrimitiveAssignment(this);
     this.groups = new GroupAssignment(this);
     this.clones = new CloneAssignment(this);
     this.bundles = new BundleAssignment(this);
-    this.planned = PlannedDemands.of(this);
+    this.planned = PlacementDependentConstraints.of(this);
   }
 
   @Override
@@ -126,11 +126,11 @@ final class AssignmentRun implements AutoCloseable {
    * eligible node.
    */
   boolean waits(Resource resource) {
-    return planned != null && planned.leavesNoPlace(resource);
+    return planned != null && planned.isBannedEverywhere(resource);
   }
 
   /** Invalidates the cached group locations after location preferences were added. */
-  void forgetLocations() {
+  void invalidateLocations() {
     locationsOfGroups = null;
   }
 

@@ -27,10 +27,11 @@ abstract class BestMatch {
    */
   static BestMatch of(AssignmentRun run, Resource target, Resource source, Colocation by) {
     NodeTable table = tableOf(run, source, by);
-    if (NodeValues.seesHost(target) || NodeValues.seesHost(source)) {
+    if (NodeAttributeResolver.usesHostAttributes(target)
+        || NodeAttributeResolver.usesHostAttributes(source)) {
       return byValue(target, source, table, by.attribute());
     }
-    NodeValues.Classes classes = run.values.classes(by.attribute());
+    NodeAttributeResolver.NodeEquivalenceClasses classes = run.values.classes(by.attribute());
     return classes.distinct ? byNode(table) : byClass(table, classes);
   }
 
@@ -63,7 +64,8 @@ abstract class BestMatch {
     };
   }
 
-  private static BestMatch byClass(NodeTable table, NodeValues.Classes classes) {
+  private static BestMatch byClass(
+      NodeTable table, NodeAttributeResolver.NodeEquivalenceClasses classes) {
     int[] best = new int[classes.count];
     Arrays.fill(best, -Score.INFINITY);
     for (Node node : table.nodes()) {
@@ -85,13 +87,15 @@ abstract class BestMatch {
     Map<String, Integer> best = new HashMap<>();
     for (Node node : table.nodes()) {
       if (table.contains(node) && node.available()) {
-        best.merge(key(NodeValues.of(source, node, attribute)), table.score(node), Math::max);
+        best.merge(
+            key(NodeAttributeResolver.of(source, node, attribute)), table.score(node), Math::max);
       }
     }
     return new BestMatch() {
       @Override
       int at(Node node) {
-        return best.getOrDefault(key(NodeValues.of(target, node, attribute)), -Score.INFINITY);
+        return best.getOrDefault(
+            key(NodeAttributeResolver.of(target, node, attribute)), -Score.INFINITY);
       }
     };
   }

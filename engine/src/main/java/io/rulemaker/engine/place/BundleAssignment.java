@@ -75,7 +75,7 @@ final class BundleAssignment {
       run.assign(replica.connection(), prefer, last);
     }
     if (replica.instance() != null) {
-      confine(replica.instance(), replica.node());
+      restrictToBundleNode(replica.instance(), replica.node());
       Clone inner = bundle.inner();
       boolean outermost = run.assigning.add(inner);
       run.assign(replica.instance(), replica.node(), last);
@@ -104,7 +104,7 @@ final class BundleAssignment {
    * Restricts the inner instance to its own bundle node. The score there becomes INFINITY unless
    * the instance has reached its failure limit on that node.
    */
-  private void confine(Primitive instance, Node own) {
+  private void restrictToBundleNode(Primitive instance, Node own) {
     NodeTable table = instance.placement.allowed();
     for (Node node : table.nodes()) {
       if (!table.contains(node)) {
@@ -112,13 +112,13 @@ final class BundleAssignment {
       }
       if (node != own) {
         table.put(node, -Score.INFINITY);
-      } else if (!failedTooOften(instance, own)) {
+      } else if (!hasReachedFailureThreshold(instance, own)) {
         table.put(node, Score.INFINITY);
       }
     }
   }
 
-  private boolean failedTooOften(Primitive instance, Node own) {
+  private boolean hasReachedFailureThreshold(Primitive instance, Node own) {
     for (NodeBan ban : run.cluster.placeConclusions.of(NodeBan.class)) {
       if (ban.source().equals(NodeBan.FAIL_LIMIT) && ban.node().equals(own.name)) {
         Resource failed = run.cluster.resource(ban.resource());

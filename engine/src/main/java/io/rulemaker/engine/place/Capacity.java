@@ -17,7 +17,7 @@ final class Capacity {
    *
    * @return a negative number if {@code a} has more spare capacity
    */
-  static int compareSpare(Node a, Node b) {
+  static int compareRemainingCapacity(Node a, Node b) {
     int points = 0;
     for (Map.Entry<String, Integer> left : a.remaining.entrySet()) {
       points -= Integer.compare(left.getValue(), b.remaining.getOrDefault(left.getKey(), 0));
@@ -46,7 +46,7 @@ final class Capacity {
   }
 
   /** Adds the primitive's utilization back to the node's remaining capacity. */
-  static void giveBack(Node node, Primitive user) {
+  static void relinquish(Node node, Primitive user) {
     change(node, user, 1);
   }
 

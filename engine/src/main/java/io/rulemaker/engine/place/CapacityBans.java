@@ -38,7 +38,7 @@ final class CapacityBans {
    *     its colocated resources; null otherwise
    */
   Node ban(Primitive resource) {
-    Map<String, Integer> need = needOf(together(resource));
+    Map<String, Integer> need = requiredCapacity(together(resource));
     List<Node> usable = new ArrayList<>();
     boolean anyHasRoom = false;
     Node roomiest = null;
@@ -47,16 +47,17 @@ final class CapacityBans {
       if (table.contains(node) && table.score(node) >= 0 && node.available()) {
         usable.add(node);
         anyHasRoom |= Capacity.hasRoom(node, need);
-        if (roomiest == null || Capacity.compareSpare(node, roomiest) < 0) {
+        if (roomiest == null || Capacity.compareRemainingCapacity(node, roomiest) < 0) {
           roomiest = node;
         }
       }
     }
-    banTooSmall(resource, usable, anyHasRoom ? need : resource.config.utilization());
+    banInsufficientNodes(resource, usable, anyHasRoom ? need : resource.config.utilization());
     return anyHasRoom ? null : roomiest;
   }
 
-  private void banTooSmall(Primitive resource, List<Node> nodes, Map<String, Integer> need) {
+  private void banInsufficientNodes(
+      Primitive resource, List<Node> nodes, Map<String, Integer> need) {
     for (Node node : nodes) {
       if (!Capacity.hasRoom(node, need)) {
         NodeScores.add(cluster, resource, node, -Score.INFINITY, SOURCE);
@@ -78,12 +79,12 @@ final class CapacityBans {
     if (from instanceof Group group) {
       group.members.forEach(member -> collect(member, origin, into));
     }
-    for (Colocation colocation : ColocationLists.thisWith(from)) {
+    for (Colocation colocation : ColocationLists.dependentColocations(from)) {
       if (binds(colocation) && colocation.primary() != origin) {
         collect(colocation.primary(), origin, into);
       }
     }
-    for (Colocation colocation : ColocationLists.withThis(from)) {
+    for (Colocation colocation : ColocationLists.primaryColocations(from)) {
       if (binds(colocation)
           && colocation.dependent() != origin
           && !(from instanceof Clone && !(colocation.dependent() instanceof Clone))) {
@@ -102,17 +103,17 @@ final class CapacityBans {
     return wanted == Role.UNKNOWN || wanted == resource.placement.nextRole();
   }
 
-  private static Map<String, Integer> needOf(Set<Resource> together) {
+  private static Map<String, Integer> requiredCapacity(Set<Resource> together) {
     Map<String, Integer> need = new HashMap<>();
     for (Resource resource : together) {
       if (!resource.placement.decided()) {
-        addNeed(resource, together, need);
+        addUtilization(resource, together, need);
       }
     }
     return need;
   }
 
-  private static void addNeed(
+  private static void addUtilization(
       Resource resource, Set<Resource> together, Map<String, Integer> need) {
     if (resource instanceof Primitive primitive) {
       Capacity.addTo(need, primitive);
@@ -152,7 +153,7 @@ final class CapacityBans {
       }
     }
     if (!clone.instances.isEmpty()) {
-      addNeed(clone.instances.get(0), together, need);
+      addUtilization(clone.instances.get(0), together, need);
     }
   }
 

@@ -40,14 +40,14 @@ final class CloneAssignment {
   private void assignPrimaries(Clone clone, boolean last) {
     // Only the clone's own colocations: those of a bundle are applied to its inner clone during
     // role selection (BR-15).
-    List<Colocation> list = clone.placement.thisWith;
+    List<Colocation> list = clone.placement.dependentColocations;
     for (int i = 0; i < list.size(); i++) {
       run.assign(list.get(i).primary(), null, last);
     }
   }
 
   private void mergeDependents(Clone clone) {
-    List<Colocation> list = clone.placement.withThis;
+    List<Colocation> list = clone.placement.primaryColocations;
     for (int i = 0; i < list.size(); i++) {
       PreferenceMerge.addDependent(run, clone, list.get(i), true);
     }

@@ -12,7 +12,7 @@ import java.util.List;
 /** Parses {@code <rsc_colocation>} (PL-22 to PL-24) into one fact per pair of resources. */
 final class ColocationConstraints {
   private final Cluster cluster;
-  private final ConstraintNames names;
+  private final ConstraintIdResolver names;
   private final PlaceFacts facts;
 
   /** The constraint being read. */
@@ -20,7 +20,7 @@ final class ColocationConstraints {
 
   private Boolean influence;
 
-  ColocationConstraints(Cluster cluster, ConstraintNames names, PlaceFacts facts) {
+  ColocationConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
     this.cluster = cluster;
     this.names = names;
     this.facts = facts;
@@ -47,9 +47,9 @@ final class ColocationConstraints {
     String primary = element.get("with-rsc");
     if (!sets.isEmpty()) {
       addSets(readSets(sets, score), score);
-    } else if (names.isCollection(dependent) && names.isCollection(primary)) {
+    } else if (names.isTemplateOrTag(dependent) && names.isTemplateOrTag(primary)) {
       reportTwoCollections(dependent, primary);
-    } else if (names.isCollection(dependent) || names.isCollection(primary)) {
+    } else if (names.isTemplateOrTag(dependent) || names.isTemplateOrTag(primary)) {
       addSets(asSets(dependent, primary, score), score);
     } else {
       addSimple(dependent, primary, score);
@@ -81,7 +81,7 @@ final class ColocationConstraints {
           dependent,
           primary,
           score,
-          constraint.get("node-attribute", NodeValues.NAME),
+          constraint.get("node-attribute", NodeAttributeResolver.NAME),
           names.role(constraint, constraint.get("rsc-role")),
           names.role(constraint, constraint.get("with-rsc-role")),
           dependent.config.critical());
@@ -103,7 +103,7 @@ final class ColocationConstraints {
     return new ColocationSet(
         names.present(constraint, id),
         names.role(constraint, role),
-        !names.isCollection(id),
+        !names.isTemplateOrTag(id),
         false,
         score);
   }
@@ -131,16 +131,16 @@ final class ColocationConstraints {
   private void addSets(List<ColocationSet> sets, int score) {
     ColocationSet previous = null;
     for (ColocationSet set : sets) {
-      addInner(set);
+      addWithinSet(set);
       if (previous != null) {
-        addBetween(previous, set, score);
+        addBetweenSets(previous, set, score);
       }
       previous = set;
     }
   }
 
   /** Adds the colocations between the members of a sequential set. */
-  private void addInner(ColocationSet set) {
+  private void addWithinSet(ColocationSet set) {
     if (!set.sequential()) {
       return;
     }
@@ -149,23 +149,23 @@ final class ColocationConstraints {
       Resource later = members.get(i);
       if (set.score() < 0) {
         for (int j = 0; j < i; j++) {
-          addInner(set, later, members.get(j), later);
+          addWithinSet(set, later, members.get(j), later);
         }
       } else if (set.reversed()) {
-        addInner(set, members.get(i - 1), later, later);
+        addWithinSet(set, members.get(i - 1), later, later);
       } else {
-        addInner(set, later, members.get(i - 1), later);
+        addWithinSet(set, later, members.get(i - 1), later);
       }
     }
   }
 
-  private void addInner(
+  private void addWithinSet(
       ColocationSet set, Resource dependent, Resource primary, Resource influencing) {
     add(
         dependent,
         primary,
         set.score(),
-        NodeValues.NAME,
+        NodeAttributeResolver.NAME,
         set.role(),
         set.role(),
         influencing.config.critical());
@@ -175,14 +175,14 @@ final class ColocationConstraints {
    * Adds the colocations between two sets. A sequential set is represented by its first member as
    * the dependent and by its last member as the primary.
    */
-  private void addBetween(ColocationSet dependents, ColocationSet primaries, int score) {
+  private void addBetweenSets(ColocationSet dependents, ColocationSet primaries, int score) {
     for (Resource dependent : dependents.sequential() ? first(dependents) : dependents.members()) {
       for (Resource primary : primaries.sequential() ? last(primaries) : primaries.members()) {
         add(
             dependent,
             primary,
             score,
-            NodeValues.NAME,
+            NodeAttributeResolver.NAME,
             dependents.role(),
             primaries.role(),
             dependent.config.critical());

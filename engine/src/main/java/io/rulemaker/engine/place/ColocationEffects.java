@@ -19,15 +19,15 @@ import java.util.function.Predicate;
  */
 final class ColocationEffects {
   private final AssignmentRun run;
-  private final CloneAsPrimary clones;
-  private final BundleAsPrimary bundles;
+  private final ClonePrimaryColocation clones;
+  private final BundlePrimaryColocation bundles;
   private final PromotionEffects promotion;
 
   ColocationEffects(AssignmentRun run) {
     this.run = run;
     this.promotion = new PromotionEffects(run);
-    this.clones = new CloneAsPrimary(run, this, promotion);
-    this.bundles = new BundleAsPrimary(run, this);
+    this.clones = new ClonePrimaryColocation(run, this, promotion);
+    this.bundles = new BundlePrimaryColocation(run, this);
   }
 
   /**
@@ -60,13 +60,13 @@ final class ColocationEffects {
       int index = by.score() >= Score.INFINITY ? group.members.size() - 1 : 0;
       applyPrimitive(dependent, group.members.get(index), by);
     } else if (by.score() >= Score.INFINITY) {
-      reportUnmeetable(group, by);
+      reportUnsatisfiable(group, by);
     } else {
       group.members.forEach(member -> applyPrimitive(dependent, member, by));
     }
   }
 
-  private void reportUnmeetable(Group group, Colocation by) {
+  private void reportUnsatisfiable(Group group, Colocation by) {
     if (run.isFirstReport("group " + by.id())) {
       run.cluster.error(
           null,
@@ -97,12 +97,16 @@ final class ColocationEffects {
   /** Applies a colocation using only the instance that is paired with the dependent. */
   void applyPaired(Primitive dependent, Resource collective, Colocation by) {
     Resource pair =
-        Compatibility.instance(
-            run.cluster, dependent, collective, Role.UNKNOWN, Compatibility.By.ASSIGNED);
+        InstancePairing.instance(
+            run.cluster,
+            dependent,
+            collective,
+            Role.UNKNOWN,
+            InstancePairing.PairingBasis.ASSIGNED);
     if (pair != null) {
       apply(dependent, pair, by);
     } else if (by.score() >= Score.INFINITY) {
-      Placing.placeNowhere(dependent, true);
+      NodeAssigner.assignToNoNode(dependent, true);
     }
   }
 
@@ -122,9 +126,9 @@ final class ColocationEffects {
     NodeTable before = dependent.placement.allowed();
     NodeTable after = before.copy();
     if (place == null) {
-      addEverywhere(after, -by.score());
+      addToAllNodes(after, -by.score());
     } else {
-      addWhereEqual(after, dependent, primary, place, by);
+      addToMatchingNodes(after, dependent, primary, place, by);
     }
     if (!by.mandatory() && !after.hasUsableNode()) {
       run.recorder.setAside(dependent, by);
@@ -134,7 +138,7 @@ final class ColocationEffects {
     TableChanges.colocated(run, dependent, by, before, false);
   }
 
-  private static void addEverywhere(NodeTable table, int score) {
+  private static void addToAllNodes(NodeTable table, int score) {
     for (Node node : table.nodes()) {
       if (table.contains(node)) {
         table.add(node, score);
@@ -142,7 +146,7 @@ final class ColocationEffects {
     }
   }
 
-  private void addWhereEqual(
+  private void addToMatchingNodes(
       NodeTable table, Primitive dependent, Primitive primary, Node place, Colocation by) {
     boolean together = by.score() >= Score.INFINITY;
     Predicate<Node> same = run.values.sameValue(primary, place, dependent, by.attribute());

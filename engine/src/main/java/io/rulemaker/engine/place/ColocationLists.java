@@ -50,8 +50,8 @@ public final class ColocationLists {
    */
   static void store(Cluster cluster, Colocation colocation) {
     cluster.colocate(colocation);
-    insert(colocation.dependent().placement.thisWith, colocation, BY_PRIMARY);
-    insert(colocation.primary().placement.withThis, colocation, BY_DEPENDENT);
+    insert(colocation.dependent().placement.dependentColocations, colocation, BY_PRIMARY);
+    insert(colocation.primary().placement.primaryColocations, colocation, BY_DEPENDENT);
     if (colocation.score() <= -Score.INFINITY) {
       OrderConstraints.addForAntiColocation(cluster, colocation);
     }
@@ -75,7 +75,7 @@ public final class ColocationLists {
             dependent,
             primary,
             score,
-            NodeValues.NAME,
+            NodeAttributeResolver.NAME,
             Role.UNKNOWN,
             Role.UNKNOWN,
             influence,
@@ -106,8 +106,8 @@ public final class ColocationLists {
    * Returns the colocations, including inherited ones, in which the resource is the dependent
    * (PL-28, BR-15).
    */
-  static List<Colocation> thisWith(Resource resource) {
-    List<Colocation> own = resource.placement.thisWith;
+  static List<Colocation> dependentColocations(Resource resource) {
+    List<Colocation> own = resource.placement.dependentColocations;
     if (resource.parent == null && !(resource instanceof Group)) {
       return own;
     }
@@ -118,8 +118,8 @@ public final class ColocationLists {
    * Returns the colocations, including inherited ones, in which the resource is the primary (PL-28,
    * BR-15).
    */
-  public static List<Colocation> withThis(Resource resource) {
-    List<Colocation> own = resource.placement.withThis;
+  public static List<Colocation> primaryColocations(Resource resource) {
+    List<Colocation> own = resource.placement.primaryColocations;
     if (resource.parent == null && !(resource instanceof Group)) {
       return own;
     }
@@ -129,38 +129,40 @@ public final class ColocationLists {
   /** Builds one effective list. Avoids copying as long as only one list contributes. */
   private static final class Collector {
     private final Comparator<Colocation> order;
-    private final boolean thisWith;
+    private final boolean dependentColocations;
     private List<Colocation> result = List.of();
     private boolean copied;
 
-    Collector(Comparator<Colocation> order, boolean thisWith) {
+    Collector(Comparator<Colocation> order, boolean dependentColocations) {
       this.order = order;
-      this.thisWith = thisWith;
+      this.dependentColocations = dependentColocations;
     }
 
     List<Colocation> collect(Resource resource) {
       addAll(own(resource));
       if (resource instanceof Group group) {
-        addOfGroup(group, null);
+        addFromGroup(group, null);
       } else if (resource.parent instanceof Group group) {
         addForMember(group, resource);
       } else {
-        addOfParent(resource);
+        addFromParent(resource);
       }
       return result;
     }
 
     private List<Colocation> own(Resource resource) {
-      return thisWith ? resource.placement.thisWith : resource.placement.withThis;
+      return dependentColocations
+          ? resource.placement.dependentColocations
+          : resource.placement.primaryColocations;
     }
 
     private void addForMember(Group group, Resource member) {
       List<Primitive> members = group.members;
-      Resource representative = members.get(thisWith ? 0 : members.size() - 1);
+      Resource representative = members.get(dependentColocations ? 0 : members.size() - 1);
       if (member == representative) {
         addAll(own(group));
-        addOfGroup(group, member);
-      } else if (thisWith && followsUnmanaged(group, member)) {
+        addFromGroup(group, member);
+      } else if (dependentColocations && followsUnmanaged(group, member)) {
         for (Colocation colocation : own(group)) {
           if (colocation.score() >= Score.INFINITY) {
             addOne(colocation);
@@ -173,8 +175,8 @@ public final class ColocationLists {
      * Adds the colocations that a group inherits from its parent and the explicit colocations of
      * its members other than {@code except}.
      */
-    private void addOfGroup(Group group, Resource except) {
-      addOfParent(group);
+    private void addFromGroup(Group group, Resource except) {
+      addFromParent(group);
       if (!group.colocated) {
         return;
       }
@@ -201,13 +203,13 @@ public final class ColocationLists {
       return false;
     }
 
-    private void addOfParent(Resource resource) {
+    private void addFromParent(Resource resource) {
       if (resource.parent instanceof Clone clone) {
         addAll(own(clone));
-        addOfParent(clone, resource);
+        addFromParent(clone, resource);
       } else if (resource.parent instanceof Bundle bundle) {
         if (resource instanceof Clone inner) {
-          addOfParent(inner, null);
+          addFromParent(inner, null);
         } else if (bundle.containers.contains(resource)) {
           addAll(own(bundle));
         }
@@ -218,7 +220,7 @@ public final class ColocationLists {
      * Adds the enclosing bundle's colocations, which apply to the inner resource only during role
      * selection (BR-15).
      */
-    private void addOfParent(Clone inner, Resource instance) {
+    private void addFromParent(Clone inner, Resource instance) {
       if (inner.parent instanceof Bundle bundle
           && inner.config.promotable()
           && isAssigned(inner, instance)) {

@@ -37,11 +37,11 @@ public final class Constraints {
           .thenComparing(ColocationPreference::score);
 
   private final Cluster cluster;
-  private final PolicyDemands demands;
+  private final ConclusionApplier demands;
 
   private Constraints(Cluster cluster) {
     this.cluster = cluster;
-    this.demands = new PolicyDemands(cluster);
+    this.demands = new ConclusionApplier(cluster);
   }
 
   /**

@@ -55,7 +55,7 @@ final class Health {
   }
 
   /** Adds one location preference per resource, containing the health scores of all nodes. */
-  void carryOut(Conclusions conclusions, PolicyDemands demands) {
+  void carryOut(Conclusions conclusions, ConclusionApplier demands) {
     Set<String> tolerated = new HashSet<>();
     conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));
     Map<Node, Integer> all = new HashMap<>();

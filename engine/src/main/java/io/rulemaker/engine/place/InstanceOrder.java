@@ -91,19 +91,19 @@ final class InstanceOrder implements Comparator<Resource> {
   }
 
   private int computeColocationValue(Resource instance, Node node) {
-    var thisWith = ColocationLists.thisWith(instance);
-    var withThis = ColocationLists.withThis(instance);
-    if (thisWith.isEmpty() && withThis.isEmpty()) {
+    var dependentColocations = ColocationLists.dependentColocations(instance);
+    var primaryColocations = ColocationLists.primaryColocations(instance);
+    if (dependentColocations.isEmpty() && primaryColocations.isEmpty()) {
       return node.baseScore();
     }
     NodeTable table = new NodeTable(run.cluster.nodes);
     table.put(node, node.baseScore());
-    for (Colocation by : thisWith) {
-      table = PreferenceMerge.forComparison(run, instance, table, by, by.primary(), false);
+    for (Colocation by : dependentColocations) {
+      table = PreferenceMerge.mergeForComparison(run, instance, table, by, by.primary(), false);
     }
-    for (Colocation by : withThis) {
-      if (Influence.has(by, instance)) {
-        table = PreferenceMerge.forComparison(run, instance, table, by, by.dependent(), true);
+    for (Colocation by : primaryColocations) {
+      if (ColocationInfluence.has(by, instance)) {
+        table = PreferenceMerge.mergeForComparison(run, instance, table, by, by.dependent(), true);
       }
     }
     return Score.clamp(table.score(node));

@@ -83,19 +83,19 @@ final class InstancePlacement {
    */
   private boolean keep(Resource instance, int optimum) {
     Node current = CurrentNode.of(instance);
-    if (current == null || !mayStay(instance, current, optimum)) {
+    if (current == null || !canKeepCurrentNode(instance, current, optimum)) {
       return false;
     }
     run.recorder.trial(instance, current);
     boolean kept = tryToKeep(instance, current);
-    run.recorder.trialEnded(instance, kept);
+    run.recorder.tentativePlacementEnded(instance, kept);
     if (kept) {
       collective.placement.allowed().addCount(current, 1);
     }
     return kept;
   }
 
-  private boolean mayStay(Resource instance, Node current, int optimum) {
+  private boolean canKeepCurrentNode(Resource instance, Node current, int optimum) {
     NodeTable table = instance.placement.allowed();
     return !instance.hasFailed()
         && current.available()
@@ -129,7 +129,7 @@ final class InstancePlacement {
         return false;
       }
       scratch.addCount(chosen, 1);
-      Placing.release(instance);
+      NodeAssigner.release(instance);
       if (++reserved >= room) {
         return false;
       }
@@ -154,7 +154,7 @@ final class InstancePlacement {
     NodeTable table = instance.placement.allowed();
     for (Node node : table.nodes()) {
       if (table.contains(node)) {
-        String reason = whyUnusable(instance, node, limits);
+        String reason = findUnusableReason(instance, node, limits);
         if (reason != null) {
           ban(instance, node, reason);
         }
@@ -162,7 +162,7 @@ final class InstancePlacement {
     }
   }
 
-  private String whyUnusable(Resource instance, Node node, NodeTable limits) {
+  private String findUnusableReason(Resource instance, Node node, NodeTable limits) {
     if (instance.seen.removed()) {
       return "removed instance";
     }

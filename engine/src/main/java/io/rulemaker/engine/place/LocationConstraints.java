@@ -1,9 +1,9 @@
 package io.rulemaker.engine.place;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.CibRuleEvaluator;
 import io.rulemaker.engine.config.Parameters;
 import io.rulemaker.engine.config.RuleInput;
-import io.rulemaker.engine.config.Rules;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.CurrentNode;
 import io.rulemaker.engine.model.Node;
@@ -20,10 +20,10 @@ import java.util.OptionalInt;
 /** Parses {@code <rsc_location>} (PL-7, PL-8) into one fact per referenced resource. */
 final class LocationConstraints {
   private final Cluster cluster;
-  private final ConstraintNames names;
+  private final ConstraintIdResolver names;
   private final PlaceFacts facts;
 
-  LocationConstraints(Cluster cluster, ConstraintNames names, PlaceFacts facts) {
+  LocationConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
     this.cluster = cluster;
     this.names = names;
     this.facts = facts;
@@ -132,7 +132,7 @@ final class LocationConstraints {
     RuleScore score = new RuleScore(cluster, resource, rule, matches);
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (Node node : cluster.nodes) {
-      if (Rules.passes(cluster, rule, input(resource, node, matches))) {
+      if (CibRuleEvaluator.passes(cluster, rule, input(resource, node, matches))) {
         score.at(node).ifPresent(value -> scores.put(node.name, value));
       }
     }
@@ -192,7 +192,7 @@ final class LocationConstraints {
     RuleScore(Cluster cluster, Resource resource, Element rule, List<String> matches) {
       this.cluster = cluster;
       this.resource = resource;
-      this.attribute = Rules.substitute(rule.get("score-attribute"), matches);
+      this.attribute = CibRuleEvaluator.substitute(rule.get("score-attribute"), matches);
       this.fixed = OptionalInt.of(cluster.options().score(rule.get("score")).orElse(0));
     }
 
@@ -205,7 +205,7 @@ final class LocationConstraints {
         return fixed;
       }
       Node where = node;
-      if (node.isGuest() && NodeValues.hasHostTarget(resource)) {
+      if (node.isGuest() && NodeAttributeResolver.hasHostTarget(resource)) {
         where = CurrentNode.of(node.connection().launcher());
       }
       return where == null

@@ -73,7 +73,7 @@ final class LocationEffects {
       return;
     }
     if (location.discovery() == Discovery.EXCLUSIVE && !location.scores().isEmpty()) {
-      resource.placement.discoverExclusively();
+      resource.placement.enableExclusiveDiscovery();
     }
     if (recorder != PlacementRecorder.NONE) {
       location

@@ -28,7 +28,7 @@ final class NegativePreferences {
   /**
    * Compensates for the finite negative scores in the list, which must already have been applied.
    */
-  static void makeUp(Cluster cluster, List<LocationScore> scores) {
+  static void compensateScores(Cluster cluster, List<LocationScore> scores) {
     Map<String, Map<String, Integer>> negativePreferences = new TreeMap<>();
     for (LocationScore location : scores) {
       location

@@ -40,7 +40,7 @@ final class NodeChoice {
     if (isAsGood(preferred, best, table)) {
       chosen = preferred;
       why = preferred == best ? null : Criterion.PREFERRED;
-    } else if (mayStay(resource, best, current, table)) {
+    } else if (canKeepCurrentNode(resource, best, current, table)) {
       chosen = current;
       why = current == best ? null : Criterion.CURRENT_NODE;
     }
@@ -62,7 +62,8 @@ final class NodeChoice {
    * Returns whether the current node wins a tie with the best node. This requires a positive score;
    * at score 0 the node with fewer resources wins.
    */
-  private static boolean mayStay(Primitive resource, Node best, Node current, NodeTable table) {
+  private static boolean canKeepCurrentNode(
+      Primitive resource, Node best, Node current, NodeTable table) {
     return best != null
         && current != null
         && !(resource.parent instanceof Clone clone && clone.isUnique())
@@ -76,10 +77,10 @@ final class NodeChoice {
 
   private void place(Primitive resource, Node chosen, boolean last) {
     if (isUsable(resource, chosen)) {
-      Placing.place(resource, chosen, resource.placement.allowed().scoreOrBanned(chosen));
+      NodeAssigner.place(resource, chosen, resource.placement.allowed().scoreOrBanned(chosen));
       run.scores.utilization(resource, chosen);
     } else {
-      Placing.placeNowhere(resource, last);
+      NodeAssigner.assignToNoNode(resource, last);
     }
   }
 

@@ -37,13 +37,13 @@ public final class NodeCriteria {
     applyLocks(cluster, cluster.placeConclusions);
     apply(cluster, cluster.placeConclusions);
     apply(cluster, cluster.userConclusions);
-    NegativePreferences.makeUp(cluster, cluster.userConclusions.of(LocationScore.class));
+    NegativePreferences.compensateScores(cluster, cluster.userConclusions.of(LocationScore.class));
     cluster.resources.forEach(resource -> restrictExclusive(cluster, resource));
   }
 
   /** Applies stickiness and bans. */
   static void apply(Cluster cluster, Conclusions concluded) {
-    PolicyDemands demands = new PolicyDemands(cluster);
+    ConclusionApplier demands = new ConclusionApplier(cluster);
     sorted(concluded, Stickiness.class, BY_STICKINESS)
         .forEach(stickiness -> applyStickiness(cluster, demands, stickiness));
     sorted(concluded, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, demands, ban));
@@ -54,7 +54,7 @@ public final class NodeCriteria {
   }
 
   private static void applyLocks(Cluster cluster, Conclusions concluded) {
-    ShutdownLocking locking = new ShutdownLocking(cluster, new PolicyDemands(cluster));
+    ShutdownLocking locking = new ShutdownLocking(cluster, new ConclusionApplier(cluster));
     sorted(concluded, ShutdownLockVoid.class, Comparator.comparing(ShutdownLockVoid::resource))
         .forEach(locking::release);
     sorted(
@@ -70,7 +70,7 @@ public final class NodeCriteria {
    * anyway.
    */
   private static void applyStickiness(
-      Cluster cluster, PolicyDemands demands, Stickiness stickiness) {
+      Cluster cluster, ConclusionApplier demands, Stickiness stickiness) {
     String source = demands.source(stickiness, stickiness.source());
     Resource resource = demands.resource(source, stickiness.resource());
     Node node = demands.node(source, stickiness.node());
@@ -90,7 +90,7 @@ public final class NodeCriteria {
     }
   }
 
-  private static void applyBan(Cluster cluster, PolicyDemands demands, NodeBan ban) {
+  private static void applyBan(Cluster cluster, ConclusionApplier demands, NodeBan ban) {
     String source = demands.source(ban, ban.source());
     Resource resource = demands.resource(source, ban.resource());
     if (resource == null) {

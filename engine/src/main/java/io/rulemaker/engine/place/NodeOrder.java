@@ -52,7 +52,8 @@ final class NodeOrder {
   }
 
   private int compareLoad(Node a, Node b) {
-    int bySpare = strategy == Options.Placement.BALANCED ? Capacity.compareSpare(a, b) : 0;
+    int bySpare =
+        strategy == Options.Placement.BALANCED ? Capacity.compareRemainingCapacity(a, b) : 0;
     if (bySpare != 0) {
       return bySpare;
     }
@@ -69,7 +70,7 @@ final class NodeOrder {
       return Criterion.SCORE;
     }
     if (strategy != Options.Placement.MINIMAL) {
-      if (strategy == Options.Placement.BALANCED && Capacity.compareSpare(a, b) != 0) {
+      if (strategy == Options.Placement.BALANCED && Capacity.compareRemainingCapacity(a, b) != 0) {
         return Criterion.SPARE_CAPACITY;
       }
       if (a.assignedCount() != b.assignedCount()) {

@@ -91,7 +91,7 @@ final class PlaceFacts {
   static List<LocationConstraint> locations(Cluster cluster) {
     PlaceFacts facts = new PlaceFacts(cluster);
     LocationConstraints reader =
-        new LocationConstraints(cluster, new ConstraintNames(cluster), facts);
+        new LocationConstraints(cluster, new ConstraintIdResolver(cluster), facts);
     for (Element element : Constraints.elements(cluster)) {
       if (element.is("rsc_location")) {
         reader.read(element);
@@ -110,7 +110,7 @@ final class PlaceFacts {
   }
 
   private void addConstraints() {
-    ConstraintNames names = new ConstraintNames(cluster);
+    ConstraintIdResolver names = new ConstraintIdResolver(cluster);
     LocationConstraints locations = new LocationConstraints(cluster, names, this);
     ColocationConstraints colocations = new ColocationConstraints(cluster, names, this);
     TicketConstraints tickets = new TicketConstraints(cluster, names, this);
@@ -143,7 +143,7 @@ final class PlaceFacts {
     }
     for (Node node : cluster.nodes) {
       if (node.shuttingDown()) {
-        facts.add(new NodeShutsDown(node.name, leavingSince(node)));
+        facts.add(new NodeShutsDown(node.name, shutdownRequestTime(node)));
       }
     }
   }
@@ -159,7 +159,7 @@ final class PlaceFacts {
    * Returns the time in the node's {@code shutdown} attribute, or the current time if it is missing
    * or invalid (K-3).
    */
-  private long leavingSince(Node node) {
+  private long shutdownRequestTime(Node node) {
     long since = Integers.parse(node.attribute("shutdown")).orElse(0);
     return since > 0 ? since : cluster.now;
   }

@@ -40,12 +40,12 @@ final class Places {
    * Like {@code onlyAssigned}, but uses the assignment from before ordering constraints unassigned
    * any resource (CL-40).
    */
-  static Node onlyAssignedAtFirst(Resource resource) {
+  static Node onlyInitiallyAssigned(Resource resource) {
     return only(
         resource,
         part ->
-            part.placement.takenOff() != null
-                ? part.placement.takenOff()
+            part.placement.unassignedFrom() != null
+                ? part.placement.unassignedFrom()
                 : part.placement.assigned());
   }
 

@@ -44,7 +44,7 @@ final class PreferenceMerge {
    * The base step budget of a merge. A fixed number of steps is added for each colocation in the
    * cluster.
    */
-  private static final int LEAST_BUDGET = 2_000;
+  private static final int MIN_BUDGET = 2_000;
 
   private static final int BUDGET_PER_COLOCATION = 4;
 
@@ -67,10 +67,10 @@ final class PreferenceMerge {
     this.direction = direction;
     this.positiveOnly = positiveOnly;
     this.maxPath = maxPath;
-    this.budget = LEAST_BUDGET + BUDGET_PER_COLOCATION * run.cluster.colocations.size();
+    this.budget = MIN_BUDGET + BUDGET_PER_COLOCATION * run.cluster.colocations.size();
   }
 
-  private static NodeTable withinBudget(
+  private static NodeTable mergeWithinBudget(
       AssignmentRun run,
       Resource target,
       Direction direction,
@@ -83,12 +83,12 @@ final class PreferenceMerge {
       if (merge.budget >= 0) {
         break;
       }
-      reportEntangled(run, target);
+      reportBudgetExceeded(run, target);
     }
     return result;
   }
 
-  private static void reportEntangled(AssignmentRun run, Resource target) {
+  private static void reportBudgetExceeded(AssignmentRun run, Resource target) {
     if (run.isFirstReport("entangled")) {
       run.cluster.warn(
           null,
@@ -102,10 +102,10 @@ final class PreferenceMerge {
   /** Merges the preferences of one dependent into the table of its primary (PL-35). */
   static void addDependent(
       AssignmentRun run, Resource primary, Colocation by, boolean positiveOnly) {
-    if (Influence.has(by)) {
+    if (ColocationInfluence.has(by)) {
       NodeTable before = primary.placement.allowed();
       primary.placement.allow(
-          withinBudget(
+          mergeWithinBudget(
               run,
               primary,
               Direction.WITH_THIS,
@@ -119,14 +119,14 @@ final class PreferenceMerge {
    * Returns a table with another resource's preferences merged in, even if no usable node remains.
    * Used to compare instances (CL-16 step 9).
    */
-  static NodeTable forComparison(
+  static NodeTable mergeForComparison(
       AssignmentRun run,
       Resource instance,
       NodeTable table,
       Colocation by,
       Resource other,
       boolean positiveOnly) {
-    return withinBudget(
+    return mergeWithinBudget(
         run,
         instance,
         Direction.WITH_THIS,
@@ -135,8 +135,9 @@ final class PreferenceMerge {
   }
 
   /** Returns the resource's table merged with the tables of all resources it depends on (PL-20). */
-  static NodeTable fromScratch(AssignmentRun run, Resource resource) {
-    return withinBudget(run, resource, Direction.THIS_WITH, false, merge -> merge.start(resource));
+  static NodeTable mergeAllPrimaries(AssignmentRun run, Resource resource) {
+    return mergeWithinBudget(
+        run, resource, Direction.THIS_WITH, false, merge -> merge.start(resource));
   }
 
   private NodeTable start(Resource source) {
@@ -146,7 +147,7 @@ final class PreferenceMerge {
         return start(group.members.get(group.members.size() - 1));
       }
       NodeTable work = source.placement.allowed().copy();
-      return work.hasUsableNode() ? mergeFurther(source, work, 1) : work;
+      return work.hasUsableNode() ? mergeTransitively(source, work, 1) : work;
     } finally {
       merging.remove(source);
     }
@@ -174,29 +175,31 @@ final class PreferenceMerge {
       NodeTable work = into.copy();
       add(source, work, by, factor);
       if (work.hasUsableNode()) {
-        work = mergeFurther(source, work, factor);
+        work = mergeTransitively(source, work, factor);
       } else if (!keep) {
         return into;
       }
-      return positiveOnly ? withoutMarks(work) : work;
+      return positiveOnly ? withoutUnusableMarkers(work) : work;
     } finally {
       merging.remove(source);
     }
   }
 
-  private NodeTable mergeFurther(Resource source, NodeTable table, float factor) {
+  private NodeTable mergeTransitively(Resource source, NodeTable table, float factor) {
     if (path + 1 >= maxPath) {
       return table;
     }
     path++;
-    boolean withThis = direction == Direction.WITH_THIS;
+    boolean primaryColocations = direction == Direction.WITH_THIS;
     List<Colocation> next =
-        withThis ? ColocationLists.withThis(source) : ColocationLists.thisWith(source);
+        primaryColocations
+            ? ColocationLists.primaryColocations(source)
+            : ColocationLists.dependentColocations(source);
     NodeTable work = table;
     for (int i = 0; i < next.size(); i++) {
       Colocation by = next.get(i);
-      if (!withThis || Influence.has(by)) {
-        Resource other = withThis ? by.dependent() : by.primary();
+      if (!primaryColocations || ColocationInfluence.has(by)) {
+        Resource other = primaryColocations ? by.dependent() : by.primary();
         work = merge(other, work, by, factor * by.score() / FULL, false);
       }
     }
@@ -209,13 +212,13 @@ final class PreferenceMerge {
     BestMatch match = BestMatch.of(run, target, source, by);
     for (Node node : work.nodes()) {
       if (work.contains(node)) {
-        addAt(node, work, match.at(node), by, factor);
+        addScoreAt(node, work, match.at(node), by, factor);
       }
     }
   }
 
-  private void addAt(Node node, NodeTable work, int best, Colocation by, float factor) {
-    if (factor < 0 && best < 0 && !mayRevertDislike(by, best)) {
+  private void addScoreAt(Node node, NodeTable work, int best, Colocation by, float factor) {
+    if (factor < 0 && best < 0 && !canInvertNegativeScore(by, best)) {
       return;
     }
     int score = work.score(node);
@@ -240,9 +243,9 @@ final class PreferenceMerge {
    * node. This requires that it outweighs the primary's stickiness and that the dependent has only
    * one usable node left (PL-38.1).
    */
-  private static boolean mayRevertDislike(Colocation by, int best) {
+  private static boolean canInvertNegativeScore(Colocation by, int best) {
     return by.primary().config.stickiness() < -best
-        && Influence.has(by)
+        && ColocationInfluence.has(by)
         && usableScores(by.dependent().placement.allowed()) == 1;
   }
 
@@ -261,8 +264,8 @@ final class PreferenceMerge {
    * 1 or -1 according to the sign of the factor, not of the product.
    */
   private static int scaled(float factor, int best) {
-    float product = factor * best;
-    long rounded = (long) (product < 0 ? product - 0.5 : product + 0.5);
+    float parseProduct = factor * best;
+    long rounded = (long) (parseProduct < 0 ? parseProduct - 0.5 : parseProduct + 0.5);
     if (rounded == 0 && best != 0) {
       if (factor > 0) {
         return 1;
@@ -274,7 +277,7 @@ final class PreferenceMerge {
     return Score.clamp(rounded);
   }
 
-  private static NodeTable withoutMarks(NodeTable work) {
+  private static NodeTable withoutUnusableMarkers(NodeTable work) {
     for (Node node : work.nodes()) {
       if (work.contains(node) && work.score(node) == UNUSABLE) {
         work.put(node, 1);

@@ -56,15 +56,15 @@ final class PrimitiveAssignment {
    * dependents.
    */
   private void applyColocations(Primitive resource) {
-    List<Colocation> thisWith = ColocationLists.thisWith(resource);
-    List<Colocation> withThis = ColocationLists.withThis(resource);
-    if (thisWith.isEmpty() && withThis.isEmpty()) {
+    List<Colocation> dependentColocations = ColocationLists.dependentColocations(resource);
+    List<Colocation> primaryColocations = ColocationLists.primaryColocations(resource);
+    if (dependentColocations.isEmpty() && primaryColocations.isEmpty()) {
       return;
     }
-    applyPrimaries(resource, thisWith, true);
-    mergeDependents(resource, withThis, true);
-    applyPrimaries(resource, thisWith, false);
-    mergeDependents(resource, withThis, false);
+    applyPrimaries(resource, dependentColocations, true);
+    mergeDependents(resource, primaryColocations, true);
+    applyPrimaries(resource, dependentColocations, false);
+    mergeDependents(resource, primaryColocations, false);
   }
 
   private void applyPrimaries(Primitive resource, List<Colocation> list, boolean mandatory) {
@@ -119,7 +119,7 @@ final class PrimitiveAssignment {
     if (!resource.isManaged()) {
       stay(resource, last);
     } else if (cluster.options().stopAllResources) {
-      Placing.placeNowhere(resource, last);
+      NodeAssigner.assignToNoNode(resource, last);
       run.recorder.chosen(resource, null, null, Criterion.NOT_WANTED);
     } else {
       choice.choose(resource, prefer, last);
@@ -131,12 +131,12 @@ final class PrimitiveAssignment {
     resource.placement.become(resource.role());
     Node current = CurrentNode.of(resource);
     if (current == null) {
-      Placing.placeNowhere(resource, last);
+      NodeAssigner.assignToNoNode(resource, last);
       run.recorder.chosen(resource, null, null, Criterion.NOT_WANTED);
     } else {
       // Use the node's base score: the resource's own table is ignored here, so a ban in it must
       // not be passed on to dependents.
-      Placing.place(resource, current, current.baseScore());
+      NodeAssigner.place(resource, current, current.baseScore());
       run.scores.utilization(resource, current);
       run.recorder.chosen(resource, current, null, Criterion.UNMANAGED);
     }

@@ -46,7 +46,7 @@ final class PromotionEffects {
     for (Resource instance : clone.instances) {
       if (Places.nextRole(instance) == by.primaryRole()
           && !Places.isBlocked(instance)
-          && isNear(dependent.placement.assigned(), Places.onlyAssigned(instance), by)) {
+          && isColocatedNode(dependent.placement.assigned(), Places.onlyAssigned(instance), by)) {
         found = true;
         break;
       }
@@ -58,19 +58,20 @@ final class PromotionEffects {
     }
   }
 
-  private static boolean isNear(Node own, Node other, Colocation by) {
+  private static boolean isColocatedNode(Node own, Node other, Colocation by) {
     return own != null
         && other != null
-        && NodeValues.same(own.attribute(by.attribute()), other.attribute(by.attribute()));
+        && NodeAttributeResolver.same(
+            own.attribute(by.attribute()), other.attribute(by.attribute()));
   }
 
   private static boolean sameValue(Primitive dependent, Resource primary, Colocation by) {
     Node own = dependent.placement.assigned();
     Node other = Places.onlyAssigned(primary);
     return own != null
-        && NodeValues.same(
-            NodeValues.of(dependent, own, by.attribute()),
-            NodeValues.of(primary, other, by.attribute()));
+        && NodeAttributeResolver.same(
+            NodeAttributeResolver.of(dependent, own, by.attribute()),
+            NodeAttributeResolver.of(primary, other, by.attribute()));
   }
 
   /**

@@ -40,7 +40,7 @@ final class PromotionScores {
   }
 
   private static String part(Primitive primitive) {
-    return InstanceIds.withoutNumber(primitive.id);
+    return InstanceIds.stripInstanceNumber(primitive.id);
   }
 
   /**
@@ -102,7 +102,7 @@ final class PromotionScores {
     }
     String text = where.attribute(ATTRIBUTE + instance.historyId());
     if (text == null && !instance.isUnique()) {
-      text = where.attribute(ATTRIBUTE + InstanceIds.withoutNumber(instance.id));
+      text = where.attribute(ATTRIBUTE + InstanceIds.stripInstanceNumber(instance.id));
     }
     return text;
   }
@@ -112,7 +112,7 @@ final class PromotionScores {
    * configured that way.
    */
   private Node attributesOf(Primitive instance, Node node) {
-    if (!node.isGuest() || !NodeValues.hasHostTarget(instance)) {
+    if (!node.isGuest() || !NodeAttributeResolver.hasHostTarget(instance)) {
       return node;
     }
     Resource container = node.connection().launcher();

@@ -25,7 +25,7 @@ final class ResourceOrder {
     cluster.nodes.forEach(node -> base.put(node, node.baseScore()));
     this.nodes = new NodeOrder(cluster, base, null).sorted();
     for (Resource resource : cluster.resources) {
-      merged.put(resource, PreferenceMerge.fromScratch(run, resource));
+      merged.put(resource, PreferenceMerge.mergeAllPrimaries(run, resource));
     }
   }
 
@@ -39,7 +39,7 @@ final class ResourceOrder {
     if (byPriority != 0) {
       return byPriority;
     }
-    int byCurrent = Integer.compare(atCurrentNode(b), atCurrentNode(a));
+    int byCurrent = Integer.compare(scoreAtCurrentNode(b), scoreAtCurrentNode(a));
     if (byCurrent != 0) {
       return byCurrent;
     }
@@ -54,7 +54,7 @@ final class ResourceOrder {
     return 0;
   }
 
-  private int atCurrentNode(Resource resource) {
+  private int scoreAtCurrentNode(Resource resource) {
     Node current = CurrentNode.of(resource);
     return current == null ? -Score.INFINITY : merged.get(resource).scoreOrBanned(current);
   }

@@ -26,7 +26,7 @@ public record ResourcePattern(PosixPattern pattern, boolean inverted) {
    */
   public List<String> match(String id) {
     if (inverted) {
-      return pattern.finds(id) ? null : List.of();
+      return pattern.matchesAnywhere(id) ? null : List.of();
     }
     return pattern.match(id);
   }

@@ -107,7 +107,7 @@ final class RoleSelection {
   private void applyColocations(Resource instance) {
     Primitive speaker =
         instance instanceof Group group ? group.members.get(0) : (Primitive) instance;
-    List<Colocation> list = ColocationLists.thisWith(speaker);
+    List<Colocation> list = ColocationLists.dependentColocations(speaker);
     for (int i = 0; i < list.size(); i++) {
       Colocation by = list.get(i);
       run.effects.apply(speaker, by.primary(), by);
@@ -139,7 +139,7 @@ final class RoleSelection {
    * which instance is promoted (CL-33 step 2).
    */
   private void mergeDependents() {
-    List<Colocation> list = ColocationLists.withThis(clone);
+    List<Colocation> list = ColocationLists.primaryColocations(clone);
     for (int i = 0; i < list.size(); i++) {
       Colocation by = list.get(i);
       if (by.primaryRole() == Role.PROMOTED) {
@@ -196,13 +196,13 @@ final class RoleSelection {
     }
     if (instance instanceof Group group) {
       for (Primitive member : group.members) {
-        String veto = whyNotHere(member, Places.onlyAssigned(member));
+        String veto = findPromotionBlocker(member, Places.onlyAssigned(member));
         if (veto != null) {
           return veto;
         }
       }
     }
-    String veto = whyNotHere(instance, node);
+    String veto = findPromotionBlocker(instance, node);
     if (veto != null) {
       return veto;
     }
@@ -213,7 +213,7 @@ final class RoleSelection {
     return frozen ? "quorum freeze" : null;
   }
 
-  private String whyNotHere(Resource part, Node node) {
+  private String findPromotionBlocker(Resource part, Node node) {
     if (node == null) {
       return "not on one node";
     }

@@ -18,9 +18,9 @@ import io.rulemaker.rules.place.ShutdownLockVoid;
  */
 final class ShutdownLocking {
   private final Cluster cluster;
-  private final PolicyDemands demands;
+  private final ConclusionApplier demands;
 
-  ShutdownLocking(Cluster cluster, PolicyDemands demands) {
+  ShutdownLocking(Cluster cluster, ConclusionApplier demands) {
     this.cluster = cluster;
     this.demands = demands;
   }
@@ -48,7 +48,7 @@ final class ShutdownLocking {
     resource.placement.lock(new Lock(home, lock.since()));
     long limitSeconds = Durations.toSeconds(cluster.options().shutdownLockLimitMs);
     if (limitSeconds > 0) {
-      cluster.offerRecheck(lock.since() + limitSeconds + 1);
+      cluster.requestRecheckAt(lock.since() + limitSeconds + 1);
     }
     for (Node node : cluster.nodes) {
       if (node != home) {

@@ -14,10 +14,10 @@ import java.util.Locale;
 /** Parses {@code <rsc_ticket>} (T-2) into one fact per affected primitive. */
 final class TicketConstraints {
   private final Cluster cluster;
-  private final ConstraintNames names;
+  private final ConstraintIdResolver names;
   private final PlaceFacts facts;
 
-  TicketConstraints(Cluster cluster, ConstraintNames names, PlaceFacts facts) {
+  TicketConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
     this.cluster = cluster;
     this.names = names;
     this.facts = facts;

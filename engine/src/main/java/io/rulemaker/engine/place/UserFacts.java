@@ -6,7 +6,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
-import io.rulemaker.engine.status.LastPlaces;
+import io.rulemaker.engine.status.LastKnownLocations;
 import io.rulemaker.engine.status.StatusReader;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.UserPolicies;
@@ -53,7 +53,7 @@ public final class UserFacts {
   private final boolean all;
 
   private final boolean observed;
-  private final LastPlaces places;
+  private final LastKnownLocations places;
   private final ResourceFacts failures;
 
   private UserFacts(Cluster cluster, PolicySet policies, boolean all, boolean observed) {
@@ -61,7 +61,7 @@ public final class UserFacts {
     this.all = all || this.policies == null || this.policies.matchConclusions();
     this.cluster = cluster;
     this.observed = observed;
-    this.places = new LastPlaces(cluster);
+    this.places = new LastKnownLocations(cluster);
     this.failures = observed ? new ResourceFacts(cluster) : null;
   }
 
@@ -74,10 +74,10 @@ public final class UserFacts {
    * Returns the facts of a cluster for which only the configuration has been read, plus its status
    * as observed without any user policies.
    */
-  public static List<Object> foreseen(Cluster cluster) {
+  public static List<Object> withPredictedStatus(Cluster cluster) {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
     ConfigurationReader.read(seen);
-    StatusReader.readAlso(seen, cluster);
+    StatusReader.readSharedStatus(seen, cluster);
     return new UserFacts(seen, cluster.policies, false, true).collect();
   }
 
@@ -183,16 +183,16 @@ public final class UserFacts {
     if (observed) {
       facts.addAll(ResourceFacts.running(primitive));
       facts.addAll(failures.failures(primitive));
-      addPast(primitive);
+      addHistoryFacts(primitive);
     }
   }
 
-  private void addPast(Primitive primitive) {
-    Node lost = primitive.seen.active() ? null : places.lostWith(primitive);
+  private void addHistoryFacts(Primitive primitive) {
+    Node lost = primitive.seen.active() ? null : places.findLostHost(primitive);
     if (lost != null) {
       facts.add(new Running(primitive.id, lost.name, ResourceRole.STARTED, false, true));
     }
-    LastPlaces.Place start = matched(LastStart.class) ? places.lastStart(primitive) : null;
+    LastKnownLocations.Place start = matched(LastStart.class) ? places.lastStart(primitive) : null;
     if (start != null) {
       long ago = Math.max(0, cluster.now - start.since());
       facts.add(new LastStart(primitive.id, start.node().name, ago));

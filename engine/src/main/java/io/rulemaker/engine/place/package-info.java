@@ -2,7 +2,7 @@
  * Resource placement: constraints, scores, assignment and promotion (chapters 03, 04, 05 §4-5).
  *
  * <pre>
- * Constraints ── facts ─► policies ─► PolicyDemands ─► locations, colocations     (phase 8)
+ * Constraints ── facts ─► policies ─► ConclusionApplier ─► locations, colocations     (phase 8)
  * NodeCriteria ─ facts ─► policies ─► tables: locks, stickiness, bans       (phase 9)
  * ImplicitColocations ── shapes ─► policies                                 (phase 10)
  * Assignment ─► AssignmentRun ─► Primitive-, Group-, Clone-, BundleAssignment   (phase 12)

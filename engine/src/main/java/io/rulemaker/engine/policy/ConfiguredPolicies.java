@@ -83,7 +83,7 @@ public final class ConfiguredPolicies {
   public static Element section(List<PolicySource> policies) {
     Element configuration = new Element("configuration");
     policies.forEach(policy -> put(configuration, policy));
-    return configuration.childOrNew(SECTION);
+    return configuration.getOrCreateChild(SECTION);
   }
 
   /**
@@ -143,7 +143,7 @@ public final class ConfiguredPolicies {
   }
 
   private static void put(Element configuration, String kind, PolicySource policy) {
-    Element section = configuration.childOrNew(SECTION);
+    Element section = configuration.getOrCreateChild(SECTION);
     Element same = find(section, kind, policy.file());
     Element target = same == null ? section.add(new Element(kind)) : same;
     target.set(key(target), policy.file()).set(TEXT, policy.text());
@@ -160,7 +160,7 @@ public final class ConfiguredPolicies {
   }
 
   private static boolean remove(Element configuration, String kind, String name) {
-    Element found = find(configuration.childOrNew(SECTION), kind, name);
+    Element found = find(configuration.getOrCreateChild(SECTION), kind, name);
     if (found != null) {
       found.detach();
     }

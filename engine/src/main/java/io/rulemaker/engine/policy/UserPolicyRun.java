@@ -5,7 +5,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Options.QuorumPolicy;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
-import io.rulemaker.engine.place.PlannedDemands;
+import io.rulemaker.engine.place.PlacementDependentConstraints;
 import io.rulemaker.engine.place.UserFacts;
 import io.rulemaker.engine.request.FenceRequests;
 import io.rulemaker.rules.Conclusions;
@@ -48,9 +48,9 @@ public final class UserPolicyRun {
         new UserPolicyRun(
             cluster,
             UserRules.of(cluster).afterConfiguration(),
-            ahead ? UserFacts.foreseen(cluster) : UserFacts.ofConfiguration(cluster));
+            ahead ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
     run.each(QuorumDemand.class, run::applyQuorum);
-    run.each(FailureLimit.class, run::applyLimit);
+    run.each(FailureLimit.class, run::applyFailureLimit);
     run.each(CapacityDemand.class, run::applyCapacity);
     run.each(OnFailDemand.class, run::applyOnFail);
   }
@@ -63,8 +63,10 @@ public final class UserPolicyRun {
     UserPolicyRun run =
         new UserPolicyRun(cluster, UserRules.of(cluster).afterStatus(), UserFacts.of(cluster));
     cluster.userConclusions.addIf(
-        run.conclusions, (demand, rule) -> !PlannedDemands.concern(cluster, demand, rule));
-    run.each(FencingHold.class, run::applyHold);
+        run.conclusions,
+        (demand, rule) ->
+            !PlacementDependentConstraints.appliesDuringAssignment(cluster, demand, rule));
+    run.each(FencingHold.class, run::applyFencingHold);
     run.applyFencing();
   }
 
@@ -78,14 +80,14 @@ public final class UserPolicyRun {
     cluster.noQuorumPolicy(QuorumPolicy.valueOf(demand.policy().toUpperCase(Locale.ROOT)));
   }
 
-  private void applyLimit(FailureLimit limit) {
+  private void applyFailureLimit(FailureLimit limit) {
     Resource resource = cluster.resource(limit.resource());
     if (resource == null) {
       unknown(limit, "resource", limit.resource());
       return;
     }
     for (Primitive primitive : resource.primitives()) {
-      cluster.demandedThresholds.put(primitive, limit.threshold());
+      cluster.policyThresholds.put(primitive, limit.threshold());
     }
   }
 
@@ -103,10 +105,10 @@ public final class UserPolicyRun {
       unknown(demand, "resource", demand.resource());
       return;
     }
-    cluster.demandedOnFail.put(demand.resource() + "/" + demand.operation(), demand.onFail());
+    cluster.policyOnFail.put(demand.resource() + "/" + demand.operation(), demand.onFail());
   }
 
-  private void applyHold(FencingHold hold) {
+  private void applyFencingHold(FencingHold hold) {
     Node node = cluster.nodes.named(hold.node());
     if (node == null) {
       unknown(hold, "node", hold.node());

@@ -34,13 +34,13 @@ public record OperationRequest(
    * The meta-attribute that makes a recurring operation report every failure instead of only the
    * first.
    */
-  public static final String REPORT_FAILURES = "report_failures";
+  public static final String REPORT_ALL_FAILURES = "report_failures";
 
   /** The default operation timeout in ms (L-24). */
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 
   /** Returns whether the exit code differs from the one expected for this operation. */
-  public boolean failsWith(int exitCode) {
+  public boolean isUnexpectedExitCode(int exitCode) {
     String expected = meta.getOrDefault("op_target_rc", "0"); // an operator may configure any text
     return exitCode != (expected.matches("\\d{1,9}") ? Integer.parseInt(expected) : 0);
   }
@@ -49,7 +49,7 @@ public record OperationRequest(
     Require.name(resource, "resource");
     Require.present(agent, "agent");
     Require.name(task, "task");
-    Require.notNegative(intervalMs, "intervalMs");
+    Require.nonNegative(intervalMs, "intervalMs");
     Require.name(node, "node");
     parameters = Require.all(parameters, "parameters");
     meta = Require.all(meta, "meta");

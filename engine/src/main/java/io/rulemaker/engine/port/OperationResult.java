@@ -16,7 +16,7 @@ public record OperationResult(
     String exitReason,
     String output,
     long execTimeMs,
-    AgentTraits traits) {
+    AgentParameterTraits traits) {
   public OperationResult {
     Require.present(status, "status");
     exitReason = exitReason == null ? "" : exitReason;
@@ -47,7 +47,7 @@ public record OperationResult(
   }
 
   /** Returns whether the action was never delivered to a node. */
-  public boolean wasUntold() {
+  public boolean wasUndelivered() {
     return status == ExecutionStatus.INVALID && exitCode == ExitCode.UNKNOWN;
   }
 
@@ -57,7 +57,7 @@ public record OperationResult(
   }
 
   /** Returns a copy with the given agent traits. */
-  public OperationResult withTraits(AgentTraits known) {
+  public OperationResult withTraits(AgentParameterTraits known) {
     return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known);
   }
 }

@@ -15,25 +15,25 @@ public final class Require {
    * The maximum length in bytes of a string passed to a process. Linux allows 128 KiB per
    * environment string, including the name and terminator.
    */
-  public static final int PROCESS_TEXT_BYTES = (128 << 10) - 1024;
+  public static final int MAX_PROCESS_STRING_BYTES = (128 << 10) - 1024;
 
   /**
    * An upper bound that no cluster reaches: at one election per second it would take thousands of
    * years.
    */
-  private static final long HIGHEST_EPOCH = 1L << 50;
+  private static final long MAX_VALID_EPOCH = 1L << 50;
 
   /** The maximum length of a name, in characters. */
-  private static final int NAME_CHARACTERS = 1024;
+  private static final int MAX_NAME_LENGTH = 1024;
 
   /**
    * Thrown if a field has an invalid value. The message is a single line for whoever supplied the
    * value.
    */
-  public static final class NotMet extends IllegalArgumentException {
+  public static final class InvalidFieldException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    public NotMet(String message) {
+    public InvalidFieldException(String message) {
       super(message);
     }
   }
@@ -43,7 +43,7 @@ public final class Require {
   /** Requires a value that is not null. */
   public static <T> T present(T value, String field) {
     if (value == null) {
-      throw new NotMet(field + " is missing");
+      throw new InvalidFieldException(field + " is missing");
     }
     return value;
   }
@@ -52,9 +52,9 @@ public final class Require {
   public static String name(String value, String field) {
     present(value, field);
     if (value.isBlank()
-        || value.length() > NAME_CHARACTERS
+        || value.length() > MAX_NAME_LENGTH
         || value.chars().anyMatch(Character::isISOControl)) {
-      throw new NotMet(
+      throw new InvalidFieldException(
           field + " [" + shown(value) + "] is no name: write one line with something in it");
     }
     return value;
@@ -67,28 +67,28 @@ public final class Require {
 
   /** Requires null or a string that fits into the environment of a process. */
   public static String textOrNull(String value, String field) {
-    if (value != null && !fitsProcess(value)) {
-      throw new NotMet(
+    if (value != null && !fitsProcessLimit(value)) {
+      throw new InvalidFieldException(
           field
               + " ["
               + shown(value)
               + "] is longer than ["
-              + PROCESS_TEXT_BYTES
+              + MAX_PROCESS_STRING_BYTES
               + "] bytes, which no program can be given");
     }
     return value;
   }
 
   /** Returns whether a string is short enough to be passed to a process. */
-  public static boolean fitsProcess(String text) {
-    return text.length() <= PROCESS_TEXT_BYTES / 3
-        || text.getBytes(StandardCharsets.UTF_8).length <= PROCESS_TEXT_BYTES;
+  public static boolean fitsProcessLimit(String text) {
+    return text.length() <= MAX_PROCESS_STRING_BYTES / 3
+        || text.getBytes(StandardCharsets.UTF_8).length <= MAX_PROCESS_STRING_BYTES;
   }
 
   /** Requires a number that is not negative. */
-  public static long notNegative(long value, String field) {
+  public static long nonNegative(long value, String field) {
     if (value < 0) {
-      throw new NotMet(field + " [" + value + "] is negative");
+      throw new InvalidFieldException(field + " [" + value + "] is negative");
     }
     return value;
   }
@@ -98,16 +98,17 @@ public final class Require {
    * future elections.
    */
   public static long epoch(long value, String field) {
-    if (value > HIGHEST_EPOCH) {
-      throw new NotMet(field + " [" + value + "] is no epoch that a cluster can reach");
+    if (value > MAX_VALID_EPOCH) {
+      throw new InvalidFieldException(
+          field + " [" + value + "] is no epoch that a cluster can reach");
     }
-    return notNegative(value, field);
+    return nonNegative(value, field);
   }
 
   /** Requires a CIB that has a configuration section, without which a leader cannot use it. */
   public static Element document(Element value, String field) {
     if (!present(value, field).is("cib") || value.child("configuration") == null) {
-      throw new NotMet(field + " is no <cib> with a <configuration>");
+      throw new InvalidFieldException(field + " is no <cib> with a <configuration>");
     }
     return value;
   }
@@ -122,7 +123,7 @@ public final class Require {
    * Returns an immutable copy of a list, or an empty list for null, because older versions omit the
    * field.
    */
-  public static <T> List<T> allOrNone(List<T> values, String field) {
+  public static <T> List<T> copyOrEmpty(List<T> values, String field) {
     return values == null ? List.of() : all(values, field);
   }
 

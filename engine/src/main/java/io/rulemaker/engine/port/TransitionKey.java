@@ -21,7 +21,7 @@ public record TransitionKey(int action, long transition, int targetRc, String co
    * Parses the key from a {@code transition-magic} value ({@code STATUS:RC;KEY}). Returns null if
    * the value is malformed.
    */
-  public static TransitionKey ofMagic(String magic) {
+  public static TransitionKey fromTransitionMagic(String magic) {
     int semicolon = magic == null ? -1 : magic.indexOf(';');
     String[] parts = semicolon < 0 ? new String[0] : magic.substring(semicolon + 1).split(":", 4);
     if (parts.length < 4 || parts[3].isEmpty()) {

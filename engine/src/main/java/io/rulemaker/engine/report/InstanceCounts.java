@@ -38,7 +38,7 @@ public record InstanceCounts(int total, int disabled, int blocked) {
   }
 
   /** Returns whether any are disabled or blocked. */
-  public boolean notable() {
+  public boolean hasDisabledOrBlocked() {
     return disabled > 0 || blocked > 0;
   }
 

@@ -53,7 +53,7 @@ final class MaskedProbes {
     if (resource.parent instanceof Group && resource.enclosingClone() != null) {
       return null;
     }
-    for (Element entry : byResource.getOrDefault(ShownNames.base(resource), List.of())) {
+    for (Element entry : byResource.getOrDefault(DisplayNames.base(resource), List.of())) {
       String where = entry.get("on_node");
       if (where != null && (node == null || where.equalsIgnoreCase(node.name))) {
         return ExitText.of(number(entry, "rc-code", -1));

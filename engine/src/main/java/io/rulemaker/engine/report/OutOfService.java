@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * @param stopped the top-level resources that should be running but are not; never empty
  */
 public record OutOfService(String cause, String remedy, List<Resource> stopped) {
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_LISTED_NAMES = 3;
 
   /**
    * Returns the affected services, or empty if services can run or all enabled services are
@@ -74,7 +74,8 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
 
   /** Returns the cause and its effect, such as "all nodes are in standby, so web stays stopped". */
   public String problem() {
-    List<String> names = stopped.stream().limit(MOST_NAMED).map(resource -> resource.id).toList();
+    List<String> names =
+        stopped.stream().limit(MAX_LISTED_NAMES).map(resource -> resource.id).toList();
     int more = stopped.size() - names.size();
     return cause
         + ", so "

@@ -37,7 +37,7 @@ public final class StatusReport {
    * Writes the banner and instance counts that precede the current status (SO-4, SO-5), followed by
    * an empty line if anything was written.
    */
-  public void writeHead(Outline out) {
+  public void writeHeader(OutlineWriter out) {
     boolean written = false;
     if (cluster.options().maintenanceMode) {
       out.spacer();
@@ -46,7 +46,7 @@ public final class StatusReport {
       written = true;
     }
     InstanceCounts counts = InstanceCounts.of(cluster);
-    if (counts.notable()) {
+    if (counts.hasDisabledOrBlocked()) {
       if (written) {
         out.spacer();
       }
@@ -59,46 +59,46 @@ public final class StatusReport {
   }
 
   /** Writes only the resource list, nested in the current list. */
-  public void writeResources(Outline out) {
+  public void writeResources(OutlineWriter out) {
     out.begin("Full List of Resources");
-    new ResourceLines(cluster, showPending).write(out, resource -> true);
+    new ResourceListFormatter(cluster, showPending).write(out, resource -> true);
     out.end();
   }
 
   /** Writes the resources that match the filter as a list without a title. */
-  public void writeResources(Outline out, Predicate<Resource> wanted) {
+  public void writeResources(OutlineWriter out, Predicate<Resource> wanted) {
     out.begin();
-    new ResourceLines(cluster, showPending).write(out, wanted);
+    new ResourceListFormatter(cluster, showPending).write(out, wanted);
     out.end();
   }
 
   /** Writes the same sections as {@link #write}, but groups the resources by node. */
-  public void writeByNode(Outline out) {
-    new NodeResources(cluster, showPending).write(out);
-    writeFurther(out);
+  public void writeByNode(OutlineWriter out) {
+    new NodeResourceFormatter(cluster, showPending).write(out);
+    writeOptionalSections(out);
   }
 
   /** Writes all sections, each nested in the current list. */
-  public void write(Outline out) {
+  public void write(OutlineWriter out) {
     if (cluster.nodes.size() > 0) {
       out.begin("Node List");
-      NodeLines.of(cluster).forEach(out::item);
+      NodeListFormatter.of(cluster).forEach(out::item);
       out.end();
       out.spacer();
     }
     writeResources(out);
-    writeFurther(out);
+    writeOptionalSections(out);
   }
 
-  private void writeFurther(Outline out) {
+  private void writeOptionalSections(OutlineWriter out) {
     if (sections.contains(Section.NODE_ATTRIBUTES)) {
-      AttributeLines.write(cluster, out);
+      NodeAttributeFormatter.write(cluster, out);
     }
     if (sections.contains(Section.MIGRATION_SUMMARY)) {
-      FailureLines.writeMigrationSummary(cluster, out);
+      FailureFormatter.writeMigrationSummary(cluster, out);
     }
     if (sections.contains(Section.FAILED_ACTIONS)) {
-      FailureLines.writeFailedActions(cluster, out);
+      FailureFormatter.writeFailedActions(cluster, out);
     }
   }
 }

@@ -21,7 +21,7 @@ public final class StatusXml {
   public static Element nodes(Cluster cluster) {
     Element list = new Element("nodes");
     for (Node node : cluster.nodes) {
-      ShownHealth health = ShownHealth.of(cluster, node);
+      HealthStatus health = HealthStatus.of(cluster, node);
       list.add(new Element("node"))
           .set("name", node.name)
           .set("id", node.id)
@@ -46,7 +46,7 @@ public final class StatusXml {
    * online nodes.
    */
   public static Element attributes(Cluster cluster) {
-    return AttributeLines.xml(cluster);
+    return NodeAttributeFormatter.xml(cluster);
   }
 
   /** Builds the {@code resources} element. */
@@ -122,10 +122,10 @@ public final class StatusXml {
 
   private static Element primitive(Primitive resource) {
     boolean active = Activity.isActive(resource);
-    Role role = PrimitiveLine.displayedRole(resource);
+    Role role = PrimitiveStatusFormatter.displayedRole(resource);
     Element element =
         new Element("resource")
-            .set("id", ShownNames.shown(resource))
+            .set("id", DisplayNames.shown(resource))
             .set("resource_agent", resource.config.agent().toString())
             .set("role", role.text())
             .set("target_role", resource.config.meta("target-role"))
@@ -165,7 +165,7 @@ public final class StatusXml {
           .set("exitcode", Integer.toString(exitCode))
           .set("call", entry.get("call-id", "-1"))
           .set("status", ExitText.ofState(MaskedProbes.number(entry, "op-status", -1)))
-          .set("last-rc-change", FailureLines.changed(entry))
+          .set("last-rc-change", FailureFormatter.changed(entry))
           .set("queued", entry.get("queue-time"))
           .set("exec", entry.get("exec-time"))
           .set("interval", entry.get("interval"))

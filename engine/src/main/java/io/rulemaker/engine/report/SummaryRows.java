@@ -49,9 +49,9 @@ final class SummaryRows {
     }
     rows.findActions();
     if (rows.role == resource.nextRole()) {
-      rows.sameRole();
+      rows.handleUnchangedRole();
     } else {
-      rows.otherRole();
+      rows.handleRoleChange();
     }
   }
 
@@ -70,14 +70,14 @@ final class SummaryRows {
    * Handles a resource whose role is unchanged (first table of SO-24). The first matching case is
    * shown.
    */
-  private void sameRole() {
+  private void handleUnchangedRole() {
     Action migration = Actions.oldest(resource, Task.MIGRATE_FROM, assigned);
     if (migration != null && migration.runnable() && current != null) {
       show("Migrate", current, assigned, start, start);
-    } else if (stands(Actions.oldest(resource, Task.RELOAD_AGENT, null))) {
+    } else if (isRequiredAction(Actions.oldest(resource, Task.RELOAD_AGENT, null))) {
       show("Reload", current, assigned, start, start);
-    } else if (!stands(start)) {
-      if (stands(demote) && stands(promote)) {
+    } else if (!isRequiredAction(start)) {
+      if (isRequiredAction(demote) && isRequiredAction(promote)) {
         show("Re-promote", current, assigned, promote, demote);
       }
     } else if (!start.runnable()) {
@@ -95,7 +95,7 @@ final class SummaryRows {
    * Handles a resource whose role changes (second table of SO-24). The first matching case is
    * shown.
    */
-  private void otherRole() {
+  private void handleRoleChange() {
     Role next = resource.nextRole();
     if (stop != null && (next == Role.STOPPED || (start != null && !start.runnable()))) {
       for (Node node : resource.seen.activeOn) {
@@ -105,9 +105,9 @@ final class SummaryRows {
       show("Recover", current, assigned, stop, start);
     } else if (moves()) {
       show("Move", current, assigned, stop, stop);
-    } else if (stands(Actions.oldest(resource, Task.RELOAD_AGENT, null))) {
+    } else if (isRequiredAction(Actions.oldest(resource, Task.RELOAD_AGENT, null))) {
       show("Reload", current, assigned, start, start);
-    } else if (stands(stop)) {
+    } else if (isRequiredAction(stop)) {
       show("Restart", current, assigned, start, start);
     } else if (role == Role.PROMOTED) {
       show("Demote", current, assigned, demote, demote);
@@ -118,7 +118,7 @@ final class SummaryRows {
     }
   }
 
-  private static boolean stands(Action action) {
+  private static boolean isRequiredAction(Action action) {
     return action != null && action.required();
   }
 

@@ -42,7 +42,7 @@ public final class ActionFactory {
     if (resource == null) {
       return requestWithoutResource(cluster, key, operation, node, optional);
     }
-    KeyedActions keyed = resource.plan.keyedOrNew(key, Task.of(operation));
+    KeyedActions keyed = resource.plan.getOrCreateKeyed(key, Task.of(operation));
     return request(cluster, resource, keyed, operation, node, optional);
   }
 
@@ -69,7 +69,7 @@ public final class ActionFactory {
     if (resource == null) {
       action = requestWithoutResource(cluster, key, event, null, true);
     } else {
-      KeyedActions keyed = resource.plan.keyedOrNew(key, Task.of(event));
+      KeyedActions keyed = resource.plan.getOrCreateKeyed(key, Task.of(event));
       action = findOrCreate(cluster, resource, keyed, event, null, true);
     }
     action.makePseudo();
@@ -107,7 +107,7 @@ public final class ActionFactory {
     KeyedActions known = resource.plan.oneTime(task);
     return known != null
         ? known
-        : resource.plan.keyedOrNew(ActionKey.text(resource.id, task, 0), task);
+        : resource.plan.getOrCreateKeyed(ActionKey.text(resource.id, task, 0), task);
   }
 
   private static Action requestWithoutResource(
@@ -183,9 +183,9 @@ public final class ActionFactory {
     Map<String, String> meta = meta(cluster, resource, definition, keyed, operation);
     if (keyed.intervalMs > 0
         && primitive != null
-        && OperationSettings.demandedOnFail(cluster, primitive, operation).isPresent()) {
+        && OperationSettings.policyOnFail(cluster, primitive, operation).isPresent()) {
       // A policy that handles failures may count them, including those that it ignores.
-      meta.put(OperationRequest.REPORT_FAILURES, "true");
+      meta.put(OperationRequest.REPORT_ALL_FAILURES, "true");
     }
     return new Settings(definition, meta);
   }

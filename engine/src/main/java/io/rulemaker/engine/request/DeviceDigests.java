@@ -86,7 +86,7 @@ final class DeviceDigests {
     if (open) {
       content.keySet().removeAll(PRIVATE);
       if (FeatureSet.below(cluster.cib.get("crm_feature_set"), PRIVATE_WITH_OPERATION)) {
-        DigestedParameters.removeLibraryParameters(content);
+        DigestedParameters.removeFencerParameters(content);
       }
     }
     return DigestText.digest(content);

@@ -54,7 +54,7 @@ public final class FenceRequests {
 
   /** Returns whether a node can be fenced (ST-11, F-10). */
   public static boolean canFence(Cluster cluster, Node node) {
-    return FenceAbility.of(cluster, node);
+    return FencingEligibility.of(cluster, node);
   }
 
   /**
@@ -87,7 +87,7 @@ public final class FenceRequests {
     if ((!optional || devicesChanged) && canFence(cluster, node)) {
       fencing.require();
     }
-    fencing.explainFirst(reason);
+    fencing.setReasonIfAbsent(reason);
     return fencing;
   }
 }

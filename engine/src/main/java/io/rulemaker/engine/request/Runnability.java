@@ -1,8 +1,8 @@
 package io.rulemaker.engine.request;
 
 import io.rulemaker.engine.model.Action;
+import io.rulemaker.engine.model.ActionPrerequisite;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Needs;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
@@ -34,7 +34,7 @@ final class Runnability {
       }
     } else if (!action.is(Task.LRM_DELETE) && node.pending()) {
       action.forbid();
-    } else if (action.needs() == Needs.NOTHING) {
+    } else if (action.needs() == ActionPrerequisite.NOTHING) {
       action.explain(null);
       if (!node.isGuest() || FenceRequests.canFence(cluster, node)) {
         action.allow();
@@ -42,7 +42,7 @@ final class Runnability {
         action.forbid();
       }
     } else {
-      obeyQuorumPolicy(cluster, action);
+      applyQuorumPolicy(cluster, action);
     }
   }
 
@@ -50,7 +50,7 @@ final class Runnability {
    * Applies the quorum policy to starts and promotions of resources that require quorum or fencing
    * (AC-5 item 5, Q-3).
    */
-  private static void obeyQuorumPolicy(Cluster cluster, Action action) {
+  private static void applyQuorumPolicy(Cluster cluster, Action action) {
     Resource resource = action.resource;
     Role role = resource.role();
     QuorumVerdict verdict =

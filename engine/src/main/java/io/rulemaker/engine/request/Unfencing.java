@@ -28,7 +28,7 @@ public final class Unfencing {
    * unfenced before any resource that uses the storage is probed or started there, and no such
    * resource is active while access is being renewed.
    */
-  public static void relate(Cluster cluster, Primitive resource, Action action) {
+  public static void orderWithUnfencing(Cluster cluster, Primitive resource, Action action) {
     boolean device = resource.config.fenceDevice();
     if (!cluster.unfencingInUse()
         || !(resource.config.needsUnfencing() || device)

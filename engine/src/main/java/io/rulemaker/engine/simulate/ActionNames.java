@@ -42,7 +42,7 @@ public final class ActionNames {
   }
 
   private String resourceLine(GraphAction action) {
-    boolean showInterval = action.intervalMs() > 0 && !action.leavesNoTrace();
+    boolean showInterval = action.intervalMs() > 0 && !action.isOmittedFromHistory();
     return String.format("Resource action: %-15s ", resource(action))
         + action.task()
         + (showInterval ? "=" + action.intervalMs() : "")

@@ -34,7 +34,7 @@ public record EffectiveTime(long epochSeconds, Source source, String given) {
    */
   static EffectiveTime of(Element cib, String given, long clockSeconds) {
     if (given != null) {
-      Long seconds = TimeText.parse(given);
+      Long seconds = TimeParser.parse(given);
       return new EffectiveTime(seconds == null ? clockSeconds : seconds, Source.GIVEN, given);
     }
     String recorded = cib.get("execution-date");

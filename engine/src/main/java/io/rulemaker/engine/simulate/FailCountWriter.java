@@ -43,13 +43,13 @@ public final class FailCountWriter {
     String count =
         fatal
             ? Score.text(Score.INFINITY)
-            : oneMore(StatusDocument.transientAttribute(nodeState, name));
+            : incrementCount(StatusDocument.transientAttribute(nodeState, name));
     set(nodeState, name, count);
     set(nodeState, "last-failure-" + suffix, Long.toString(atSeconds));
   }
 
   /** Returns the fail count incremented by one. Null means no previous failures. */
-  public static String oneMore(String old) {
+  public static String incrementCount(String old) {
     if (old == null) {
       return "1";
     }

@@ -46,7 +46,7 @@ public final class HistoryEffects {
       fence(action);
       return true;
     }
-    if (!action.isResourceOperation() || action.leavesNoTrace()) {
+    if (!action.isResourceOperation() || action.isOmittedFromHistory()) {
       return true;
     }
     return record(
@@ -82,11 +82,11 @@ public final class HistoryEffects {
       return;
     }
     Element state = document.nodeState(action.node(), action.nodeId());
-    takeDown(document, state);
+    markNodeDown(document, state);
   }
 
   /** Marks a node as down and clears its history. */
-  public static void takeDown(StatusDocument document, Element state) {
+  public static void markNodeDown(StatusDocument document, Element state) {
     state.set("in_ccm", "false").set("crmd", "offline").set("join", "down").set("expected", "down");
     document.forget(state);
   }

@@ -32,7 +32,7 @@ public final class HistoryWriter {
       if (!operation.agent().isValid()) {
         return false;
       }
-      history = firstOrNew(nodeState, operation.agent());
+      history = findOrCreateHistory(nodeState, operation.agent());
     }
     for (String id : entryIds(operation)) {
       fill(entry(history, id), operation, callId);
@@ -53,7 +53,7 @@ public final class HistoryWriter {
   }
 
   /** Returns the first history with the resource's id, creating one if there is none. */
-  private Element firstOrNew(Element nodeState, OperationRecord.Agent agent) {
+  private Element findOrCreateHistory(Element nodeState, OperationRecord.Agent agent) {
     List<Element> same = document.histories(nodeState, agent.resource());
     if (!same.isEmpty()) {
       return same.get(0);
@@ -140,7 +140,7 @@ public final class HistoryWriter {
         .set("last-rc-change", at)
         .set("exec-time", Long.toString(ending.execTimeMs()))
         .set("queue-time", "0")
-        .set(ConfigurationChanges.STARTED_OTHERWISE, null);
+        .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, null);
     if (operation.migrationSource() != null) {
       entry.set("migrate_source", operation.migrationSource());
     }

@@ -86,15 +86,15 @@ public record Injections(
     StatusDocument document = new StatusDocument(cib);
     for (String node : nodesUp) {
       items.accept("Bringing node " + node + " online");
-      bringUp(document.nodeStateOfUser(node)).set("in_ccm", "true");
+      bringUp(document.resolveNodeState(node)).set("in_ccm", "true");
     }
     for (String node : nodesDown) {
       items.accept("Taking node " + node + " offline");
-      HistoryEffects.takeDown(document, document.nodeStateOfUser(node));
+      HistoryEffects.markNodeDown(document, document.resolveNodeState(node));
     }
     for (String node : nodesFailed) {
       items.accept("Failing node " + node);
-      bringUp(document.nodeStateOfUser(node)).set("in_ccm", "false");
+      bringUp(document.resolveNodeState(node)).set("in_ccm", "false");
     }
     setTickets(document, ticketsGranted, "Granting ticket ", "granted", "true", items);
     setTickets(document, ticketsRevoked, "Revoking ticket ", "granted", "false", items);
@@ -127,7 +127,7 @@ public record Injections(
   }
 
   private static void setProperty(Element cib, String name, String value) {
-    Element config = cib.childOrNew("configuration").childOrNew("crm_config");
+    Element config = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
     for (Element set : config.children("cluster_property_set")) {
       for (Element pair : set.children("nvpair")) {
         if (name.equals(pair.get("name"))) {
@@ -171,7 +171,7 @@ public record Injections(
       errors.accept("Invalid resource name: " + name);
       return;
     }
-    Element state = document.nodeStateOfUser(spec.node());
+    Element state = document.resolveNodeState(spec.node());
     new FailCountWriter(cluster.options().startFailureIsFatal, items)
         .count(state, name, spec.task(), spec.intervalMs(), spec.exitCode(), clockSeconds);
     OperationRecord operation = record(spec, name, resource, clockSeconds);

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.simulate;
 
 import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.AgentTraits;
+import io.rulemaker.engine.port.AgentParameterTraits;
 import io.rulemaker.engine.value.Task;
 
 /**
@@ -53,7 +53,7 @@ public record OperationRecord(
       long execTimeMs,
       String transitionKey,
       long atSeconds,
-      AgentTraits traits) {
+      AgentParameterTraits traits) {
 
     /** Creates a simulated result with an execution time of zero. */
     static Ending simulated(int exitCode, String exitReason, long atSeconds) {

@@ -2,7 +2,7 @@ package io.rulemaker.engine.simulate;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.DigestedParameters;
-import io.rulemaker.engine.port.AgentTraits;
+import io.rulemaker.engine.port.AgentParameterTraits;
 import io.rulemaker.engine.value.DigestText;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,9 @@ public record ParameterDigest(
    * @param traits the parameter properties that the agent declares; null if unknown
    */
   public static ParameterDigest of(
-      Map<String, String> given, boolean recurring, String timeout, AgentTraits traits) {
+      Map<String, String> given, boolean recurring, String timeout, AgentParameterTraits traits) {
     SortedMap<String, String> parameters = new TreeMap<>(given);
-    parameters.keySet().removeIf(DigestedParameters::isLeftOut);
+    parameters.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
     if (recurring && timeout != null) {
       parameters.put("CRM_meta_timeout", timeout);
     }

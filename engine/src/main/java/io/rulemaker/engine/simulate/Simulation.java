@@ -90,7 +90,7 @@ public final class Simulation {
    */
   public Cluster begin(Element document) throws CibException {
     cib = document;
-    cib.childOrNew("status");
+    cib.getOrCreateChild("status");
     SchemaUpgrade.upgrade(cib, listener::error);
     EffectiveTime time = effectiveTime();
     Cluster cluster = observe(time);

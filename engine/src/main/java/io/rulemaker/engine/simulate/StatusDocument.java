@@ -25,7 +25,7 @@ public final class StatusDocument {
   /** Opens the status section of a CIB, which is modified in place. */
   public StatusDocument(Element cib) {
     this.cib = cib;
-    this.status = cib.childOrNew("status");
+    this.status = cib.getOrCreateChild("status");
     for (Element state : status.children("node_state")) {
       if (state.has("uname")) {
         stateByName.putIfAbsent(state.get("uname"), state);
@@ -37,7 +37,7 @@ public final class StatusDocument {
   /** Reloads the node ids after the configuration has been replaced. */
   public void configurationReplaced() {
     nodeIdByName.clear();
-    Element nodes = cib.childOrNew("configuration").childOrNew("nodes");
+    Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     for (Element node : nodes.children("node")) {
       if (node.has("uname") && node.id() != null) {
         nodeIdByName.putIfAbsent(node.get("uname"), node.id());
@@ -46,7 +46,7 @@ public final class StatusDocument {
   }
 
   /** Returns the node states that were accessed, and so possibly modified, since the last call. */
-  public Set<Element> takeTouched() {
+  public Set<Element> drainAccessedStates() {
     Set<Element> taken = new LinkedHashSet<>(touched);
     touched.clear();
     return taken;
@@ -57,18 +57,18 @@ public final class StatusDocument {
    * is updated; otherwise creates it.
    */
   public Element nodeState(String name, String id) {
-    Element state = findOrMake(name, id);
+    Element state = findOrCreateState(name, id);
     touched.add(state);
     return state;
   }
 
-  private Element findOrMake(String name, String id) {
+  private Element findOrCreateState(String name, String id) {
     Element state = stateByName.get(name);
     if (state != null) {
       return state;
     }
     for (Element candidate : status.children("node_state")) {
-      if (id.equals(candidate.id()) && !isOfAnother(candidate)) {
+      if (id.equals(candidate.id()) && !belongsToOtherNode(candidate)) {
         if (stateByName.remove(candidate.get("uname"), candidate)) {
           gone.add(candidate.get("uname"));
         }
@@ -83,12 +83,12 @@ public final class StatusDocument {
   }
 
   /** Returns whether a state belongs to another configured node. */
-  private boolean isOfAnother(Element state) {
+  private boolean belongsToOtherNode(Element state) {
     return state.has("uname") && nodeIdByName.containsKey(state.get("uname"));
   }
 
   /** Returns the names of the nodes whose state has been removed or renamed since the last call. */
-  public List<String> takeGone() {
+  public List<String> drainRemovedNodes() {
     List<String> taken = gone.stream().filter(name -> !stateByName.containsKey(name)).toList();
     gone.clear();
     return taken;
@@ -120,11 +120,11 @@ public final class StatusDocument {
   /**
    * Returns the state of a node specified by a user. An unknown node is added to the nodes section.
    */
-  public Element nodeStateOfUser(String name) {
+  public Element resolveNodeState(String name) {
     String id = idOf(name);
     if (!nodeIdByName.containsKey(name)) {
-      cib.childOrNew("configuration")
-          .childOrNew("nodes")
+      cib.getOrCreateChild("configuration")
+          .getOrCreateChild("nodes")
           .add(new Element("node").set("id", id).set("uname", name));
       nodeIdByName.put(name, id);
     }
@@ -158,13 +158,13 @@ public final class StatusDocument {
     if (lrm == null) {
       lrm = nodeState.add(new Element("lrm").set("id", nodeState.id()));
     }
-    lrm.childOrNew("lrm_resources").add(history);
+    lrm.getOrCreateChild("lrm_resources").add(history);
     index.computeIfAbsent(history.id(), r -> new ArrayList<>(1)).add(history);
     return history;
   }
 
   /** Removes the histories of a resource from a node. */
-  public void forgetResource(Element nodeState, String resource) {
+  public void removeResourceHistory(Element nodeState, String resource) {
     histories(nodeState, resource).forEach(Element::detach);
     histories.get(nodeState).remove(resource);
   }
@@ -173,7 +173,7 @@ public final class StatusDocument {
    * Removes a resource's operations on a node but keeps its empty history, so that a probe
    * determines whether it is running.
    */
-  public void forgetOperations(Element nodeState, String resource) {
+  public void clearOperationHistory(Element nodeState, String resource) {
     for (Element history : histories(nodeState, resource)) {
       List.copyOf(history.children()).forEach(Element::detach);
       history.set("shutdown-lock", null);
@@ -216,13 +216,13 @@ public final class StatusDocument {
 
   /** Returns the value of a transient attribute, or null if it is unset. */
   public static String transientAttribute(Element nodeState, String name) {
-    return transientAttribute(nodeState, blockOf(false), name);
+    return transientAttribute(nodeState, attributeBlockName(false), name);
   }
 
   /**
    * Returns the value of a transient attribute, or null if it is unset.
    *
-   * @param block the element name returned by {@link #blockOf}
+   * @param block the element name returned by {@link #attributeBlockName}
    */
   public static String transientAttribute(Element nodeState, String block, String name) {
     Element found = findAttribute(nodeState, block, name);
@@ -231,7 +231,7 @@ public final class StatusDocument {
 
   /** Sets a transient attribute; a null value removes it. */
   public static void setTransientAttribute(Element nodeState, String name, String value) {
-    setTransientAttribute(nodeState, blockOf(false), name, value);
+    setTransientAttribute(nodeState, attributeBlockName(false), name, value);
   }
 
   /**
@@ -240,14 +240,14 @@ public final class StatusDocument {
    * @param forAgents true for the attributes that are private to agents, which the scheduler does
    *     not read
    */
-  public static String blockOf(boolean forAgents) {
+  public static String attributeBlockName(boolean forAgents) {
     return forAgents ? "private_attributes" : "instance_attributes";
   }
 
   /**
    * Sets a transient attribute; a null value removes it.
    *
-   * @param block the element name returned by {@link #blockOf}
+   * @param block the element name returned by {@link #attributeBlockName}
    */
   public static void setTransientAttribute(
       Element nodeState, String block, String name, String value) {
@@ -265,7 +265,7 @@ public final class StatusDocument {
       }
       Element set = attributes.child(block);
       if (set == null) {
-        String prefix = block.equals(blockOf(false)) ? "status-" : "private-";
+        String prefix = block.equals(attributeBlockName(false)) ? "status-" : "private-";
         set = attributes.add(new Element(block).set("id", prefix + nodeState.id()));
       }
       found = set.add(new Element("nvpair").set("id", set.id() + "-" + name).set("name", name));
@@ -283,7 +283,7 @@ public final class StatusDocument {
 
   /** Returns a ticket's state, creating it if necessary. */
   public Element ticketState(String ticket) {
-    Element tickets = status.childOrNew("tickets");
+    Element tickets = status.getOrCreateChild("tickets");
     for (Element state : tickets.children("ticket_state")) {
       if (ticket.equals(state.id())) {
         return state;

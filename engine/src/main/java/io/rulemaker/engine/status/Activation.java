@@ -32,22 +32,22 @@ final class Activation {
       }
       each.seen.addActive(node);
       if (each instanceof Primitive primitive) {
-        notePrimitive(primitive, node, failedHere);
+        markPrimitiveActive(primitive, node, failedHere);
       }
       if (!each.isManaged()) {
-        keepUnmanaged(each, node);
+        pinUnmanaged(each, node);
         return;
       }
-      if (each instanceof Primitive && placesThatCount(each) > 1) {
+      if (each instanceof Primitive && countActiveNodes(each) > 1) {
         resolveMultipleActive(each);
       }
       failedHere = false;
     }
   }
 
-  private static void notePrimitive(Primitive primitive, Node node, boolean failed) {
+  private static void markPrimitiveActive(Primitive primitive, Node node, boolean failed) {
     node.active.add(primitive);
-    notePriority(primitive, node, failed);
+    addNodePriority(primitive, node, failed);
     if (node.maintenance()) {
       primitive.seen.maintain();
     }
@@ -57,7 +57,7 @@ final class Activation {
    * Adds the resource's priority to its node's total, which gives the node an advantage in a
    * fencing race (F-24).
    */
-  private static void notePriority(Primitive primitive, Node node, boolean failed) {
+  private static void addNodePriority(Primitive primitive, Node node, boolean failed) {
     int priority = primitive.config.priority();
     if (priority == 0 || failed) {
       return;
@@ -72,14 +72,14 @@ final class Activation {
   }
 
   /** Pins an unmanaged resource to its node and marks its ancestors as active there. */
-  private void keepUnmanaged(Resource resource, Node node) {
+  private void pinUnmanaged(Resource resource, Node node) {
     NodeScores.add(cluster, resource, node, Score.INFINITY, "not_managed_default");
     for (Resource each = resource.parent; each != null; each = each.parent) {
       each.seen.addActive(node);
     }
   }
 
-  private static int placesThatCount(Resource resource) {
+  private static int countActiveNodes(Resource resource) {
     if (resource.config.needsFencing()) {
       return resource.seen.activeOn.size();
     }

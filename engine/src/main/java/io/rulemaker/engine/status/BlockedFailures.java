@@ -18,8 +18,9 @@ final class BlockedFailures {
    *
    * @param only the single history entry to check; null to check all entries on the node
    */
-  static boolean exist(Cluster cluster, Primitive resource, Node node, OperationEntry only) {
-    if (!blocksAnything(resource)) {
+  static boolean hasBlockedFailure(
+      Cluster cluster, Primitive resource, Node node, OperationEntry only) {
+    if (!hasBlockingOperation(resource)) {
       return false;
     }
     if (only != null) {
@@ -34,7 +35,7 @@ final class BlockedFailures {
     return false;
   }
 
-  private static boolean blocksAnything(Primitive resource) {
+  private static boolean hasBlockingOperation(Primitive resource) {
     for (OperationDefinition definition : resource.operations) {
       if (blocks(definition)) {
         return true;
@@ -77,7 +78,7 @@ final class BlockedFailures {
     if ((name + "_last_failure_0").equals(entry.id())) {
       return true;
     }
-    String ownId = name + "_" + entry.operation() + "_" + entry.intervalMs();
-    return ownId.equals(entry.id()) && entry.exitCode() != entry.expected();
+    String nodeTransactionalId = name + "_" + entry.operation() + "_" + entry.intervalMs();
+    return nodeTransactionalId.equals(entry.id()) && entry.exitCode() != entry.expected();
   }
 }

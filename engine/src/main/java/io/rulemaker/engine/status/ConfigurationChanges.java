@@ -23,7 +23,7 @@ public final class ConfigurationChanges {
    * different parameters than those now configured. It occurs only in histories written by
    * Rulemaker.
    */
-  public static final String STARTED_OTHERWISE = "started-otherwise";
+  public static final String STARTED_WITH_OLD_DEFINITION = "started-otherwise";
 
   private final Cluster cluster;
   private final DefinitionCheck definitions;
@@ -132,7 +132,7 @@ public final class ConfigurationChanges {
       definitions.cancel(resource, node, entry);
     } else if (entry.recurring()
         || dependsOnParameters(entry.task())
-        || entry.xml().has(STARTED_OTHERWISE)) {
+        || entry.xml().has(STARTED_WITH_OLD_DEFINITION)) {
       definitions.check(resource, node, entry);
     }
   }

@@ -119,7 +119,7 @@ final class DefinitionCheck {
     }
     triggerUnfencing(resource, node, "Device parameters changed (reload)");
     Action reload = ActionFactory.request(cluster, resource, Task.RELOAD_AGENT, node, false);
-    reload.explainFirst(REASON);
+    reload.setReasonIfAbsent(REASON);
     // Cancel the reload if a stop or demote is required anyway.
     for (Task task : new Task[] {Task.STOP, Task.DEMOTE}) {
       Orderings.store(cluster, reload, resource, task, Kind.ORDER | Kind.CANCEL_FIRST);

@@ -117,7 +117,7 @@ public final class Digests {
         DigestText.digest(content),
         recordedRestartDigest(resource, entry) == null ? null : restartDigest(entry, content),
         entry.xml().has("op-secure-digest")
-            ? openDigest(resource, entry, content, resourceOnly)
+            ? nonSecretDigest(resource, entry, content, resourceOnly)
             : null,
         ownParameters);
   }
@@ -133,7 +133,7 @@ public final class Digests {
     Map<String, String> own = OperationSettings.parameters(cluster, resource, definition, node);
     own.forEach(
         (name, value) -> {
-          if (!DigestedParameters.isLeftOut(name)) {
+          if (!DigestedParameters.isExcludedFromDigest(name)) {
             content.putIfAbsent(name, value);
           }
         });
@@ -155,7 +155,7 @@ public final class Digests {
     return DigestText.digest(restricted);
   }
 
-  private String openDigest(
+  private String nonSecretDigest(
       Primitive resource,
       OperationEntry entry,
       SortedMap<String, String> content,
@@ -165,7 +165,7 @@ public final class Digests {
     SortedMap<String, String> open = new TreeMap<>(old ? resourceOnly : content);
     open.keySet().removeAll(names(entry.xml().get("op-secure-params", "")));
     if (old && resource.config.fenceDevice()) {
-      DigestedParameters.removeLibraryParameters(open);
+      DigestedParameters.removeFencerParameters(open);
     }
     return DigestText.digest(open);
   }

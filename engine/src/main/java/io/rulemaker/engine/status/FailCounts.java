@@ -45,8 +45,8 @@ public final class FailCounts {
     }
     if (resource.seen.failureTimeoutMs() > 0
         && resource instanceof Primitive primitive
-        && BlockedFailures.exist(cluster, primitive, node, entry)) {
-      resource.seen.keepFailures();
+        && BlockedFailures.hasBlockedFailure(cluster, primitive, node, entry)) {
+      resource.seen.preventFailureExpiry();
     }
     return effective && expired(cluster, resource, failures) ? 0 : failures.count();
   }
@@ -70,6 +70,6 @@ public final class FailCounts {
       return Failures.NONE;
     }
     String name = resource.historyId();
-    return resource.isUnique() ? records.of(name) : records.ofAnyNumber(name);
+    return resource.isUnique() ? records.of(name) : records.forAnyInstance(name);
   }
 }

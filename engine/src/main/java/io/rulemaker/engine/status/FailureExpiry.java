@@ -30,7 +30,7 @@ final class FailureExpiry {
   boolean check(ResourceHistory history, OperationEntry entry) {
     Primitive resource = history.resource;
     Node node = history.node;
-    boolean expired = timeoutPassed(resource, node, entry);
+    boolean expired = hasTimeoutElapsed(resource, node, entry);
     boolean failedToComeUp =
         entry.lastFailure() && (entry.is(Task.START) || entry.is(Task.MONITOR));
     if (!expired && !failedToComeUp) {
@@ -64,7 +64,7 @@ final class FailureExpiry {
   }
 
   /** Returns whether the failure timeout has elapsed since the operation (ST-43). */
-  private boolean timeoutPassed(Primitive resource, Node node, OperationEntry entry) {
+  private boolean hasTimeoutElapsed(Primitive resource, Node node, OperationEntry entry) {
     long timeoutSeconds = Durations.toSeconds(resource.seen.failureTimeoutMs());
     if (timeoutSeconds <= 0 || entry.status() == ExecutionStatus.NOT_INSTALLED) {
       return false;
@@ -77,7 +77,7 @@ final class FailureExpiry {
     if (FailCounts.count(cluster, resource, node, true, entry) != 0
         && resource.seen.failureTimeoutMs() > 0) {
       Failures failures = FailCounts.recorded(resource, node);
-      cluster.offerRecheck(failures.lastFailure() + timeoutSeconds + 1);
+      cluster.requestRecheckAt(failures.lastFailure() + timeoutSeconds + 1);
     }
     return passed;
   }

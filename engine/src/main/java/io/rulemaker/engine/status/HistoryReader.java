@@ -37,7 +37,8 @@ final class HistoryReader {
             cluster,
             recorded,
             !cluster.options().shutdownLock,
-            (resource, node) -> fold(new ResourceHistory(node, resource), ONLY_IDLE_PROBE));
+            (resource, node) ->
+                replayOperations(new ResourceHistory(node, resource), ONLY_IDLE_PROBE));
   }
 
   /** Reads all histories (S2 to S5). */
@@ -50,7 +51,7 @@ final class HistoryReader {
     }
     idleProbes.applyAll();
     state.stopContainers();
-    concludeRemoteNodes();
+    finalizeRemoteNodes();
   }
 
   /** Runs one pass and returns whether it read any node's history. */
@@ -128,19 +129,19 @@ final class HistoryReader {
       }
     }
     ShutdownLocks.read(cluster, resource, node, history.xml);
-    fold(new ResourceHistory(node, resource), operations);
+    replayOperations(new ResourceHistory(node, resource), operations);
     mapping.located(resource);
     return resource;
   }
 
-  private void fold(ResourceHistory history, List<OperationEntry> operations) {
+  private void replayOperations(ResourceHistory history, List<OperationEntry> operations) {
     Primitive resource = history.resource;
     Role before = history.role();
     history.setRole(Role.UNKNOWN);
     for (OperationEntry operation : operations) {
       replay.apply(history, operation);
     }
-    RecurringStandIns.create(cluster, resource, history.node, operations);
+    RecurringPlaceholders.create(cluster, resource, history.node, operations);
     state.conclude(history);
     Role requested = resource.config.requestedRole();
     if (requested != null
@@ -153,7 +154,7 @@ final class HistoryReader {
     }
   }
 
-  private void concludeRemoteNodes() {
+  private void finalizeRemoteNodes() {
     for (Node node : cluster.nodes) {
       if (!node.remote) {
         continue;

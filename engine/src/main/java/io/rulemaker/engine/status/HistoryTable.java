@@ -34,8 +34,8 @@ final class HistoryTable {
   HistoryTable(
       Element list,
       HistoryTable former,
-      SharedNumbers<String> names,
-      SharedNumbers<AgentName> agents) {
+      ValueInterner<String> names,
+      ValueInterner<AgentName> agents) {
     List<Element> children = list.children();
     this.list = list;
     this.revision = list.revision();
@@ -80,7 +80,7 @@ final class HistoryTable {
   }
 
   private void read(
-      int at, Element entry, SharedNumbers<String> numbers, SharedNumbers<AgentName> agentNumbers) {
+      int at, Element entry, ValueInterner<String> numbers, ValueInterner<AgentName> agentNumbers) {
     String id = null;
     String agentClass = null;
     String provider = null;

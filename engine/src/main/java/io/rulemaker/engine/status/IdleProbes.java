@@ -123,7 +123,7 @@ final class IdleProbes {
       if (i == first || each) {
         replay.idle(resource, nodes[i]);
       } else {
-        ResourceState.noteKnown(resource, nodes[i]);
+        ResourceState.markKnown(resource, nodes[i]);
       }
     }
   }

@@ -27,7 +27,7 @@ final class InstanceChooser {
     final Map<Node, List<Resource>> byNode = new HashMap<>();
 
     /** All instances before this index have a location. */
-    int firstWithoutPlace;
+    int firstUnlocated;
   }
 
   InstanceChooser(Cluster cluster) {
@@ -42,7 +42,7 @@ final class InstanceChooser {
     Primitive chosen = null;
     boolean duplicate = false;
     for (Resource instance : known.byNode.getOrDefault(node, List.of())) {
-      if (firstPlace(instance) != node) {
+      if (firstLocation(instance) != node) {
         continue;
       }
       Primitive member = memberNamed(instance, name);
@@ -54,7 +54,7 @@ final class InstanceChooser {
       }
     }
     if (chosen == null && !duplicate) {
-      chosen = firstWithoutPlace(clone, known, name);
+      chosen = firstUnlocated(clone, known, name);
     }
     if (chosen != null && !mayUse(chosen, clone, node)) {
       chosen = null;
@@ -76,15 +76,15 @@ final class InstanceChooser {
         || clone.settings.max() == cluster.nodes.size();
   }
 
-  private static Primitive firstWithoutPlace(Clone clone, Places known, String name) {
+  private static Primitive firstUnlocated(Clone clone, Places known, String name) {
     List<Resource> instances = clone.instances;
-    while (known.firstWithoutPlace < instances.size()
-        && hasPlace(instances.get(known.firstWithoutPlace))) {
-      known.firstWithoutPlace++;
+    while (known.firstUnlocated < instances.size()
+        && hasLocation(instances.get(known.firstUnlocated))) {
+      known.firstUnlocated++;
     }
-    for (int i = known.firstWithoutPlace; i < instances.size(); i++) {
+    for (int i = known.firstUnlocated; i < instances.size(); i++) {
       Resource instance = instances.get(i);
-      if (!instance.isBlocked() && !hasPlace(instance)) {
+      if (!instance.isBlocked() && !hasLocation(instance)) {
         return memberNamed(instance, name);
       }
     }
@@ -97,28 +97,28 @@ final class InstanceChooser {
     }
     for (Resource child : instance.children()) {
       if (child instanceof Primitive primitive
-          && InstanceIds.withoutNumber(primitive.id).equals(name)) {
+          && InstanceIds.stripInstanceNumber(primitive.id).equals(name)) {
         return primitive;
       }
     }
     return null;
   }
 
-  private static boolean hasPlace(Resource instance) {
-    return firstPlace(instance) != null;
+  private static boolean hasLocation(Resource instance) {
+    return firstLocation(instance) != null;
   }
 
   /**
    * Returns the node on which an instance, or its first located member, was first found; null if
    * there is none. After a migration an instance has several nodes.
    */
-  private static Node firstPlace(Resource instance) {
+  private static Node firstLocation(Resource instance) {
     if (instance instanceof Primitive primitive) {
       List<Node> active = primitive.seen.activeOn;
       return active.isEmpty() ? primitive.seen.pendingNode() : active.get(0);
     }
     for (Resource child : instance.children()) {
-      Node place = firstPlace(child);
+      Node place = firstLocation(child);
       if (place != null) {
         return place;
       }

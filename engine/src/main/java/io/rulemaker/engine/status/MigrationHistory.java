@@ -43,7 +43,7 @@ final class MigrationHistory {
   }
 
   /** Applies a successful {@code migrate_to} (ST-37). */
-  void departed(ResourceHistory history, OperationEntry departure) {
+  void applyMigrateTo(ResourceHistory history, OperationEntry departure) {
     Route route = Route.of(departure, history.node, true);
     if (route == null) {
       return;
@@ -54,9 +54,9 @@ final class MigrationHistory {
             id,
             route.target,
             e -> isMigration(e, Task.MIGRATE_FROM, "migrate_source", route.source));
-    boolean movedOn = movedOn(id, route.source, departure);
-    boolean targetChanged = newerState(id, route.target, departure, arrival, false);
-    if (movedOn && (arrival != null || targetChanged)) {
+    boolean hasStateChangedSince = hasStateChangedSince(id, route.source, departure);
+    boolean targetChanged = hasNewerState(id, route.target, departure, arrival, false);
+    if (hasStateChangedSince && (arrival != null || targetChanged)) {
       return;
     }
     if (arrival != null && arrival.ended(OK)) {
@@ -72,7 +72,7 @@ final class MigrationHistory {
       if (activeThere) {
         activation.activate(history.resource, target, true);
       } else {
-        ruleOutMigration(history);
+        disallowMigration(history);
       }
       return;
     }
@@ -81,25 +81,25 @@ final class MigrationHistory {
     }
     if (activeThere) {
       activation.activate(history.resource, target, false);
-      notePartialMigration(history.resource.seen, cluster.nodes.named(route.source), target);
-    } else if (!movedOn) {
-      ruleOutMigration(history);
+      recordPartialMigration(history.resource.seen, cluster.nodes.named(route.source), target);
+    } else if (!hasStateChangedSince) {
+      disallowMigration(history);
     }
   }
 
-  private static void notePartialMigration(Observation seen, Node source, Node target) {
+  private static void recordPartialMigration(Observation seen, Node source, Node target) {
     if (source != null && source.online()) {
       seen.migrate(source, target);
     }
   }
 
-  private static void ruleOutMigration(ResourceHistory history) {
+  private static void disallowMigration(ResourceHistory history) {
     history.resource.seen.fail(true);
-    history.resource.seen.ruleOutMigration();
+    history.resource.seen.disallowMigration();
   }
 
   /** Applies a failed {@code migrate_to} (ST-38). */
-  void departureFailed(ResourceHistory history, OperationEntry departure) {
+  void applyFailedMigrateTo(ResourceHistory history, OperationEntry departure) {
     Route route = Route.of(departure, history.node, true);
     if (route == null) {
       return;
@@ -111,18 +111,18 @@ final class MigrationHistory {
             id,
             route.target,
             e -> isMigration(e, Task.MIGRATE_FROM, "migrate_source", route.source) && e.ended(OK));
-    if (!unknown(id, route.target) && !newerState(id, route.target, departure, arrival, false)) {
+    if (!unknown(id, route.target) && !hasNewerState(id, route.target, departure, arrival, false)) {
       Node target = cluster.nodes.named(route.target);
       if (target != null && target.online()) {
         activation.activate(history.resource, target, false);
       }
-    } else if (!movedOn(id, route.source, departure)) {
+    } else if (!hasStateChangedSince(id, route.source, departure)) {
       history.resource.seen.addDanglingSource(history.node);
     }
   }
 
   /** Applies a failed {@code migrate_from} (ST-39). */
-  void arrivalFailed(ResourceHistory history, OperationEntry arrival) {
+  void applyFailedMigrateFrom(ResourceHistory history, OperationEntry arrival) {
     Route route = Route.of(arrival, history.node, false);
     if (route == null) {
       return;
@@ -134,7 +134,7 @@ final class MigrationHistory {
             id,
             route.source,
             e -> isMigration(e, Task.MIGRATE_TO, "migrate_target", route.target) && e.ended(OK));
-    if (!unknown(id, route.source) && !newerState(id, route.source, departure, arrival, true)) {
+    if (!unknown(id, route.source) && !hasNewerState(id, route.source, departure, arrival, true)) {
       Node source = cluster.nodes.named(route.source);
       if (source != null && source.online()) {
         activation.activate(history.resource, source, true);
@@ -151,7 +151,7 @@ final class MigrationHistory {
    * Returns whether the resource was started, stopped or migrated on a node after the given
    * operation.
    */
-  private boolean movedOn(String id, String node, OperationEntry since) {
+  private boolean hasStateChangedSince(String id, String node, OperationEntry since) {
     for (OperationEntry entry : index.operations(id, node)) {
       boolean moves =
           switch (entry.task()) {
@@ -169,7 +169,7 @@ final class MigrationHistory {
    * Returns whether the node's only monitor entry found the resource stopped after the given
    * operation.
    */
-  private boolean notRunningAfter(String id, String node, OperationEntry since) {
+  private boolean wasFoundStoppedAfter(String id, String node, OperationEntry since) {
     OperationEntry monitor = index.only(id, node, entry -> entry.is(Task.MONITOR));
     return monitor != null && monitor.ended(NOT_RUNNING) && OperationOrder.newer(monitor, since);
   }
@@ -179,13 +179,13 @@ final class MigrationHistory {
    *
    * @param atSource whether the node is the source of the migration
    */
-  private boolean newerState(
+  private boolean hasNewerState(
       String id, String node, OperationEntry departure, OperationEntry arrival, boolean atSource) {
     OperationEntry since = arrival;
     if (departure != null && (arrival == null || atSource)) {
       since = departure;
     }
-    return movedOn(id, node, since) || notRunningAfter(id, node, since);
+    return hasStateChangedSince(id, node, since) || wasFoundStoppedAfter(id, node, since);
   }
 
   /** Returns whether the resource has no definite result recorded on a node. */

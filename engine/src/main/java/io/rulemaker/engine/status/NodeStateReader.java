@@ -56,7 +56,7 @@ final class NodeStateReader {
     node.unclean(false);
     node.unseen(false);
     readTransientAttributes(cluster, node, state);
-    obeyAttributes(node);
+    applyNodeAttributes(node);
     MembershipTimes times = new MembershipTimes(state, cluster.now);
     node.member(times.memberSince(), "member".equalsIgnoreCase(state.get("expected")));
     judge(node, times, state);
@@ -79,7 +79,7 @@ final class NodeStateReader {
   }
 
   /** Applies the node's standby, maintenance and shutdown attributes (ST-3). */
-  static void obeyAttributes(Node node) {
+  static void applyNodeAttributes(Node node) {
     if (Booleans.isTrue(node.attribute("standby"))) {
       node.standBy(false);
     }
@@ -109,7 +109,7 @@ final class NodeStateReader {
     if (!cluster.policies.ask(Phase.OBSERVE, situation, NodeJoining.class).isEmpty()) {
       node.standBy(false);
       node.pending(true);
-      offerPendingTimeout(times);
+      requestPendingRecheck(times);
     }
     fenceFor(node, situation);
   }
@@ -150,10 +150,10 @@ final class NodeStateReader {
         && cluster.now - times.memberSince() >= timeoutSeconds;
   }
 
-  private void offerPendingTimeout(MembershipTimes times) {
+  private void requestPendingRecheck(MembershipTimes times) {
     long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
     if (timeoutSeconds > 0 && times.member() && !times.controllerUp()) {
-      cluster.offerRecheck(times.memberSince() + timeoutSeconds);
+      cluster.requestRecheckAt(times.memberSince() + timeoutSeconds);
     }
   }
 }

@@ -46,7 +46,7 @@ record OperationEntry(
   private static final int MAX_EXIT_CODE = 255;
 
   /** The tasks that provide information about a resource's state. */
-  private static final Set<Task> TELLING =
+  private static final Set<Task> STATE_REVEALING_TASKS =
       EnumSet.of(
           Task.MONITOR,
           Task.ASYNCMON,
@@ -104,12 +104,12 @@ record OperationEntry(
   }
 
   /** Returns whether this entry provides information about a resource's state. */
-  boolean considered() {
+  boolean isStateRevealing() {
     return id != null
         && status != null
         && status != ExecutionStatus.CANCELLED
         && exitCode >= 0
-        && TELLING.contains(task);
+        && STATE_REVEALING_TASKS.contains(task);
   }
 
   /** Returns the task name as recorded. */
@@ -147,7 +147,7 @@ record OperationEntry(
    * state.
    */
   boolean isIdleProbe() {
-    return considered()
+    return isStateRevealing()
         && probe()
         && ended(IDLE_PROBE.exitCode)
         && expected == IDLE_PROBE.expected

@@ -82,8 +82,8 @@ final class OperationOrder implements Comparator<OperationEntry> {
    * call id yet.
    */
   private static int comparePending(OperationEntry a, OperationEntry b) {
-    TransitionKey keyA = TransitionKey.ofMagic(a.xml().get("transition-magic"));
-    TransitionKey keyB = TransitionKey.ofMagic(b.xml().get("transition-magic"));
+    TransitionKey keyA = TransitionKey.fromTransitionMagic(a.xml().get("transition-magic"));
+    TransitionKey keyB = TransitionKey.fromTransitionMagic(b.xml().get("transition-magic"));
     if (keyA == null || keyB == null) {
       return 0;
     }

@@ -11,8 +11,8 @@ final class OperationReplay {
   private final FailedOperations failed;
   private final FailureExpiry expiry;
   private final ResultClassifier classifier;
-  private final SuccessHandling successes;
-  private final FailureHandling failures;
+  private final SuccessfulOperationHandler successes;
+  private final FailedOperationHandler failures;
 
   OperationReplay(Cluster cluster, Activation activation) {
     this.cluster = cluster;
@@ -20,22 +20,22 @@ final class OperationReplay {
     this.failed = new FailedOperations(cluster);
     this.expiry = new FailureExpiry(cluster);
     this.classifier = new ResultClassifier(cluster, failed);
-    this.successes = new SuccessHandling(cluster, migrations);
-    this.failures = new FailureHandling(cluster, failed, successes, migrations);
+    this.successes = new SuccessfulOperationHandler(cluster, migrations);
+    this.failures = new FailedOperationHandler(cluster, failed, successes, migrations);
   }
 
   /** Applies one operation. */
   void apply(ResourceHistory history, OperationEntry entry) {
-    if (!entry.considered()) {
+    if (!entry.isStateRevealing()) {
       return;
     }
-    boolean expired = expiry.check(history, entry) && !tellsState(entry);
+    boolean expired = expiry.check(history, entry) && !isConclusiveProbe(entry);
     OperationOutcome outcome = classifier.classify(history, entry, expired);
     if (expired && ends(history, outcome)) {
       return;
     }
     if (outcome.masked()) {
-      noteMaskedProbe(history, entry);
+      handleMaskedProbe(history, entry);
     }
     switch (outcome.status()) {
       case DONE -> successes.apply(history, outcome);
@@ -48,7 +48,7 @@ final class OperationReplay {
    * Returns whether the entry is a probe that determined the resource's state. Such a probe never
    * expires, because it is still the best available information (ST-45).
    */
-  private static boolean tellsState(OperationEntry entry) {
+  private static boolean isConclusiveProbe(OperationEntry entry) {
     return entry.probe()
         && switch (entry.exitCode()) {
           case 0, 7, 8, 190, 191 -> true;
@@ -81,7 +81,7 @@ final class OperationReplay {
   /**
    * Handles a failed probe that only indicates that the resource cannot run on the node (ST-28).
    */
-  private void noteMaskedProbe(ResourceHistory history, OperationEntry entry) {
+  private void handleMaskedProbe(ResourceHistory history, OperationEntry entry) {
     history.setRole(Role.STOPPED);
     failed.list(entry, history.node);
     NodeScores.add(

@@ -18,14 +18,14 @@ public final class RecordedHistories {
    * The name table keeps the names of deleted resources. It is reset once it has this many more
    * names than there are histories.
    */
-  private static final int MANY_NAMES = 100_000;
+  private static final int MAX_INTERNED_NAMES = 100_000;
 
   private static final HistoryTable NONE =
       new HistoryTable(
-          new Element("lrm_resources"), null, new SharedNumbers<>(), new SharedNumbers<>());
+          new Element("lrm_resources"), null, new ValueInterner<>(), new ValueInterner<>());
 
-  private SharedNumbers<String> names = new SharedNumbers<>();
-  private SharedNumbers<AgentName> agents = new SharedNumbers<>();
+  private ValueInterner<String> names = new ValueInterner<>();
+  private ValueInterner<AgentName> agents = new ValueInterner<>();
   private Map<Element, HistoryTable> current = new IdentityHashMap<>();
   private Map<Element, HistoryTable> former = Map.of();
 
@@ -42,9 +42,9 @@ public final class RecordedHistories {
     former = current;
     current = new IdentityHashMap<>();
     int histories = former.values().stream().mapToInt(HistoryTable::size).sum();
-    if (names.size() > histories + MANY_NAMES) {
-      names = new SharedNumbers<>();
-      agents = new SharedNumbers<>();
+    if (names.size() > histories + MAX_INTERNED_NAMES) {
+      names = new ValueInterner<>();
+      agents = new ValueInterner<>();
       former = Map.of();
     }
   }
@@ -69,7 +69,7 @@ public final class RecordedHistories {
   }
 
   /** Returns the interned number of a history id, whether or not such a history is recorded. */
-  int numberOfName(String id) {
+  int internName(String id) {
     return names.of(id);
   }
 

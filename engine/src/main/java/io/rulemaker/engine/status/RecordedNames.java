@@ -28,7 +28,7 @@ final class RecordedNames {
    */
   private Primitive[] only = {};
 
-  private int[] agentOfOnly = {};
+  private int[] uniqueMatchAgents = {};
   private boolean[] known = {};
 
   /** Indexed by interned name: whether a resource with that name is active on the current node. */
@@ -64,7 +64,7 @@ final class RecordedNames {
       register(activeByName, primitive);
     }
     for (String name : activeByName.keySet()) {
-      int number = recorded.numberOfName(name);
+      int number = recorded.internName(name);
       if (number >= activeHere.length) {
         activeHere = Arrays.copyOf(activeHere, Math.max(number + 1, 2 * activeHere.length));
       }
@@ -81,25 +81,25 @@ final class RecordedNames {
    */
   boolean settled(int name, int agent) {
     if (name >= known.length || !known[name]) {
-      findOnly(name);
+      findUniqueMatch(name);
     }
     return only[name] != null
-        && agentOfOnly[name] == agent
+        && uniqueMatchAgents[name] == agent
         && !(name < activeHere.length && activeHere[name]);
   }
 
-  private void findOnly(int name) {
+  private void findUniqueMatch(int name) {
     if (name >= known.length) {
       int length = Math.max(name + 1, 2 * known.length);
       only = Arrays.copyOf(only, length);
-      agentOfOnly = Arrays.copyOf(agentOfOnly, length);
+      uniqueMatchAgents = Arrays.copyOf(uniqueMatchAgents, length);
       known = Arrays.copyOf(known, length);
     }
     known[name] = true;
     List<Primitive> all = byName.getOrDefault(recorded.name(name), List.of());
     if (all.size() == 1 && !all.get(0).seen.removed()) {
       only[name] = all.get(0);
-      agentOfOnly[name] = recorded.number(all.get(0).config.agent());
+      uniqueMatchAgents[name] = recorded.number(all.get(0).config.agent());
     }
   }
 

@@ -65,7 +65,7 @@ final class RemoteNodeStates {
     NodeReader.addBuiltIns(cluster, node);
     NodeStateReader.readTransientAttributes(cluster, node, state);
     NodeReader.addSiteName(cluster, node);
-    NodeStateReader.obeyAttributes(node);
+    NodeStateReader.applyNodeAttributes(node);
     if (connectionUnmanaged(node)) {
       node.maintain();
     }

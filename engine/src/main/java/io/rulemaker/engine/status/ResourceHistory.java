@@ -61,7 +61,7 @@ final class ResourceHistory {
   }
 
   /** Discards the earlier failures in this history. */
-  void forgetFailure() {
+  void discardFailures() {
     reaction = OnFail.IGNORE;
     resource.placement.become(Role.UNKNOWN);
   }

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.status;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.Launchers;
+import io.rulemaker.engine.config.LauncherLinker;
 import io.rulemaker.engine.config.ResourceReader;
 import io.rulemaker.engine.model.Bundle;
 import io.rulemaker.engine.model.Clone;
@@ -39,11 +39,11 @@ final class ResourceMapping {
       Bundle bundle = hit.enclosingBundle();
       found =
           bundle == null
-              ? instances.choose(clone, InstanceIds.withoutNumber(historyId), node)
+              ? instances.choose(clone, InstanceIds.stripInstanceNumber(historyId), node)
               : instanceIn(bundle, node);
     }
     if (found != null && !found.id.equals(historyId)) {
-      found.seen.recordedAs(historyId);
+      found.seen.setHistoryName(historyId);
       byHistoryName.put(historyId, found);
     }
     return found;
@@ -64,7 +64,7 @@ final class ResourceMapping {
     if (exact != null) {
       return exact;
     }
-    Resource first = cluster.resource(InstanceIds.withoutNumber(historyId) + ":0");
+    Resource first = cluster.resource(InstanceIds.stripInstanceNumber(historyId) + ":0");
     return first != null && !first.isUnique() ? first : null;
   }
 
@@ -99,7 +99,7 @@ final class ResourceMapping {
     if (cluster.nodes.named(connection.id) == null) {
       cluster.nodes.create(connection.id, connection.id, true).attributes.put("#kind", "remote");
     }
-    Launchers.linkNode(cluster, connection);
+    LauncherLinker.linkNode(cluster, connection);
     if (connection.connectsTo() != null) {
       connection.connectsTo().shutDown();
     }

@@ -38,18 +38,18 @@ final class ResourceState {
     Primitive resource = history.resource;
     Node node = history.node;
     if (history.role() != Role.UNKNOWN) {
-      noteKnown(resource, node);
+      markKnown(resource, node);
     }
     boolean active = history.active();
     if (active && !node.online() && !node.maintenance() && resource.isManaged()) {
-      respondToLoss(resource, node);
+      handleLostNode(resource, node);
     }
     // Resources on an unclean node are stopped by fencing the node, not by their own recovery.
     reactions.apply(history, node.unclean() ? OnFail.IGNORE : history.reaction);
     if (active) {
       activation.activate(resource, node, history.reaction != OnFail.IGNORE);
     } else {
-      noteInactive(resource, node);
+      markInactive(resource, node);
     }
     if (history.role() == Role.STOPPED
         && resource.seen.active()
@@ -63,7 +63,7 @@ final class ResourceState {
    * Marks the resource's state as known on a node. For an instance of an anonymous clone, this also
    * applies to the clone (ST-48).
    */
-  static void noteKnown(Primitive resource, Node node) {
+  static void markKnown(Primitive resource, Node node) {
     for (Resource each = resource; each != null; each = each.parent) {
       each.seen.addKnown(node);
       if (each.isUnique()) {
@@ -73,7 +73,7 @@ final class ResourceState {
   }
 
   /** Handles a resource that was active on a lost node (ST-49). */
-  private void respondToLoss(Primitive resource, Node node) {
+  private void handleLostNode(Primitive resource, Node node) {
     Primitive connection = node.connection();
     LossResponse response =
         cluster.policies.askOne(
@@ -101,11 +101,11 @@ final class ResourceState {
     FenceRequests.request(cluster, node, reason, false);
   }
 
-  private static void noteInactive(Primitive resource, Node node) {
+  private static void markInactive(Primitive resource, Node node) {
     if (resource.seen.historyName() != null && resource.seen.historyName().indexOf(':') >= 0) {
       // Only old clusters recorded instance numbers. Keeping this name would hide the instance on
       // other nodes.
-      resource.seen.recordedAs(null);
+      resource.seen.setHistoryName(null);
     } else if (!resource.plan.actions.isEmpty()) {
       for (Action stop : Actions.withTask(resource, Task.STOP, node)) {
         stop.makeOptional();

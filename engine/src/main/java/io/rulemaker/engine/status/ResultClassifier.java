@@ -35,11 +35,11 @@ final class ResultClassifier {
 
   /** Classifies an operation and updates the history state according to its result. */
   OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {
-    int exitCode = sound(entry.exitCode());
-    if (exitCode != entry.exitCode() && !expired && !leftAlready(history.node)) {
+    int exitCode = normalizeDegradedCode(entry.exitCode());
+    if (exitCode != entry.exitCode() && !expired && !hasNodeLeft(history.node)) {
       failed.list(entry, history.node);
     }
-    boolean masked = maskable(history.resource, entry);
+    boolean masked = isMaskable(history.resource, entry);
     if (masked) {
       exitCode = NOT_RUNNING;
     }
@@ -84,7 +84,7 @@ final class ResultClassifier {
       boolean expired) {
     if (exitCode == NOT_RUNNING && status == ExecutionStatus.DONE) {
       history.setRole(Role.STOPPED);
-      history.forgetFailure();
+      history.discardFailures();
     } else if (exitCode == PROMOTED && (!expired || exitCode == entry.expected())) {
       history.setRole(Role.PROMOTED);
     } else if (exitCode == FAILED_PROMOTED && !expired) {
@@ -98,7 +98,7 @@ final class ResultClassifier {
   }
 
   /** Maps a degraded exit code to its healthy equivalent. */
-  private static int sound(int exitCode) {
+  private static int normalizeDegradedCode(int exitCode) {
     return switch (exitCode) {
       case DEGRADED -> OK;
       case DEGRADED_PROMOTED -> PROMOTED;
@@ -106,7 +106,7 @@ final class ResultClassifier {
     };
   }
 
-  private static boolean leftAlready(Node node) {
+  private static boolean hasNodeLeft(Node node) {
     return node.shuttingDown() && !node.online();
   }
 
@@ -114,7 +114,7 @@ final class ResultClassifier {
    * Returns whether the entry is a failed probe that means "cannot run here" rather than "failed
    * here". Never true for resources in bundles.
    */
-  private static boolean maskable(Primitive resource, OperationEntry entry) {
+  private static boolean isMaskable(Primitive resource, OperationEntry entry) {
     return entry.probe()
         && (entry.exitCode() == INVALID_PARAMETERS
             || entry.exitCode() == NOT_INSTALLED

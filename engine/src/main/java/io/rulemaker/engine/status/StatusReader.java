@@ -13,7 +13,7 @@ public final class StatusReader {
   private StatusReader() {}
 
   /** Reads the same status as another run, sharing its parsed histories. */
-  public static void readAlso(Cluster cluster, Cluster other) {
+  public static void readSharedStatus(Cluster cluster, Cluster other) {
     cluster.part(RecordedHistories.class, c -> RecordedHistories.of(other));
     read(cluster);
   }

@@ -25,10 +25,10 @@ public final class DocumentFile {
   private DocumentFile() {}
 
   /** Thrown if a file is corrupt or truncated. The message is a single line for the operator. */
-  public static final class Damaged extends Exception {
+  public static final class CorruptFileException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Damaged(String message, Throwable cause) {
+    CorruptFileException(String message, Throwable cause) {
       super(message, cause);
     }
   }
@@ -56,17 +56,17 @@ public final class DocumentFile {
   /**
    * Parses the content of a file.
    *
-   * @throws Damaged if it is incomplete, was modified, or has an unknown format
+   * @throws CorruptFileException if it is incomplete, was modified, or has an unknown format
    */
-  public static MemberDocument read(byte[] file) throws Damaged {
+  public static MemberDocument read(byte[] file) throws CorruptFileException {
     int headEnd = lineEnd(file, 0);
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
     if (!head.startsWith(MAGIC)) {
-      throw new Damaged("it does not begin with [" + MAGIC.strip() + "]", null);
+      throw new CorruptFileException("it does not begin with [" + MAGIC.strip() + "]", null);
     }
     byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
     if (!head.substring(MAGIC.length()).equals(digest(content))) {
-      throw new Damaged("its digest does not fit its content", null);
+      throw new CorruptFileException("its digest does not fit its content", null);
     }
     int lineEnd = lineEnd(content, 0);
     String[] words = new String(content, 0, lineEnd, StandardCharsets.UTF_8).split(" ");
@@ -82,17 +82,17 @@ public final class DocumentFile {
           cib,
           words.length > 4 && words[4].equals(RECOVERING));
     } catch (CibException | RuntimeException e) {
-      throw new Damaged("written by another version: " + e.getMessage(), e);
+      throw new CorruptFileException("written by another version: " + e.getMessage(), e);
     }
   }
 
-  private static int lineEnd(byte[] bytes, int from) throws Damaged {
+  private static int lineEnd(byte[] bytes, int from) throws CorruptFileException {
     for (int i = from; i < bytes.length; i++) {
       if (bytes[i] == '\n') {
         return i;
       }
     }
-    throw new Damaged("it ends too early", null);
+    throw new CorruptFileException("it ends too early", null);
   }
 
   private static String digest(byte[] content) {

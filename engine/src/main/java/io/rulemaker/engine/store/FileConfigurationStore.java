@@ -28,7 +28,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
   /** The number of versions to retain. */
   public static final int KEPT = 100;
 
-  private static final int KEPT_WHEN_FULL = 10;
+  private static final int FILES_RETAINED_WHEN_FULL = 10;
 
   private static final Pattern NAME = Pattern.compile("cib-(\\d{1,18})-(\\d{1,18})\\.xml");
 
@@ -69,7 +69,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
                 document.writtenIn(),
                 document.cib(),
                 document.recovering() || rolledBack));
-      } catch (DocumentFile.Damaged | IOException e) {
+      } catch (DocumentFile.CorruptFileException | IOException e) {
         warnings.accept("version [" + path(version) + "] is not whole: " + e.getMessage());
       }
     }
@@ -94,7 +94,8 @@ public final class FileConfigurationStore implements ConfigurationStore {
         directory.write(file, content);
       } catch (IOException e) {
         removeOld(
-            KEPT_WHEN_FULL); // the disk may be full; the new version matters more than old ones
+            FILES_RETAINED_WHEN_FULL); // the disk may be full; the new version matters more than
+                                       // old ones
         directory.write(file, content);
       }
       if (number % 10 == 0) {
@@ -133,7 +134,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
             break;
           }
         }
-      } catch (DocumentFile.Damaged | IOException e) {
+      } catch (DocumentFile.CorruptFileException | IOException e) {
         continue; // deleted concurrently, or corrupt; the service reports corruption at startup
       }
     }

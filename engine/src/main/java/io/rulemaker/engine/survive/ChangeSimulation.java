@@ -32,7 +32,7 @@ import java.util.TreeSet;
 public final class ChangeSimulation {
   private final Element cib;
   private final long now;
-  private final LossSimulation play;
+  private final FailureSimulation play;
   private final Map<String, Set<String>> before;
   private final List<String> actions = new ArrayList<>();
   private final List<String> reasons = new ArrayList<>();
@@ -62,11 +62,12 @@ public final class ChangeSimulation {
     this.cib = cib.copy();
     this.now = now;
     this.play =
-        new LossSimulation(
+        new FailureSimulation(
             now,
             new EstimatedDurations(cib, surroundings),
             decision -> actions.addAll(decision.summary().lines()));
-    this.before = Services.of(new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now)));
+    this.before =
+        ServiceLocations.of(new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now)));
     this.after = before;
   }
 
@@ -81,7 +82,7 @@ public final class ChangeSimulation {
     }
     record(event, policies);
     Scheduler scheduler = new Scheduler(policies);
-    forgetFailures(explain(scheduler));
+    clearFailCounts(explain(scheduler));
     play(scheduler);
   }
 
@@ -89,7 +90,7 @@ public final class ChangeSimulation {
    * Clears the fail counts that the leader would clear first, so that resources can start on those
    * nodes.
    */
-  private void forgetFailures(Decision decision) {
+  private void clearFailCounts(Decision decision) {
     StatusDocument status = new StatusDocument(cib);
     for (Synapse synapse : decision.graph().synapses()) {
       GraphAction action = synapse.action();
@@ -112,7 +113,7 @@ public final class ChangeSimulation {
             new SchedulerSession(scheduler),
             cib,
             scheduler.observe(new ClusterSnapshot(cib, now)),
-            Loss.NOTHING);
+            FailureCase.NOTHING);
   }
 
   private Decision explain(Scheduler scheduler) {
@@ -174,7 +175,7 @@ public final class ChangeSimulation {
               change,
               List.copyOf(from),
               List.copyOf(to),
-              away ? Math.round(play.secondsAway(name, from, false)) : 0));
+              away ? Math.round(play.downtimeSeconds(name, from, false)) : 0));
     }
     return effects;
   }

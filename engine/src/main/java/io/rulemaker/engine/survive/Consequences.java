@@ -1,6 +1,6 @@
 package io.rulemaker.engine.survive;
 
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Cluster;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,13 +23,13 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
   /**
    * Returns the forecast for failures that no monitor detects, to which the cluster does not react.
    */
-  Forecast unseen(Loss loss) {
+  FailureForecast unseen(FailureCase loss) {
     Map<Boolean, List<String>> gone =
         loss.failed().stream()
             .filter(services::containsKey)
             .sorted()
             .collect(Collectors.partitioningBy(name -> services.get(name).size() == 1));
-    return new Forecast(
+    return new FailureForecast(
         loss.name(),
         gone.get(true),
         Map.of(),
@@ -47,8 +47,11 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
    * @param touched the services to compare
    * @param after the nodes of each service after the failure
    */
-  Forecast of(
-      Loss loss, LossSimulation play, Collection<String> touched, Map<String, Set<String>> after) {
+  FailureForecast of(
+      FailureCase loss,
+      FailureSimulation play,
+      Collection<String> touched,
+      Map<String, Set<String>> after) {
     List<String> stops = new ArrayList<>();
     List<String> restarted = new ArrayList<>();
     List<String> degraded = new ArrayList<>();
@@ -65,12 +68,12 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
               .allMatch(node -> loss.nodes().contains(node) || play.wasStoppedOn(name, node));
       if (loss.broken().contains(name)) {
         if (interrupted && !then.isEmpty()) {
-          away.put(name, Math.round(play.secondsAway(name, before, lost)));
+          away.put(name, Math.round(play.downtimeSeconds(name, before, lost)));
         }
       } else if (then.isEmpty() || interrupted && held) {
         stops.add(name);
       } else if (interrupted) {
-        away.put(name, Math.round(play.secondsAway(name, before, lost)));
+        away.put(name, Math.round(play.downtimeSeconds(name, before, lost)));
         if (!lost && then.equals(before)) {
           restarted.add(name);
         }
@@ -81,8 +84,8 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
         twice.add(name);
       }
     }
-    addShared(after, twice);
-    return new Forecast(
+    addSharedDiskConflicts(after, twice);
+    return new FailureForecast(
         loss.name(),
         stops,
         away,
@@ -95,7 +98,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
   }
 
   /** Adds the resources that would mount the same disk on several nodes to {@code twice}. */
-  private void addShared(Map<String, Set<String>> after, List<String> twice) {
+  private void addSharedDiskConflicts(Map<String, Set<String>> after, List<String> twice) {
     for (List<String> disk : disks) {
       Set<String> mounted = new TreeSet<>();
       disk.forEach(name -> mounted.addAll(after.getOrDefault(name, Set.of())));
@@ -106,14 +109,16 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
   }
 
   /** Returns a remedy that is not a configuration change, or null if there is none. */
-  private String advice(Loss loss, LossSimulation play) {
-    if (loss.name().startsWith(Losses.ONLY_LINK)) {
+  private String advice(FailureCase loss, FailureSimulation play) {
+    if (loss.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
       return "give each member an address in a second network: 'More than one link' in"
           + " docs/reference/node.md";
     }
     return play.unfenceable().stream()
         .findFirst()
-        .map(node -> node + ": " + new DeviceReach(cluster).remedy(cluster.nodes.named(node)))
+        .map(
+            node ->
+                node + ": " + new FenceDeviceCoverage(cluster).remedy(cluster.nodes.named(node)))
         .orElse(null);
   }
 }

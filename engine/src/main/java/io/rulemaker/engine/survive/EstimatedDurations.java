@@ -26,7 +26,7 @@ final class EstimatedDurations {
   /** Reads the recorded execution times from a CIB. */
   EstimatedDurations(Element cib, RuntimeFacts surroundings) {
     this.surroundings = surroundings;
-    cib.childOrNew("status")
+    cib.getOrCreateChild("status")
         .walk(
             element -> {
               String ms = element.get("exec-time", "");
@@ -41,16 +41,16 @@ final class EstimatedDurations {
   }
 
   static String key(String resource, String task) {
-    return Services.name(String.valueOf(resource)) + " " + task;
+    return ServiceLocations.name(String.valueOf(resource)) + " " + task;
   }
 
   /** Returns the duration of a fencing operation in seconds. */
-  double ofFencing() {
+  double fencingSeconds() {
     return surroundings.fencingMs() / 1000.0;
   }
 
   /** Returns the time to detect a node failure in seconds. */
-  double ofDetection() {
+  double detectionSeconds() {
     return surroundings.detectionMs() / 1000.0;
   }
 
@@ -58,12 +58,12 @@ final class EstimatedDurations {
    * Returns the duration of an action after a failure, in seconds. A stop is fast if the resource
    * is no longer running and has not been restarted since.
    */
-  double of(GraphAction action, Loss loss) {
+  double of(GraphAction action, FailureCase loss) {
     if (action.isPseudo()) {
       return 0;
     }
     if (action.is(Task.STONITH)) {
-      return ofFencing();
+      return fencingSeconds();
     }
     String resource = action.primitive() == null ? "" : action.primitive().id();
     String key = key(resource, action.task());
@@ -72,7 +72,7 @@ final class EstimatedDurations {
     }
     if (action.is(Task.STOP)
         && loss.broken().isEmpty()
-        && loss.failed().contains(Services.name(resource))) {
+        && loss.failed().contains(ServiceLocations.name(resource))) {
       return SHORT;
     }
     double[] sum = recorded.get(key);

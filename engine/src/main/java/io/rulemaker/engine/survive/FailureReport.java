@@ -36,7 +36,7 @@ public final class FailureReport {
   private final Map<String, Set<String>> services;
   private final SurvivingVotes votes;
   private final ServiceFailures serviceFailures;
-  private final Losses losses;
+  private final FailureScenarios losses;
   private final IndependentParts parts;
   private final Consequences consequences;
 
@@ -55,11 +55,11 @@ public final class FailureReport {
     this.cib = cib.copy();
     this.durations = new EstimatedDurations(cib, surroundings);
     SchemaUpgrade.upgrade(this.cib, notice -> {});
-    this.cluster = new Beginning(scheduler, this.cib, now, durations).settle();
-    this.services = Services.of(cluster);
+    this.cluster = new BaselineSimulation(scheduler, this.cib, now, durations).settle();
+    this.services = ServiceLocations.of(cluster);
     this.votes = new SurvivingVotes(cluster);
     this.serviceFailures = new ServiceFailures(cluster, services, votes.nodes());
-    this.losses = new Losses(cluster, surroundings.links(), votes, serviceFailures);
+    this.losses = new FailureScenarios(cluster, surroundings.links(), votes, serviceFailures);
     List<List<String>> disks = SharedDisks.of(cluster);
     this.consequences = new Consequences(cluster, services, disks);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
@@ -78,8 +78,8 @@ public final class FailureReport {
   public List<String> idle() {
     return cluster.resources.stream()
         .flatMap(resource -> resource.primitives().stream())
-        .filter(Services::counts)
-        .map(primitive -> Services.name(primitive.id))
+        .filter(ServiceLocations::counts)
+        .map(primitive -> ServiceLocations.name(primitive.id))
         .filter(name -> !services.containsKey(name))
         .distinct()
         .sorted()
@@ -87,7 +87,7 @@ public final class FailureReport {
   }
 
   /** Returns the forecasts for all single failures, most severe first. */
-  public List<Forecast> singles() {
+  public List<FailureForecast> singles() {
     return forecasts(losses.all());
   }
 
@@ -95,8 +95,8 @@ public final class FailureReport {
    * Returns the forecast for a power failure of the named node or a failure of the named resource;
    * empty if the name is unknown.
    */
-  public Optional<Forecast> single(String subject) {
-    List<Loss> found =
+  public Optional<FailureForecast> single(String subject) {
+    List<FailureCase> found =
         losses.all().stream()
             .filter(loss -> loss.broken().isEmpty() && loss.hanging().isEmpty())
             .filter(loss -> loss.nodes().equals(Set.of(subject)) || loss.failed().contains(subject))
@@ -114,19 +114,21 @@ public final class FailureReport {
    * @param inTime checked before each simulation; once it returns {@code false}, the remaining
    *     failures are skipped
    */
-  public List<Forecast> worseThan(FailureReport before, int most, BooleanSupplier inTime) {
-    Map<String, Loss> known = new HashMap<>();
+  public List<FailureForecast> findRegressions(
+      FailureReport before, int most, BooleanSupplier inTime) {
+    Map<String, FailureCase> known = new HashMap<>();
     before.losses.all().forEach(loss -> known.put(loss.name(), loss));
     return losses.all().stream()
-        .filter(loss -> !meetsTheSame(loss, before))
+        .filter(loss -> !isUnaffectedByChange(loss, before))
         .limit(most)
         .takeWhile(loss -> inTime.getAsBoolean())
         .map(loss -> play(loss).forecast())
         .filter(now -> !now.survived())
         .map(
             now -> {
-              Loss then = known.getOrDefault(now.loss(), Loss.NOTHING);
-              return now.harming(before.services.keySet()).beyond(before.play(then).forecast());
+              FailureCase then = known.getOrDefault(now.loss(), FailureCase.NOTHING);
+              return now.restrictedToServices(before.services.keySet())
+                  .beyond(before.play(then).forecast());
             })
         .filter(now -> !now.survived())
         .toList();
@@ -136,19 +138,19 @@ public final class FailureReport {
    * Returns whether the change is irrelevant to a failure. Effects on fencing are covered by the
    * node failures.
    */
-  private boolean meetsTheSame(Loss loss, FailureReport before) {
-    Set<String> touched = parts.touchedBy(loss);
-    return touched.equals(before.parts.touchedBy(loss))
-        && parts.excerpt(touched).sameAs(before.parts.excerpt(touched));
+  private boolean isUnaffectedByChange(FailureCase loss, FailureReport before) {
+    Set<String> touched = parts.partsAffectedBy(loss);
+    return touched.equals(before.parts.partsAffectedBy(loss))
+        && parts.excerpt(touched).contentEquals(before.parts.excerpt(touched));
   }
 
   /**
    * Returns the forecasts for all pairs of simultaneous failures, most severe first, without
    * remedies.
    */
-  public List<Forecast> pairs() {
-    List<SimulatedLoss> singles = played();
-    Stream<Forecast> pairs =
+  public List<FailureForecast> pairs() {
+    List<SimulatedFailure> singles = simulatedFailures();
+    Stream<FailureForecast> pairs =
         IntStream.range(0, singles.size())
             .parallel()
             .boxed()
@@ -156,7 +158,7 @@ public final class FailureReport {
                 i ->
                     singles.subList(i + 1, singles.size()).stream()
                         .map(other -> both(singles.get(i), other)));
-    return Stream.concat(pairs, losses.beyondOne().stream().map(loss -> play(loss).forecast()))
+    return Stream.concat(pairs, losses.doubleFailures().stream().map(loss -> play(loss).forecast()))
         .sorted()
         .toList();
   }
@@ -165,25 +167,25 @@ public final class FailureReport {
    * Returns the forecast for two simultaneous failures. The pair is simulated only if the two can
    * interact.
    */
-  Forecast both(SimulatedLoss one, SimulatedLoss other) {
+  FailureForecast both(SimulatedFailure one, SimulatedFailure other) {
     return one.isIndependentOf(other)
         ? one.forecast().and(other.forecast())
         : play(one.loss().and(other.loss())).forecast();
   }
 
   /** Returns every single failure with its simulated result. */
-  List<SimulatedLoss> played() {
+  List<SimulatedFailure> simulatedFailures() {
     return losses.all().parallelStream().map(this::play).toList();
   }
 
   /** Simulates the failures in parallel, each on its own copy of the cluster. */
-  private List<Forecast> forecasts(List<Loss> some) {
+  private List<FailureForecast> forecasts(List<FailureCase> some) {
     List<Remedy> remedies = Remedy.of(cluster, serviceFailures.unmonitored());
     Map<Remedy.Change, Optional<FailureReport>> mended = new ConcurrentHashMap<>();
     return some.parallelStream()
         .map(
             loss -> {
-              Forecast forecast = play(loss).forecast();
+              FailureForecast forecast = play(loss).forecast();
               return forecast.survived() && forecast.restarted().isEmpty()
                   ? forecast
                   : forecast.withRemedy(remedy(loss, forecast, remedies, mended));
@@ -193,8 +195,8 @@ public final class FailureReport {
   }
 
   private String remedy(
-      Loss loss,
-      Forecast harm,
+      FailureCase loss,
+      FailureForecast harm,
       List<Remedy> remedies,
       Map<Remedy.Change, Optional<FailureReport>> mended) {
     return remedies.stream()
@@ -232,41 +234,44 @@ public final class FailureReport {
   }
 
   /** Simulates a failure. If it could be a network partition, simulates both sides. */
-  SimulatedLoss play(Loss loss) {
-    SimulatedLoss played = playHere(loss);
-    return votes.otherSide(loss).map(other -> played.beside(playHere(other))).orElse(played);
+  SimulatedFailure play(FailureCase loss) {
+    SimulatedFailure simulatedFailures = simulateAffectedParts(loss);
+    return votes
+        .fromOtherPartition(loss)
+        .map(other -> simulatedFailures.beside(simulateAffectedParts(other)))
+        .orElse(simulatedFailures);
   }
 
   /**
    * Simulates a failure on the parts of the cluster that it affects, including those on nodes that
    * get fenced.
    */
-  private SimulatedLoss playHere(Loss loss) {
+  private SimulatedFailure simulateAffectedParts(FailureCase loss) {
     if (loss.nodes().isEmpty()
         && loss.touches().isEmpty()
-        && serviceFailures.areUnseen(loss.failed())) {
-      return new SimulatedLoss(
-          loss, consequences.unseen(loss), parts.touchedBy(loss), Set.of(), Set.of());
+        && serviceFailures.areUndetected(loss.failed())) {
+      return new SimulatedFailure(
+          loss, consequences.unseen(loss), parts.partsAffectedBy(loss), Set.of(), Set.of());
     }
     boolean quorate = votes.isQuorate(loss.nodes());
-    Set<String> touched = new TreeSet<>(quorate ? parts.touchedBy(loss) : parts.all());
+    Set<String> touched = new TreeSet<>(quorate ? parts.partsAffectedBy(loss) : parts.all());
     while (true) {
       Element document = parts.excerpt(touched);
       if (!quorate) {
         document.set("have-quorum", "0");
       }
-      LossSimulation play = new LossSimulation(now, durations);
+      FailureSimulation play = new FailureSimulation(now, durations);
       Map<String, Set<String>> after =
           play.run(new SchedulerSession(scheduler), document, cluster, loss);
       if (!touched.addAll(parts.on(play.fenced()))) {
-        Forecast forecast = consequences.of(loss, play, parts.services(touched), after);
+        FailureForecast forecast = consequences.of(loss, play, parts.services(touched), after);
         Set<String> gone = new HashSet<>(loss.nodes());
         gone.addAll(loss.touches());
         gone.addAll(play.fenced());
         if (!play.fenced().isEmpty()) {
           touched.addAll(parts.devices());
         }
-        return new SimulatedLoss(loss, forecast, touched, gone, play.needed());
+        return new SimulatedFailure(loss, forecast, touched, gone, play.needed());
       }
     }
   }

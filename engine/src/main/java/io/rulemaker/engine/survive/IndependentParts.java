@@ -52,16 +52,16 @@ final class IndependentParts {
       Cluster cluster, Element cib, Collection<String> running, Collection<List<String>> together) {
     this.cib = cib;
     this.one = isOne(cluster);
-    Element configuration = cib.childOrNew("configuration");
-    for (Element top : configuration.childOrNew("resources").children()) {
+    Element configuration = cib.getOrCreateChild("configuration");
+    for (Element top : configuration.getOrCreateChild("resources").children()) {
       top.walk(each -> connect(top.id(), each.get("template")));
       top.walk(each -> connect(top.id(), resourceId(each)));
       connect(one ? "" : top.id(), top.id());
     }
-    for (Element tag : configuration.childOrNew("tags").children()) {
+    for (Element tag : configuration.getOrCreateChild("tags").children()) {
       tag.children().forEach(each -> connect(tag.id(), each.id()));
     }
-    for (Element constraint : configuration.childOrNew("constraints").children()) {
+    for (Element constraint : configuration.getOrCreateChild("constraints").children()) {
       List<String> named = named(constraint);
       named.forEach(each -> connect(named.get(0), each));
     }
@@ -82,12 +82,12 @@ final class IndependentParts {
       String part = part(name.split(" ")[0]);
       services.computeIfAbsent(part, each -> new ArrayList<>()).add(name);
     }
-    for (Element state : cib.childOrNew("status").children("node_state")) {
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       Map<String, List<Element>> ofNode = new HashMap<>();
       state.walk(
           each -> {
             if (each.is("lrm_resource")) {
-              String part = one ? part("") : part(Services.name(each.id()));
+              String part = one ? part("") : part(ServiceLocations.name(each.id()));
               ofNode.computeIfAbsent(part, key -> new ArrayList<>()).add(each);
             }
           });
@@ -96,7 +96,7 @@ final class IndependentParts {
     // Compress all paths now, so that concurrent lookups only read the map.
     List.copyOf(parents.keySet()).forEach(this::part);
     for (String section : List.of("resources", "constraints")) {
-      Element element = configuration.childOrNew(section);
+      Element element = configuration.getOrCreateChild(section);
       members.put(element, membersOf(element));
     }
   }
@@ -114,7 +114,7 @@ final class IndependentParts {
     // A failure that puts a node in standby moves all its resources.
     cluster
         .cib
-        .childOrNew("configuration")
+        .getOrCreateChild("configuration")
         .walk(
             each ->
                 any[0] |=
@@ -131,7 +131,7 @@ final class IndependentParts {
   private static boolean movesForBalance(Primitive primitive) {
     Node chosen = primitive.placement.assigned();
     NodeTable table = primitive.placement.allowed();
-    return Services.counts(primitive)
+    return ServiceLocations.counts(primitive)
         && chosen != null
         && primitive.placement.assignedScore() == 0
         && table.nodes().stream()
@@ -185,8 +185,8 @@ final class IndependentParts {
   }
 
   /** Returns the parts that a failure affects directly. */
-  Set<String> touchedBy(Loss loss) {
-    if (one || loss.touches().contains(Loss.EVERYWHERE)) {
+  Set<String> partsAffectedBy(FailureCase loss) {
+    if (one || loss.touches().contains(FailureCase.EVERYWHERE)) {
       return all; // with a single part, even moving a fence device may displace a service
     }
     Set<String> touched = on(loss.nodes());

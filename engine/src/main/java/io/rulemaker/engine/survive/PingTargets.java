@@ -37,7 +37,7 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
           Map<String, String> parameters = Parameters.of(cluster, primitive, null);
           PingTargets targets =
               new PingTargets(
-                  Services.name(primitive.id),
+                  ServiceLocations.name(primitive.id),
                   parameters.getOrDefault("name", "pingd"),
                   Integers.parse(parameters.get("multiplier"), 1),
                   List.of(parameters.getOrDefault("host_list", "").trim().split("\\s+")));
@@ -64,15 +64,15 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
    * scenario in which it reaches no host. The hosts are not named, because not every reader of the
    * report may view parameters.
    */
-  List<Loss> losses(Collection<String> nodes) {
-    List<Loss> losses = new ArrayList<>();
+  List<FailureCase> losses(Collection<String> nodes) {
+    List<FailureCase> losses = new ArrayList<>();
     losses.add(
-        new Loss(
+        new FailureCase(
             "a ping target of " + resource + " is reached from no node",
             (cib, request) -> reached(cib, nodes, hosts.size() - 1)));
     for (String node : nodes) {
       losses.add(
-          new Loss(
+          new FailureCase(
               "node " + node + " reaches no ping target",
               (cib, request) -> reached(cib, Set.of(node), 0)));
     }

@@ -5,7 +5,7 @@ import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.Parameters;
 import io.rulemaker.engine.crmsh.CrmshLoader;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
@@ -40,7 +40,7 @@ record Remedy(String command, String service, Change change) {
   }
 
   /** Returns whether the remedy may reduce the impact of a failure. */
-  boolean concerns(Loss loss) {
+  boolean concerns(FailureCase loss) {
     return service == null || loss.failed().contains(service);
   }
 
@@ -82,7 +82,8 @@ record Remedy(String command, String service, Change change) {
                 edit -> edit.nodeAttribute(node.name, "maintenance", null)));
       }
     }
-    Element constraints = cluster.cib.childOrNew("configuration").childOrNew("constraints");
+    Element constraints =
+        cluster.cib.getOrCreateChild("configuration").getOrCreateChild("constraints");
     constraints.children("rsc_location").stream()
         .filter(each -> String.valueOf(each.id()).startsWith("cli-"))
         .map(each -> each.get("rsc"))
@@ -102,10 +103,10 @@ record Remedy(String command, String service, Change change) {
       String pair = disk.get(1) + " " + disk.get(0);
       remedies.add(configure("colocation " + pair.replace(" ", "-with-") + " inf: " + pair));
     }
-    DeviceReach reach = new DeviceReach(cluster);
+    FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
     List<String> uncovered =
         cluster.nodes.stream()
-            .filter(node -> !node.remote && reach.isOutOfReach(node))
+            .filter(node -> !node.remote && reach.isUnfenceable(node))
             .map(node -> node.name)
             .toList();
     for (Resource resource : cluster.resources) {

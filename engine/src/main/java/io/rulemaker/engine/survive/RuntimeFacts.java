@@ -14,9 +14,9 @@ public record RuntimeFacts(int links, long detectionMs, long fencingMs) {
   public static final RuntimeFacts UNKNOWN = new RuntimeFacts(0, 2_000, 5_000);
 
   public RuntimeFacts {
-    Require.notNegative(links, "links");
-    Require.notNegative(detectionMs, "detectionMs");
-    Require.notNegative(fencingMs, "fencingMs");
+    Require.nonNegative(links, "links");
+    Require.nonNegative(detectionMs, "detectionMs");
+    Require.nonNegative(fencingMs, "fencingMs");
   }
 
   /**

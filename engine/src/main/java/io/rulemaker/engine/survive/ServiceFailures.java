@@ -52,7 +52,7 @@ final class ServiceFailures {
     for (Resource top : cluster.resources) {
       for (Primitive primitive : top.primitives()) {
         if (!primitive.seen.activeOn.isEmpty()) {
-          String name = Services.name(primitive.id);
+          String name = ServiceLocations.name(primitive.id);
           running.merge(name, primitive, (one, next) -> isPromoted(next) ? next : one);
         }
       }
@@ -82,7 +82,7 @@ final class ServiceFailures {
 
   private static Map<String, List<Element>> histories(Element cib) {
     Map<String, List<Element>> histories = new HashMap<>();
-    for (Element state : cib.childOrNew("status").children("node_state")) {
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       state.walk(
           each -> {
             if (each.is("lrm_resource")) {
@@ -102,7 +102,7 @@ final class ServiceFailures {
   }
 
   /** Returns whether no monitor detects any of these failures. */
-  boolean areUnseen(Collection<String> failed) {
+  boolean areUndetected(Collection<String> failed) {
     return !failed.isEmpty()
         && failed.stream().allMatch(each -> unmonitored.containsKey(each.split(" ")[0]));
   }
@@ -111,13 +111,13 @@ final class ServiceFailures {
    * Returns all failure scenarios of all services. An unmonitored service has only one, because its
    * failure is never detected.
    */
-  List<Loss> all() {
-    List<Loss> losses = new ArrayList<>();
+  List<FailureCase> all() {
+    List<FailureCase> losses = new ArrayList<>();
     for (String name : services.keySet()) {
       if (!name.contains(" ")) {
         losses.add(once(name));
         if (!unmonitored.containsKey(name)) {
-          losses.add(forGood(name));
+          losses.add(permanentFailure(name));
           losses.add(hanging(name));
         }
       }
@@ -125,8 +125,8 @@ final class ServiceFailures {
     return losses;
   }
 
-  private Loss once(String service) {
-    return Loss.ofServices(
+  private FailureCase once(String service) {
+    return FailureCase.ofServices(
         "resource " + service + " fails once",
         both(service),
         Set.of(),
@@ -134,13 +134,13 @@ final class ServiceFailures {
   }
 
   private static Set<String> both(String service) {
-    return Set.of(service, Services.promoted(service));
+    return Set.of(service, ServiceLocations.promoted(service));
   }
 
-  private Loss forGood(String service) {
+  private FailureCase permanentFailure(String service) {
     boolean remote =
         cluster.nodes.stream().anyMatch(node -> node.remote && node.name.equals(service));
-    return new Loss(
+    return new FailureCase(
         remote
             ? "node " + service + " loses power"
             : "resource " + service + " cannot run any more",
@@ -162,8 +162,8 @@ final class ServiceFailures {
    * Returns the scenario in which a service fails and its stop hangs, which causes the node to be
    * fenced.
    */
-  private Loss hanging(String service) {
-    return Loss.ofServices(
+  private FailureCase hanging(String service) {
+    return FailureCase.ofServices(
         "resource " + service + " fails, and its stop hangs",
         both(service),
         Set.of(EstimatedDurations.key(service, "stop")),
@@ -214,7 +214,7 @@ final class ServiceFailures {
    * new member.
    */
   private static void enter(Element cib, Node node) {
-    Element nodes = cib.childOrNew("configuration").childOrNew("nodes");
+    Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     if (nodes.children("node").stream().noneMatch(each -> node.name.equals(each.get("uname")))) {
       nodes.add(
           new Element("node").set("id", node.id).set("uname", node.name).set("type", "remote"));

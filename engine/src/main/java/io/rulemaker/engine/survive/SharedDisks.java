@@ -23,7 +23,8 @@ final class SharedDisks {
             && primitive.id.equals(name(primitive))) {
           Map<String, String> parameters = Parameters.of(cluster, primitive, null);
           String device = parameters.getOrDefault("device", "");
-          if (!device.isEmpty() && !isForMany(device, parameters.getOrDefault("fstype", ""))) {
+          if (!device.isEmpty()
+              && !supportsMultipleMounts(device, parameters.getOrDefault("fstype", ""))) {
             disks.computeIfAbsent(device, each -> new ArrayList<>()).add(primitive.id);
           }
         }
@@ -33,14 +34,14 @@ final class SharedDisks {
   }
 
   private static String name(Primitive primitive) {
-    return Services.name(primitive.id);
+    return ServiceLocations.name(primitive.id);
   }
 
   /**
    * Returns whether several nodes may mount the file system at once, as with network and cluster
    * file systems.
    */
-  private static boolean isForMany(String device, String type) {
+  private static boolean supportsMultipleMounts(String device, String type) {
     return switch (type.toLowerCase(Locale.ROOT)) {
       case "nfs", "nfs4", "cifs", "gfs2", "ocfs2", "glusterfs", "ceph", "lustre", "tmpfs", "none" ->
           true;

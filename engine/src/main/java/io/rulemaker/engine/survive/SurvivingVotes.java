@@ -29,7 +29,7 @@ final class SurvivingVotes {
             .toList();
     this.witness =
         ClusterProperties.of(cluster.cib, cluster.now).text("witness").isPresent()
-            || Voters.of(cluster.cib, Set.of()).haveWitness();
+            || Voters.of(cluster.cib, Set.of()).includesWitness();
   }
 
   /** Returns the nodes that are up and have a vote. */
@@ -37,7 +37,7 @@ final class SurvivingVotes {
     return nodes;
   }
 
-  boolean haveWitness() {
+  boolean includesWitness() {
     return witness;
   }
 
@@ -55,7 +55,7 @@ final class SurvivingVotes {
     return 2 * left > votes || votes == 2 && left == 1;
   }
 
-  private boolean goOnWithout(Collection<String> lost) {
+  private boolean canSurviveWithout(Collection<String> lost) {
     return isQuorate(lost) || cluster.noQuorumPolicy() == QuorumPolicy.IGNORE;
   }
 
@@ -64,23 +64,23 @@ final class SurvivingVotes {
    * alone, either it fences the others or all members run every service; otherwise no member has
    * quorum.
    */
-  List<Loss> splits(String name) {
+  List<FailureCase> partitionScenarios(String name) {
     if (nodes.size() < 2) {
       return List.of();
     }
-    List<Loss> winners = new ArrayList<>();
+    List<FailureCase> winners = new ArrayList<>();
     for (String winner : nodes) {
-      Set<String> others = allBut(Set.of(winner));
-      if (goOnWithout(others)) {
-        winners.add(Loss.ofPower(name + ", and " + winner + " goes on", others));
+      Set<String> others = allExcept(Set.of(winner));
+      if (canSurviveWithout(others)) {
+        winners.add(FailureCase.ofPowerFailure(name + ", and " + winner + " goes on", others));
       }
     }
     return winners.isEmpty() ? List.of(lost(name)) : winners;
   }
 
   /** Returns the scenario in which no member has quorum. */
-  static Loss lost(String name) {
-    return new Loss(name, (cib, request) -> cib.set("have-quorum", "0"));
+  static FailureCase lost(String name) {
+    return new FailureCase(name, (cib, request) -> cib.set("have-quorum", "0"));
   }
 
   /**
@@ -88,17 +88,17 @@ final class SurvivingVotes {
    * side, the other nodes are lost. Empty if they cannot continue alone or if one side fences the
    * other.
    */
-  Optional<Loss> otherSide(Loss loss) {
-    Set<String> others = allBut(loss.nodes());
+  Optional<FailureCase> fromOtherPartition(FailureCase loss) {
+    Set<String> others = allExcept(loss.nodes());
     return cluster.options().fencingEnabled
             || loss.nodes().isEmpty()
             || others.isEmpty()
-            || !goOnWithout(others)
+            || !canSurviveWithout(others)
         ? Optional.empty()
-        : Optional.of(Loss.ofPower(loss.name(), others));
+        : Optional.of(FailureCase.ofPowerFailure(loss.name(), others));
   }
 
-  private Set<String> allBut(Set<String> some) {
+  private Set<String> allExcept(Set<String> some) {
     Set<String> others = new TreeSet<>(nodes);
     others.removeAll(some);
     return others;

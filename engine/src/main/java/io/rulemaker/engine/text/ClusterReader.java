@@ -5,7 +5,7 @@ import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.crmsh.CrmshLoader;
-import io.rulemaker.engine.pcs.PcsText;
+import io.rulemaker.engine.pcs.PcsConfigParser;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class ClusterReader {
   /** The maximum number of bytes of whitespace and byte order mark to skip when detecting XML. */
-  private static final int MOST_BEFORE_DOCUMENT = 4096;
+  private static final int MAX_XML_PREFIX_BYTES = 4096;
 
   /** The maximum size of a text configuration. A larger file is assumed not to be one. */
   private static final int MAX_TEXT_BYTES = 16 << 20;
@@ -88,9 +88,9 @@ public final class ClusterReader {
 
   /** Returns whether the content does not begin with an XML element. */
   private static boolean isText(BufferedInputStream in) throws IOException {
-    in.mark(MOST_BEFORE_DOCUMENT + 1);
+    in.mark(MAX_XML_PREFIX_BYTES + 1);
     int first = in.read();
-    for (int n = 0; n < MOST_BEFORE_DOCUMENT && (first > 0 && first <= ' ' || first > 0x7f); n++) {
+    for (int n = 0; n < MAX_XML_PREFIX_BYTES && (first > 0 && first <= ' ' || first > 0x7f); n++) {
       first = in.read();
     }
     in.reset();
@@ -98,8 +98,8 @@ public final class ClusterReader {
   }
 
   /** Returns whether the text is in crmsh or pcs syntax. */
-  private static boolean isUnderstood(String text) {
-    return CrmshLoader.understands(text) || PcsText.understands(text);
+  private static boolean isSupportedSyntax(String text) {
+    return CrmshLoader.recognizes(text) || PcsConfigParser.recognizes(text);
   }
 
   private static Element cluster(String written, String name) throws CibException {
@@ -107,14 +107,15 @@ public final class ClusterReader {
         written.startsWith("\uFEFF")
             ? written.substring(1)
             : written; // some editors add a byte order mark
-    String cleaned = Paste.clean(plain);
-    String text = isUnderstood(cleaned) ? cleaned : Paste.cleanOfRoot(plain);
+    String cleaned = PastedTextCleaner.clean(plain);
+    String text =
+        isSupportedSyntax(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
     Element cib = new Element("cib").set("validate-with", "pacemaker-4.0");
     Element configuration = cib.add(new Element("configuration"));
     for (String section : new String[] {"crm_config", "nodes", "resources", "constraints"}) {
       configuration.add(new Element(section));
     }
-    if (!isUnderstood(text)) {
+    if (!isSupportedSyntax(text)) {
       throw new CibException(
           "Cannot read ["
               + name
@@ -122,8 +123,8 @@ public final class ClusterReader {
               + " file");
     }
     try {
-      if (PcsText.understands(text)) {
-        configuration = PcsText.read(cib, text);
+      if (PcsConfigParser.recognizes(text)) {
+        configuration = PcsConfigParser.read(cib, text);
         cib.removeChildren(old -> true);
         cib.add(configuration);
       } else {
@@ -141,13 +142,14 @@ public final class ClusterReader {
    * execution date, is used unchanged; there, a missing status means that no node has been seen.
    */
   private static boolean neverRan(Element cib) {
-    return cib.childOrNew("status").children("node_state").isEmpty()
+    return cib.getOrCreateChild("status").children("node_state").isEmpty()
         && Stream.of("have-quorum", "dc-uuid", "execution-date").noneMatch(cib::has);
   }
 
   private static void nodesUp(Element cib) {
     cib.set("have-quorum", "1");
-    for (Element node : cib.childOrNew("configuration").childOrNew("nodes").children("node")) {
+    for (Element node :
+        cib.getOrCreateChild("configuration").getOrCreateChild("nodes").children("node")) {
       if (!"remote".equals(node.get("type"))) {
         cib.child("status").add(member(node));
       }

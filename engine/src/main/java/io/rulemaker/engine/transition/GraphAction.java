@@ -119,7 +119,7 @@ public record GraphAction(
   }
 
   /** Returns whether this action is omitted from the history. */
-  public boolean leavesNoTrace() {
+  public boolean isOmittedFromHistory() {
     return is(Task.DELETE) || is(Task.META_DATA);
   }
 

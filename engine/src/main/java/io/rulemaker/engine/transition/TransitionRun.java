@@ -48,7 +48,7 @@ public final class TransitionRun {
 
   private static final Comparator<Item> IN_GRAPH_ORDER = Comparator.comparingInt(i -> i.position);
 
-  private final Limits limits;
+  private final ConcurrencyLimits limits;
   private final Map<Integer, List<Item>> waitingFor = new HashMap<>();
   private final Map<Integer, Item> underWay = new LinkedHashMap<>();
   private final Map<String, Integer> unfinished = new HashMap<>();
@@ -66,7 +66,7 @@ public final class TransitionRun {
   private boolean aborted;
 
   /** Creates a run without starting any action. */
-  public TransitionRun(TransitionGraph graph, Limits limits) {
+  public TransitionRun(TransitionGraph graph, ConcurrencyLimits limits) {
     this.limits = limits;
     this.size = graph.synapses().size();
     for (int i = 0; i < size; i++) {
@@ -95,7 +95,7 @@ public final class TransitionRun {
    *     succeed
    */
   public static Outcome walk(TransitionGraph graph, Predicate<GraphAction> executor) {
-    TransitionRun run = new TransitionRun(graph, new Limits(-1, -1, -1));
+    TransitionRun run = new TransitionRun(graph, new ConcurrencyLimits(-1, -1, -1));
     for (GraphAction action = run.next(); action != null; action = run.next()) {
       boolean succeeded = executor.test(action);
       if (action.isPseudo()) {
@@ -175,7 +175,7 @@ public final class TransitionRun {
    * Returns whether all operations on a node have succeeded, so that none is outstanding or had an
    * unexpected result.
    */
-  public boolean isDoneWith(String node) {
+  public boolean hasSucceededOn(String node) {
     return unfinished.getOrDefault(node, 0) == 0;
   }
 
@@ -237,7 +237,7 @@ public final class TransitionRun {
    *
    * @return whether any probe was unblocked
    */
-  public boolean freeProbes() {
+  public boolean unblockProbes() {
     if (outcome() != Outcome.TERMINATED) {
       return false;
     }
@@ -251,7 +251,7 @@ public final class TransitionRun {
    * Returns the deadlocked actions in graph order: those that did not run although no action
    * failed, because each waits for another of them. Call this after the transition has ended.
    */
-  public List<GraphAction> circular() {
+  public List<GraphAction> deadlockedActions() {
     return stuck().stream().map(item -> item.action).toList();
   }
 

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 final class StopLimit {
   static final String OPTION = "policy-stop-limit";
 
-  private static final int USUAL_PERCENT = 50;
+  private static final int DEFAULT_PERCENT = 50;
 
   /**
    * The number of services that may always be stopped, because the percentage is quickly reached in
@@ -56,7 +56,7 @@ final class StopLimit {
       return; // the same services stop without user policies
     }
     UserPolicies user = policies.user().get();
-    Derivation rule = Oscillation.rule(decision.cluster(), stopped.iterator().next(), user);
+    Derivation rule = OscillationDetector.rule(decision.cluster(), stopped.iterator().next(), user);
     throw new PolicyFailure(
         rule.policy(),
         user.line(rule),
@@ -78,7 +78,7 @@ final class StopLimit {
         .map(text -> text.replace("%", "").trim())
         .filter(text -> text.matches("\\d{1,3}"))
         .map(Integer::parseInt)
-        .orElse(USUAL_PERCENT);
+        .orElse(DEFAULT_PERCENT);
   }
 
   /** Returns the services that are stopped and not started again. */

@@ -20,7 +20,7 @@ public final class Durations {
 
   /** Parses an interval into ms. Returns empty if it is missing, invalid or negative. */
   public static OptionalLong interval(String text) {
-    OptionalLong ms = text != null && text.startsWith("P") ? iso(text) : timeout(text);
+    OptionalLong ms = text != null && text.startsWith("P") ? parseIsoDuration(text) : timeout(text);
     return ms.isPresent() && ms.getAsLong() < 0
         ? OptionalLong.empty()
         : ms.isPresent() ? OptionalLong.of(Math.min(ms.getAsLong(), MAX_INTERVAL_MS)) : ms;
@@ -82,7 +82,7 @@ public final class Durations {
     return text.substring(at).strip().toLowerCase(Locale.ROOT);
   }
 
-  private static OptionalLong iso(String text) {
+  private static OptionalLong parseIsoDuration(String text) {
     long total = 0;
     boolean time = false;
     boolean any = false;
@@ -94,7 +94,7 @@ public final class Durations {
         continue;
       }
       int end = Integers.endOfDigits(text, at);
-      long unitMs = end == at || end == text.length() ? 0 : isoUnit(text.charAt(end), time);
+      long unitMs = end == at || end == text.length() ? 0 : isoUnitMs(text.charAt(end), time);
       if (unitMs == 0) {
         return OptionalLong.empty();
       }
@@ -110,7 +110,7 @@ public final class Durations {
    * and seconds are unambiguous, so {@code P30S} without {@code T}, which occurs in practice, is
    * accepted.
    */
-  private static long isoUnit(char letter, boolean time) {
+  private static long isoUnitMs(char letter, boolean time) {
     return switch (letter) {
       case 'H' -> HOUR_MS;
       case 'S' -> SECOND_MS;

@@ -11,7 +11,7 @@ import java.util.List;
  * (PL-3).
  */
 public final class HashOrder {
-  private static final int LEAST_SHIFT = 3;
+  private static final int MIN_SHIFT = 3;
   private static final int FACTOR = 11;
 
   /** The largest prime below each power of two, starting at 2^3. */
@@ -19,7 +19,7 @@ public final class HashOrder {
     7, 13, 31, 61, 127, 251, 509, 1021, 2039, 4093, 8191, 16381, 32749, 65521, 131071, 262139
   };
 
-  private String[] slots = new String[1 << LEAST_SHIFT];
+  private String[] slots = new String[1 << MIN_SHIFT];
   private int prime = PRIMES[0];
   private int used;
 
@@ -67,10 +67,10 @@ public final class HashOrder {
    * it displaces is moved next.
    */
   private void grow() {
-    int shift = Math.max(LEAST_SHIFT, 32 - Integer.numberOfLeadingZeros(used + used / 3));
+    int shift = Math.max(MIN_SHIFT, 32 - Integer.numberOfLeadingZeros(used + used / 3));
     String[] old = slots;
     slots = Arrays.copyOf(old, 1 << shift);
-    prime = PRIMES[Math.min(shift - LEAST_SHIFT, PRIMES.length - 1)];
+    prime = PRIMES[Math.min(shift - MIN_SHIFT, PRIMES.length - 1)];
     boolean[] settled = new boolean[slots.length];
     for (int i = 0; i < old.length; i++) {
       if (settled[i]) {

@@ -5,7 +5,7 @@ public final class InstanceIds {
   private InstanceIds() {}
 
   /** Returns the id without its trailing instance number, if it has one. */
-  public static String withoutNumber(String id) {
+  public static String stripInstanceNumber(String id) {
     int colon = id.lastIndexOf(':');
     if (colon < 0 || colon == id.length() - 1) {
       return id;

@@ -89,7 +89,7 @@ public final class PosixPattern {
   }
 
   /** Returns whether the pattern matches anywhere in the text. */
-  public boolean finds(String text) {
+  public boolean matchesAnywhere(String text) {
     return pattern.matcher(text).find();
   }
 

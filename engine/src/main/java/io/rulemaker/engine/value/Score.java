@@ -39,7 +39,7 @@ public final class Score {
    *
    * @param colours the scores of the health colors
    */
-  public static OptionalInt parse(String text, HealthColours colours) {
+  public static OptionalInt parse(String text, HealthScores colours) {
     switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
       case "red":
         return OptionalInt.of(colours.red());

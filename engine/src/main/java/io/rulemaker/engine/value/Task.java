@@ -65,7 +65,7 @@ public enum Task {
    * Returns whether the task can make a resource multiple active if another node is still running
    * it.
    */
-  public boolean isBeginning() {
+  public boolean isActivating() {
     return this == START || this == PROMOTE || this == MIGRATE_TO || this == MIGRATE_FROM;
   }
 

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.verify;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.WrittenParameter;
+import io.rulemaker.engine.config.ConfiguredParameter;
 import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Primitive;
@@ -27,7 +27,7 @@ final class AttributeCheck {
    * Whether the default connectivity attribute is set in the configuration or status; null until
    * computed.
    */
-  private Boolean usualIsSet;
+  private Boolean isDefaultAttributeSet;
 
   AttributeCheck(Cluster cluster) {
     this.cluster = cluster;
@@ -38,7 +38,7 @@ final class AttributeCheck {
       for (Primitive primitive : top.primitives()) {
         String type = String.valueOf(primitive.config.agent().type());
         if (type.equals("ping") || type.equals("pingd")) {
-          String name = WrittenParameter.of(cluster, primitive, "name");
+          String name = ConfiguredParameter.of(cluster, primitive, "name");
           writers.putIfAbsent(name.isEmpty() ? USUAL : name, primitive);
         }
       }
@@ -56,11 +56,11 @@ final class AttributeCheck {
   }
 
   private void look(Element location, String attribute) {
-    if (attribute.startsWith("#") && Spelling.nearest(attribute, BUILT_IN) != null) {
+    if (attribute.startsWith("#") && SpellingSuggester.nearest(attribute, BUILT_IN) != null) {
       cluster.warn(
           location,
           "no node has a built-in attribute [" + attribute + "]",
-          Spelling.proposal(attribute, BUILT_IN));
+          SpellingSuggester.proposal(attribute, BUILT_IN));
     }
     Primitive writer = writers.get(attribute);
     if (writer != null && !(writer.top() instanceof Clone) && cluster.nodes.size() > 1) {
@@ -72,7 +72,7 @@ final class AttributeCheck {
               + writer.id
               + "] runs, which is one node",
           "clone " + writer.id);
-    } else if (writer == null && attribute.equals(USUAL) && !usualIsSet()) {
+    } else if (writer == null && attribute.equals(USUAL) && !isDefaultAttributeSet()) {
       cluster.warn(
           location,
           "no resource writes node attribute [" + attribute + "]",
@@ -82,11 +82,11 @@ final class AttributeCheck {
     }
   }
 
-  private boolean usualIsSet() {
-    if (usualIsSet == null) {
-      usualIsSet = false;
-      cluster.cib.walk(e -> usualIsSet |= e.is("nvpair") && USUAL.equals(e.get("name")));
+  private boolean isDefaultAttributeSet() {
+    if (isDefaultAttributeSet == null) {
+      isDefaultAttributeSet = false;
+      cluster.cib.walk(e -> isDefaultAttributeSet |= e.is("nvpair") && USUAL.equals(e.get("name")));
     }
-    return usualIsSet;
+    return isDefaultAttributeSet;
   }
 }

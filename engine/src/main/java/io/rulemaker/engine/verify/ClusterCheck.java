@@ -3,7 +3,7 @@ package io.rulemaker.engine.verify;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.config.TimeoutCheck;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Options.QuorumPolicy;
 import java.util.List;
@@ -81,7 +81,7 @@ final class ClusterCheck {
   void check() {
     Element section = cluster.document.section("crm_config");
     for (String name : cluster.options().texts.keySet()) {
-      String meant = Spelling.nearest(name, OPTIONS);
+      String meant = SpellingSuggester.nearest(name, OPTIONS);
       if (meant != null) {
         cluster.warn(
             section,
@@ -120,7 +120,7 @@ final class ClusterCheck {
       cluster.error(
           section,
           "fencing is enabled without any fence device: no resource will be started",
-          DeviceReach.NO_DEVICE_REMEDY);
+          FenceDeviceCoverage.NO_DEVICE_REMEDY);
     }
     if (cluster.noQuorumPolicy() == QuorumPolicy.IGNORE && cluster.nodes.size() > 2) {
       cluster.warn(

@@ -50,7 +50,7 @@ final class ColocationCycles {
         }
       }
     }
-    contradictions();
+    checkContradictions();
     for (List<String> circle : cycles.find()) {
       report(new LinkedHashSet<>(circle));
     }
@@ -114,7 +114,7 @@ final class ColocationCycles {
     return group;
   }
 
-  private void contradictions() {
+  private void checkContradictions() {
     for (Map.Entry<Pair, Element> entry : apart.entrySet()) {
       Pair pair = entry.getKey();
       Element together = constraints.get(pair);

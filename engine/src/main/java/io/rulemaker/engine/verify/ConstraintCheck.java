@@ -45,7 +45,7 @@ final class ConstraintCheck {
     String pattern = location.get("rsc-pattern");
     if (pattern != null) {
       pattern(location, pattern);
-    } else if (!sets(location, this::placedSet)) {
+    } else if (!sets(location, this::checkPlacementSet)) {
       name(location, "rsc");
     }
     role(location, "role");
@@ -99,14 +99,16 @@ final class ConstraintCheck {
   }
 
   private void colocation(Element colocation) {
-    if (!sets(colocation, this::placedSet)) {
+    if (!sets(colocation, this::checkPlacementSet)) {
       name(colocation, "rsc");
       name(colocation, "with-rsc");
       String rsc = colocation.get("rsc");
       if (rsc != null && rsc.equals(colocation.get("with-rsc"))) {
         cluster.error(colocation, "resource [" + rsc + "] is colocated with itself", "remove it");
       }
-      if (rsc != null && names.several(rsc) && names.several(colocation.get("with-rsc", ""))) {
+      if (rsc != null
+          && names.isTemplateOrTag(rsc)
+          && names.isTemplateOrTag(colocation.get("with-rsc", ""))) {
         cluster.error(
             colocation,
             "both sides are templates or tags; the constraint is ignored",
@@ -119,13 +121,13 @@ final class ConstraintCheck {
     score(colocation);
     role(colocation, "rsc-role");
     role(colocation, "with-rsc-role");
-    promotedRole(colocation, "rsc", "rsc-role");
-    promotedRole(colocation, "with-rsc", "with-rsc-role");
+    checkPromotedRole(colocation, "rsc", "rsc-role");
+    checkPromotedRole(colocation, "with-rsc", "with-rsc-role");
     bool(colocation, "influence");
   }
 
   private void order(Element order) {
-    if (!sets(order, this::orderedSet)) {
+    if (!sets(order, this::checkOrderingSet)) {
       name(order, "first");
       name(order, "then");
       String first = order.get("first");
@@ -167,7 +169,7 @@ final class ConstraintCheck {
     }
   }
 
-  private void promotedRole(Element colocation, String side, String attribute) {
+  private void checkPromotedRole(Element colocation, String side, String attribute) {
     Resource resource = cluster.resource(colocation.get(side));
     if (resource != null
         && !promotable(resource)
@@ -198,7 +200,7 @@ final class ConstraintCheck {
     } else {
       ticketState(constraint, ticket);
     }
-    if (!sets(constraint, this::placedSet)) {
+    if (!sets(constraint, this::checkPlacementSet)) {
       name(constraint, "rsc");
     }
     role(constraint, "rsc-role");
@@ -259,11 +261,11 @@ final class ConstraintCheck {
     return any;
   }
 
-  private void placedSet(Element set) {
+  private void checkPlacementSet(Element set) {
     role(set, "role");
   }
 
-  private void orderedSet(Element set) {
+  private void checkOrderingSet(Element set) {
     oneOf(set, "action", ACTIONS);
     oneOf(set, "kind", "Optional Mandatory Serialize");
     bool(set, "symmetrical");

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 
 /** Checks resource and operation defaults, because a misspelled one would be silently ignored. */
 final class DefaultsCheck {
-  private static final List<String> OF_OPERATIONS =
+  private static final List<String> OPERATION_DEFAULT_NAMES =
       List.of(
           "description",
           "enabled",
@@ -27,8 +27,8 @@ final class DefaultsCheck {
   }
 
   void check() {
-    section("rsc_defaults", ResourceCheck.META, OF_OPERATIONS, "operations: op_defaults");
-    section("op_defaults", OF_OPERATIONS, ResourceCheck.META, "resources: rsc_defaults");
+    section("rsc_defaults", ResourceCheck.META, OPERATION_DEFAULT_NAMES, "operations: op_defaults");
+    section("op_defaults", OPERATION_DEFAULT_NAMES, ResourceCheck.META, "resources: rsc_defaults");
   }
 
   private void section(String name, List<String> known, List<String> others, String home) {
@@ -42,11 +42,11 @@ final class DefaultsCheck {
         if (!known.contains(setting) && others.contains(setting)) {
           cluster.warn(
               section, "default [" + setting + "] has no effect here", "it is one of " + home);
-        } else if (Spelling.nearest(setting, known) != null) {
+        } else if (SpellingSuggester.nearest(setting, known) != null) {
           cluster.warn(
               section,
               "default [" + setting + "] is unknown and has no effect",
-              Spelling.proposal(setting, known));
+              SpellingSuggester.proposal(setting, known));
         } else if (setting.equals("on-fail")) {
           onFail(section, pair.get("value", ""));
         }

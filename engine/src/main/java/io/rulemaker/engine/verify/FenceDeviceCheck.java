@@ -1,8 +1,8 @@
 package io.rulemaker.engine.verify;
 
-import io.rulemaker.engine.config.WrittenParameter;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.config.ConfiguredParameter;
 import io.rulemaker.engine.fence.DeviceResources;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
@@ -12,14 +12,14 @@ import java.util.Set;
 /** Checks for fence devices that would report success without isolating their target. */
 final class FenceDeviceCheck {
   /** Agents that fence by removing a key, which a node registers only when it is unfenced. */
-  private static final Set<String> NEED_UNFENCING = Set.of("fence_scsi", "fence_mpath");
+  private static final Set<String> AGENTS_REQUIRING_UNFENCING = Set.of("fence_scsi", "fence_mpath");
 
   private final Cluster cluster;
-  private final DeviceReach reach;
+  private final FenceDeviceCoverage reach;
 
   FenceDeviceCheck(Cluster cluster) {
     this.cluster = cluster;
-    this.reach = new DeviceReach(cluster);
+    this.reach = new FenceDeviceCoverage(cluster);
   }
 
   void check() {
@@ -35,7 +35,7 @@ final class FenceDeviceCheck {
 
   private void checkUnfencing(Primitive device) {
     String agent = device.config.agent().type();
-    if (NEED_UNFENCING.contains(agent) && !cluster.unfencingInUse()) {
+    if (AGENTS_REQUIRING_UNFENCING.contains(agent) && !cluster.unfencingInUse()) {
       cluster.warn(
           device.config.definition(),
           "agent ["
@@ -56,7 +56,7 @@ final class FenceDeviceCheck {
     }
     List<String> targets =
         cluster.nodes.stream()
-            .filter(node -> !node.isGuest() && reach.reaching(node).contains(device))
+            .filter(node -> !node.isGuest() && reach.devicesTargeting(node).contains(device))
             .filter(node -> isUsedFor(device, node))
             .map(node -> node.name)
             .toList();
@@ -77,7 +77,7 @@ final class FenceDeviceCheck {
 
   private void checkStoragePaths(Node node) {
     List<String> paths =
-        reach.reaching(node).stream()
+        reach.devicesTargeting(node).stream()
             .filter(DeviceResources::isEnabled)
             .filter(DeviceResources::providesUnfencing)
             .map(DeviceResources::id)
@@ -95,6 +95,6 @@ final class FenceDeviceCheck {
   }
 
   private String written(Primitive device, String parameter) {
-    return WrittenParameter.of(cluster, device, parameter);
+    return ConfiguredParameter.of(cluster, device, parameter);
   }
 }

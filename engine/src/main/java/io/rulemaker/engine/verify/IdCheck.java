@@ -9,13 +9,13 @@ import java.util.Set;
 /** Checks that required ids are present and that ids are unique within the configuration. */
 final class IdCheck {
   /** Elements whose {@code id} attribute refers to another element. */
-  private static final Set<String> REFERRING = Set.of("resource_ref", "obj_ref", "role");
+  private static final Set<String> REFERENCE_ELEMENTS = Set.of("resource_ref", "obj_ref", "role");
 
   /** Elements whose ids come from the messaging layer and form a separate namespace. */
-  private static final Set<String> SEPARATE = Set.of("node");
+  private static final Set<String> SEPARATE_NAMESPACE_ELEMENTS = Set.of("node");
 
   /** Elements that require an id. */
-  private static final Set<String> NEEDING =
+  private static final Set<String> ID_REQUIRED_ELEMENTS =
       Set.of(
           "primitive",
           "group",
@@ -58,17 +58,17 @@ final class IdCheck {
   }
 
   void check(Element configuration) {
-    checkBelow(configuration);
+    checkDescendants(configuration);
     Element tags = configuration.child("tags");
     if (tags != null) {
       tags.children("tag").forEach(this::checkTag);
     }
   }
 
-  private void checkBelow(Element element) {
+  private void checkDescendants(Element element) {
     for (Element child : element.children()) {
-      checkOne(child);
-      checkBelow(child);
+      checkElementId(child);
+      checkDescendants(child);
     }
   }
 
@@ -88,15 +88,16 @@ final class IdCheck {
     }
   }
 
-  private void checkOne(Element element) {
+  private void checkElementId(Element element) {
     String id = element.id();
     if (id == null) {
-      if (NEEDING.contains(element.name()) && !element.has("id-ref")) {
+      if (ID_REQUIRED_ELEMENTS.contains(element.name()) && !element.has("id-ref")) {
         cluster.error(named(element), "<" + element.name() + "> without id", "give it an id");
       }
       return;
     }
-    if (REFERRING.contains(element.name()) || SEPARATE.contains(element.name())) {
+    if (REFERENCE_ELEMENTS.contains(element.name())
+        || SEPARATE_NAMESPACE_ELEMENTS.contains(element.name())) {
       return;
     }
     Element other = known.putIfAbsent(id, element);

@@ -85,20 +85,20 @@ final class OrderCycles {
         ordering(order, members.get(i - 1), action, members.get(i), action);
       }
       if (previous != null && !Booleans.isFalse(previous.get("require-all"))) {
-        adjacent(order, previous, set);
+        addAdjacentSetEdges(order, previous, set);
       }
       previous = set;
     }
   }
 
-  private void adjacent(Element order, Element previous, Element set) {
+  private void addAdjacentSetEdges(Element order, Element previous, Element set) {
     List<Resource> firsts = names.members(previous);
     if (Booleans.isTrue(previous.get("sequential")) && !firsts.isEmpty()) {
       firsts = firsts.subList(firsts.size() - 1, firsts.size());
     }
-    List<Resource> thens = names.members(set);
-    if (Booleans.isTrue(set.get("sequential")) && !thens.isEmpty()) {
-      thens = thens.subList(0, 1);
+    List<Resource> findThenActions = names.members(set);
+    if (Booleans.isTrue(set.get("sequential")) && !findThenActions.isEmpty()) {
+      findThenActions = findThenActions.subList(0, 1);
     }
     // An intermediate event keeps the number of edges linear in the sizes of the sets.
     Event between = new Event(order.id() + "/" + previous.id(), "", false);
@@ -108,7 +108,7 @@ final class OrderCycles {
         edge(order, done, between);
       }
     }
-    for (Resource then : thens) {
+    for (Resource then : findThenActions) {
       Event begins = up(then, set.get("action", "start"), false);
       if (begins != null) {
         edge(order, between, begins);

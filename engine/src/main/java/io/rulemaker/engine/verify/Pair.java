@@ -54,7 +54,7 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     private final Element constraint;
     private final List<Pair> pairs;
     private List<Resource> before = List.of();
-    private String roleBefore = "";
+    private String previousRole = "";
 
     Reader(Cluster cluster, ResourceNames names, Element constraint, List<Pair> pairs) {
       this.cluster = cluster;
@@ -66,10 +66,11 @@ record Pair(Element constraint, Resource left, String leftRole, Resource right, 
     void names(String name, String role) {
       List<Resource> resources = name == null ? List.of() : names.resources(name);
       for (Resource left : before) {
-        resources.forEach(right -> pairs.add(new Pair(constraint, left, roleBefore, right, role)));
+        resources.forEach(
+            right -> pairs.add(new Pair(constraint, left, previousRole, right, role)));
       }
       before = resources;
-      roleBefore = role;
+      previousRole = role;
     }
 
     void sets(String attribute) {

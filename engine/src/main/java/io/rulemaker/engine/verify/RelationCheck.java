@@ -25,7 +25,7 @@ final class RelationCheck {
       Set.of("Filesystem", "LVM", "LVM-activate", "ZFS", "Raid1", "mdraid");
 
   /** The ordering actions that bring a resource up. An empty action means start. */
-  private static final Set<String> STARTS = Set.of("", "start", "promote");
+  private static final Set<String> START_ACTIONS = Set.of("", "start", "promote");
 
   private final Cluster cluster;
   private final ResourceNames names;
@@ -40,13 +40,15 @@ final class RelationCheck {
     List<Pair> orders =
         Pair.ordered(cluster, names, section).stream().filter(this::mandatory).toList();
     List<Pair> colocations =
-        Pair.colocated(cluster, names, section).stream().filter(this::attracts).toList();
+        Pair.colocated(cluster, names, section).stream()
+            .filter(this::isPositiveColocation)
+            .toList();
     colocations.forEach(pair -> together.put(group(pair.left()), group(pair.right())));
     for (Pair order : orders) {
       interleave(order);
       apart(order);
     }
-    stopsWrittenFirst(orders);
+    checkStopOrderedFirst(orders);
     colocations.forEach(colocation -> promotion(colocation, orders));
   }
 
@@ -58,14 +60,14 @@ final class RelationCheck {
         : score == null || cluster.options().score(score).orElse(0) != 0;
   }
 
-  private boolean attracts(Pair colocation) {
+  private boolean isPositiveColocation(Pair colocation) {
     Element constraint = colocation.constraint();
     return cluster.options().score(constraint.get("score", "INFINITY")).orElse(0) > 0;
   }
 
   /** Returns the representative of the set of resources that are colocated with the given one. */
   private Resource group(Resource resource) {
-    Resource top = resource.topWithBundle();
+    Resource top = resource.rootIncludingBundle();
     while (together.containsKey(top) && together.get(top) != top) {
       top = together.get(top);
     }
@@ -129,7 +131,7 @@ final class RelationCheck {
    * Warns about a stop ordering that precedes the equivalent start ordering. Only the first of the
    * two takes effect, and the stop ordering is weaker.
    */
-  private void stopsWrittenFirst(List<Pair> orders) {
+  private void checkStopOrderedFirst(List<Pair> orders) {
     for (int i = 0; i < orders.size(); i++) {
       Pair down = orders.get(i);
       if (!down.leftRole().equals("stop") || !down.rightRole().equals("stop")) {
@@ -184,7 +186,7 @@ final class RelationCheck {
       before |=
           order.left() == dependent
               && order.right() == primary
-              && STARTS.contains(order.leftRole());
+              && START_ACTIONS.contains(order.leftRole());
       after |=
           order.left() == primary
               && order.leftRole().equals("promote")

@@ -1,8 +1,8 @@
 package io.rulemaker.engine.verify;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.ConfiguredParameter;
 import io.rulemaker.engine.config.OperationSettings;
-import io.rulemaker.engine.config.WrittenParameter;
 import io.rulemaker.engine.model.Bundle;
 import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Cluster;
@@ -99,7 +99,7 @@ final class ResourceCheck {
           "resource-stickiness",
           "target-role");
 
-  private static final Set<String> ONE_HOST_FILE_SYSTEMS =
+  private static final Set<String> SINGLE_HOST_FILE_SYSTEMS =
       Set.of("ext2", "ext3", "ext4", "xfs", "btrfs");
 
   private final Cluster cluster;
@@ -127,7 +127,7 @@ final class ResourceCheck {
     } else if (resource instanceof Clone clone) {
       // All instances have the same configuration.
       check(clone.instances.get(0));
-      notifications(clone);
+      checkNotifications(clone);
       mounts(clone);
     } else if (resource instanceof Bundle bundle) {
       if (bundle.inner() != null) {
@@ -142,7 +142,7 @@ final class ResourceCheck {
     for (Element block : resource.config.definition().children("meta_attributes")) {
       for (Element pair : block.children("nvpair")) {
         String name = pair.get("name");
-        String meant = name == null ? null : Spelling.nearest(name, META);
+        String meant = name == null ? null : SpellingSuggester.nearest(name, META);
         if (meant != null) {
           cluster.warn(
               resource.config.definition(),
@@ -169,7 +169,7 @@ final class ResourceCheck {
             "give it another interval, also for another role");
       }
       // Agents may define custom operations, so report only likely misspellings.
-      String meant = Spelling.nearest(operation.name(), OPERATIONS);
+      String meant = SpellingSuggester.nearest(operation.name(), OPERATIONS);
       if (meant != null) {
         cluster.warn(
             operation.xml(),
@@ -202,10 +202,12 @@ final class ResourceCheck {
 
   /** Warns about a resource without a monitor, which would be shown as "Started" forever. */
   private void monitor(Primitive primitive) {
-    boolean looked =
+    boolean handleMonitorResult =
         primitive.operations.stream()
             .anyMatch(o -> o.name().equals("monitor") && o.intervalMs() > 0);
-    if (!looked && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
+    if (!handleMonitorResult
+        && !primitive.config.fenceDevice()
+        && !primitive.config.remoteConnection()) {
       cluster.warn(
           primitive.config.definition(),
           "no monitor: the cluster does not notice when it dies",
@@ -223,7 +225,7 @@ final class ResourceCheck {
       return;
     }
     for (String name : REQUIRED.getOrDefault(String.valueOf(type), List.of())) {
-      if (WrittenParameter.of(cluster, primitive, name).isEmpty()) {
+      if (ConfiguredParameter.of(cluster, primitive, name).isEmpty()) {
         cluster.warn(
             primitive.config.definition(),
             "parameter [" + name + "] is missing: [" + type + "] does not start without it",
@@ -231,7 +233,7 @@ final class ResourceCheck {
       }
     }
     boolean address = "IPaddr2".equals(type) || "IPaddr".equals(type);
-    String ip = address ? WrittenParameter.of(cluster, primitive, "ip") : "";
+    String ip = address ? ConfiguredParameter.of(cluster, primitive, "ip") : "";
     String other = ip.isEmpty() ? null : addresses.putIfAbsent(ip, id(primitive));
     if (other != null && !other.equals(id(primitive))) {
       cluster.warn(
@@ -239,7 +241,7 @@ final class ResourceCheck {
           "its address [" + ip + "] is that of [" + other + "], too",
           "give it another address, or remove one of the two");
     }
-    if (address && WrittenParameter.of(cluster, primitive, "cidr_netmask").isEmpty()) {
+    if (address && ConfiguredParameter.of(cluster, primitive, "cidr_netmask").isEmpty()) {
       cluster.warn(
           primitive.config.definition(),
           "address [" + type + "] without cidr_netmask: its agent guesses one on each node",
@@ -259,10 +261,10 @@ final class ResourceCheck {
       return;
     }
     for (Primitive primitive : clone.instances.get(0).primitives()) {
-      String type = WrittenParameter.of(cluster, primitive, "fstype");
+      String type = ConfiguredParameter.of(cluster, primitive, "fstype");
       if ("Filesystem".equals(primitive.config.agent().type())
-          && ONE_HOST_FILE_SYSTEMS.contains(type)
-          && !Booleans.isTrue(WrittenParameter.of(cluster, primitive, "force_clones"))) {
+          && SINGLE_HOST_FILE_SYSTEMS.contains(type)
+          && !Booleans.isTrue(ConfiguredParameter.of(cluster, primitive, "force_clones"))) {
         cluster.warn(
             clone.config.definition(),
             "it mounts ["
@@ -277,7 +279,7 @@ final class ResourceCheck {
    * Warns about a DRBD clone without notifications, which its instances need to discover each
    * other.
    */
-  private void notifications(Clone clone) {
+  private void checkNotifications(Clone clone) {
     boolean drbd =
         clone.primitives().stream()
             .anyMatch(

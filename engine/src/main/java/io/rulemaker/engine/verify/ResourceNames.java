@@ -47,7 +47,7 @@ final class ResourceNames {
   }
 
   /** Returns whether the name refers to a template or tag and not also to a resource. */
-  boolean several(String name) {
+  boolean isTemplateOrTag(String name) {
     return cluster.resource(name) == null && known(name);
   }
 

@@ -20,7 +20,7 @@ final class UtilizationCheck {
   void check() {
     Element nodes = cluster.document.section("nodes");
     if (nodes != null) {
-      nodes.children("node").forEach(this::amounts);
+      nodes.children("node").forEach(this::checkAmounts);
     }
     boolean used = cluster.options().placementStrategy != Options.Placement.DEFAULT;
     boolean consumed = false;
@@ -28,7 +28,7 @@ final class UtilizationCheck {
     for (Resource top : cluster.resources) {
       for (Primitive primitive : top.primitives()) {
         consumed |= !primitive.config.utilization().isEmpty();
-        amounts(primitive.config.definition());
+        checkAmounts(primitive.config.definition());
         for (Map.Entry<String, Integer> need : primitive.config.utilization().entrySet()) {
           if (need.getValue() > most(need.getKey())) {
             scarce.add(need.getKey());
@@ -58,7 +58,7 @@ final class UtilizationCheck {
    * Warns about values with a unit suffix: {@code 4GB} is read as 4, far less than a value of 4096
    * elsewhere.
    */
-  private void amounts(Element owner) {
+  private void checkAmounts(Element owner) {
     for (Element block : owner.children("utilization")) {
       for (Element pair : block.children("nvpair")) {
         if (pair.get("value", "").matches("\\s*[+-]?\\d+\\s*[^\\s\\d].*")) {

@@ -178,8 +178,8 @@ class AccessControlTest {
     ann.restore(whole, mine);
     bob.restore(whole, partial);
     Element expected = read(CIB.replace("'Started'", "'Stopped'"));
-    assertTrue(expected.sameAs(mine));
-    assertTrue(expected.sameAs(partial));
+    assertTrue(expected.contentEquals(mine));
+    assertTrue(expected.contentEquals(partial));
   }
 
   /** Checking a change blocks the leader. */

@@ -20,7 +20,7 @@ class AclDocumentTest {
         "//crm_config//nvpair[starts-with(@name, 'x')]"
       })
   void acceptsCommonExpressions(String path) {
-    assertTrue(AclDocument.isQuick(path));
+    assertTrue(AclDocument.hasLinearCost(path));
   }
 
   @ParameterizedTest
@@ -36,6 +36,6 @@ class AclDocumentTest {
         "//*//*//*//*//*//*"
       })
   void rejectsPotentiallySlowExpressions(String path) {
-    assertFalse(AclDocument.isQuick(path));
+    assertFalse(AclDocument.hasLinearCost(path));
   }
 }

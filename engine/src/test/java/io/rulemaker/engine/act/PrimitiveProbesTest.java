@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.engine.model.AgentName;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Discovery;
-import io.rulemaker.engine.model.Made;
+import io.rulemaker.engine.model.InstanceCounter;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Ordering;
 import io.rulemaker.engine.model.Primitive;
@@ -24,7 +24,7 @@ class PrimitiveProbesTest {
   private final Node host = cluster.nodes.named("node1");
 
   private static Primitive connection(Primitive launcher) {
-    Primitive connection = Made.primitive("far", Made.CONNECTION, 0);
+    Primitive connection = InstanceCounter.primitive("far", InstanceCounter.CONNECTION, 0);
     if (launcher != null) {
       launcher.launch(connection);
     }
@@ -63,10 +63,10 @@ class PrimitiveProbesTest {
     List<String> given = List.of(words.split(" "));
     AgentName agent =
         given.contains("device")
-            ? Made.FENCE_DEVICE
-            : given.contains("connection") ? Made.CONNECTION : Made.DUMMY;
-    Primitive a = Made.primitive("A", agent, 0);
-    Primitive launcher = Made.primitive("guest", Made.DUMMY, 0);
+            ? InstanceCounter.FENCE_DEVICE
+            : given.contains("connection") ? InstanceCounter.CONNECTION : InstanceCounter.DUMMY;
+    Primitive a = InstanceCounter.primitive("A", agent, 0);
+    Primitive launcher = InstanceCounter.primitive("guest", InstanceCounter.DUMMY, 0);
     Node node = given.contains("member") ? host : cluster.nodes.create("far", "far", true);
     if (node.remote) {
       node.online(true);
@@ -96,7 +96,7 @@ class PrimitiveProbesTest {
     a.placement.allow(cluster.resource("A").placement.allowed().copy());
     a.placement.allowed().put(node, 0);
     if (given.contains("exclusive")) {
-      a.placement.discoverExclusively();
+      a.placement.enableExclusiveDiscovery();
     }
     if (given.contains("never") || given.contains("here")) {
       a.placement

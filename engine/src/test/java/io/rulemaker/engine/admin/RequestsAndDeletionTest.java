@@ -78,14 +78,14 @@ class RequestsAndDeletionTest {
 
   @Test
   void removesReferencesToDeletedResource() throws EditException {
-    Element constraints = edit.result().childOrNew("constraints");
+    Element constraints = edit.result().getOrCreateChild("constraints");
     Element order = constraints.add(new Element("rsc_order").set("id", "o"));
     Element set = order.add(new Element("resource_set").set("id", "o-0"));
     set.add(new Element("resource_ref").set("id", "db"));
     set.add(new Element("resource_ref").set("id", "web"));
     constraints.add(
         new Element("rsc_colocation").set("id", "c").set("rsc", "db").set("with-rsc", "web"));
-    Element levels = edit.result().childOrNew("fencing-topology");
+    Element levels = edit.result().getOrCreateChild("fencing-topology");
     levels.add(new Element("fencing-level").set("id", "l1").set("devices", "db,web"));
     levels.add(new Element("fencing-level").set("id", "l2").set("devices", "db"));
     edit.delete("db");
@@ -109,7 +109,7 @@ class RequestsAndDeletionTest {
     EditException unknown = assertThrows(EditException.class, () -> edit.delete("zz"));
     assertEquals(EditException.Kind.NO_SUCH_THING, unknown.kind());
     edit.result()
-        .childOrNew("resources")
+        .getOrCreateChild("resources")
         .add(new Element("template").set("id", "t").set("type", "Dummy"));
     edit.tree().resource("db").set("template", "t");
     assertEquals(

@@ -75,6 +75,6 @@ class XmlDiffTest {
         new ProcessBuilder(program + "", "--cib", "-o", before + "", "-p", file + "").start();
 
     Element patched = CibReader.read(process.getInputStream(), "output of crm_diff");
-    assertTrue(patched.sameAs(parse(AFTER)), CibWriter.write(patched));
+    assertTrue(patched.contentEquals(parse(AFTER)), CibWriter.write(patched));
   }
 }

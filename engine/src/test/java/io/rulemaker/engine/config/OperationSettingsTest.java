@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.rulemaker.engine.config.OperationSettings.FailureResponse;
+import io.rulemaker.engine.model.ActionPrerequisite;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Needs;
 import io.rulemaker.engine.model.OnFail;
 import io.rulemaker.engine.model.OperationDefinition;
 import io.rulemaker.engine.model.Primitive;
@@ -187,7 +187,9 @@ class OperationSettingsTest {
   void startNeedsFencingButStopDoesNot() {
     Cluster cluster = with();
     Primitive a = Configured.primitive(cluster, "a");
-    assertEquals(Needs.FENCING, cluster.newAction("a_start_0", a, "start", null).needs());
-    assertEquals(Needs.NOTHING, cluster.newAction("a_stop_0", a, "stop", null).needs());
+    assertEquals(
+        ActionPrerequisite.FENCING, cluster.newAction("a_start_0", a, "start", null).needs());
+    assertEquals(
+        ActionPrerequisite.NOTHING, cluster.newAction("a_stop_0", a, "stop", null).needs());
   }
 }

@@ -16,7 +16,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Options.Placement;
 import io.rulemaker.engine.model.Options.QuorumPolicy;
-import io.rulemaker.engine.value.HealthColours;
+import io.rulemaker.engine.value.HealthScores;
 import io.rulemaker.engine.value.Score;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +67,7 @@ class OptionsAndNodesTest {
   }
 
   private static String health(String strategy) {
-    HealthColours colours =
+    HealthScores colours =
         cluster(
                 options(
                     "node-health-strategy", strategy,

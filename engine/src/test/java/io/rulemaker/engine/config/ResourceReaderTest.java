@@ -15,10 +15,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.model.ActionPrerequisite;
 import io.rulemaker.engine.model.Clone;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Group;
-import io.rulemaker.engine.model.Needs;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.ResourceConfig;
 import io.rulemaker.engine.model.Role;
@@ -294,9 +294,9 @@ class ResourceReaderTest {
                     primitive("c", meta("n", "requires", "luck"))));
     assertTrue(cluster.fencingAvailable());
     assertTrue(cluster.resource("a").config.needsFencing());
-    assertEquals(Needs.QUORUM, cluster.resource("b").config.needs());
+    assertEquals(ActionPrerequisite.QUORUM, cluster.resource("b").config.needs());
     assertFalse(cluster.resource("b").config.needsFencing());
-    assertEquals(Needs.QUORUM, cluster.resource("f").config.needs());
+    assertEquals(ActionPrerequisite.QUORUM, cluster.resource("f").config.needs());
     assertTrue(cluster.resource("c").config.needsFencing());
     assertTrue(complainsOf(cluster, "requires [luck]"));
   }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.admin.ConfigurationEdit;
+import io.rulemaker.engine.admin.ConfigurationMerger;
 import io.rulemaker.engine.admin.EditException;
-import io.rulemaker.engine.admin.Merge;
 import io.rulemaker.engine.cib.Element;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class EditedOptionsTest extends CrmshTest {
     Element cib = new Element("cib");
     cib.add(configuration.copy());
     ConfigurationEdit edit = new ConfigurationEdit(cib).property("symmetric-cluster", "true");
-    edit.forgetOptions(printed);
+    edit.removePrintedOptions(printed);
     new CrmshLoader(edit.result(), true)
         .load("property cib-bootstrap-options: no-quorum-policy=stop");
     String all = new CrmshPrinter(edit.result()).all();
@@ -42,8 +42,9 @@ class EditedOptionsTest extends CrmshTest {
   @Test
   void matchesNodeByIdWhenNameIsMissing() throws EditException {
     update("node 1: n1\nnode 2: n2");
-    Merge.onto(configuration, new Element("node").set("id", "2").set("type", "remote"));
-    Merge.into(
+    ConfigurationMerger.overlayOnto(
+        configuration, new Element("node").set("id", "2").set("type", "remote"));
+    ConfigurationMerger.into(
         configuration,
         read(
             "<configuration><nodes><node id='1' type='ping'/></nodes></configuration>",

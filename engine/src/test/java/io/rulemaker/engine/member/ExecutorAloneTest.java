@@ -42,7 +42,7 @@ class ExecutorAloneTest {
     PerformOperation stop = x.ordered("stop", "db");
     x.ended(stop, ExitCode.OK);
     x.hears(stop);
-    x.letGo();
+    x.releasedExecutors();
     assertNotNull(x.left);
   }
 
@@ -93,7 +93,7 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
     PerformOperation start = x.ordered("start", "db");
     x.alone();
-    x.obeys(LoneExecutor.EPOCH + 64);
+    x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
     x.ended(start, ExitCode.OK);
     assertEquals(List.of("stop ip"), x.wanted());
     assertNotEquals("x#1", x.instance(), "what it changed alone is found out");
@@ -176,7 +176,7 @@ class ExecutorAloneTest {
   void stopsLateStartedResourceWhenPermittedToLeave() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation start = x.ordered("start", "db");
-    x.letGo();
+    x.releasedExecutors();
     assertNull(x.left);
     x.ended(start, ExitCode.OK);
     x.ended(x.next(), ExitCode.OK);
@@ -187,7 +187,7 @@ class ExecutorAloneTest {
   void ignoresInconclusiveProbeWhenLeaderPermitsLeaving() {
     LoneExecutor x = new LoneExecutor("stop");
     x.ended(x.ordered("monitor", "db"), TIMED_OUT);
-    x.letGo();
+    x.releasedExecutors();
     assertEquals(List.of(), x.wanted());
     assertTrue(x.left.clean(), x.left.why());
   }
@@ -196,7 +196,7 @@ class ExecutorAloneTest {
   void forwardsShutdownRequestToReturningLeader() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed().alone();
     x.askedToLeave();
-    x.obeys(LoneExecutor.EPOCH + 64);
+    x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
     x.ended(x.next(), ExitCode.OK);
     assertNull(x.left, "the leader decides now");
     x.sent.clear();
@@ -220,7 +220,7 @@ class ExecutorAloneTest {
   @Test
   void probesStartedResourcesWhenMembersLostItsReports() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
-    x.obeys(LoneExecutor.EPOCH + 64);
+    x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
     assertFalse(x.looksForStarted);
     x.hears(
         new MemberMessage.Attended(

@@ -60,12 +60,12 @@ final class LoneExecutor {
    * @param noQuorumPolicy the policy that the leader sends to it
    */
   LoneExecutor(String noQuorumPolicy) {
-    obeys(EPOCH);
+    acceptsLeaderEpoch(EPOCH);
     hears(new MemberMessage.Attended(EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
   }
 
   /** Delivers a view and heartbeats from the leader in the given epoch. */
-  void obeys(long epoch) {
+  void acceptsLeaderEpoch(long epoch) {
     step(new MemberInput.Viewed(new ClusterView(++views, List.of("a", "x"))));
     MemberMessage.Heartbeat beat =
         new MemberMessage.Heartbeat(
@@ -147,7 +147,7 @@ final class LoneExecutor {
     step(new MemberInput.Asked(1, new Command.Happen(new Event.ShutdownRequested("x"))));
   }
 
-  void letGo() {
+  void releasedExecutors() {
     hears(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), EPOCH, "x"));
   }
 

@@ -29,7 +29,7 @@ class StepHeartbeatsTest {
   void sendsHeartbeatsDuringLongStep() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
     assertNull(stepHeartbeats.due(1_100), "it speaks for itself between steps");
-    stepHeartbeats.began(1_200);
+    stepHeartbeats.recordStepStart(1_200);
     MemberMessage.Heartbeat said =
         assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(1_700));
     assertEquals(64, said.epoch());
@@ -56,14 +56,14 @@ class StepHeartbeatsTest {
             1_000,
             false);
     stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
-    stepHeartbeats.began(1_200);
+    stepHeartbeats.recordStepStart(1_200);
     assertEquals(
         List.of("a", "b", "c"), ((MemberMessage.Heartbeat) stepHeartbeats.due(1_700)).followers());
   }
 
   @Test
   void sendsNoHeartbeatsUnlessLeader() {
-    stepHeartbeats.began(1_000);
+    stepHeartbeats.recordStepStart(1_000);
     assertNull(stepHeartbeats.due(1_500));
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
     stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT)); // the member steps down
@@ -73,7 +73,7 @@ class StepHeartbeatsTest {
   @Test
   void stopsHeartbeatsWhenStepHangs() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
-    stepHeartbeats.began(1_000);
-    assertNull(stepHeartbeats.due(1_001 + StepHeartbeats.LONGEST_STEP_MS));
+    stepHeartbeats.recordStepStart(1_000);
+    assertNull(stepHeartbeats.due(1_001 + StepHeartbeats.MAX_STEP_DURATION_MS));
   }
 }

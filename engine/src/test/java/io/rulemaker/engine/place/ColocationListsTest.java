@@ -14,12 +14,12 @@ class ColocationListsTest {
     return colocations.stream().map(Colocation::id).collect(Collectors.joining(" "));
   }
 
-  private static String thisWith(PlacementRun run, String id) {
-    return ids(ColocationLists.thisWith(run.cluster.resource(id)));
+  private static String dependentColocations(PlacementRun run, String id) {
+    return ids(ColocationLists.dependentColocations(run.cluster.resource(id)));
   }
 
-  private static String withThis(PlacementRun run, String id) {
-    return ids(ColocationLists.withThis(run.cluster.resource(id)));
+  private static String primaryColocations(PlacementRun run, String id) {
+    return ids(ColocationLists.primaryColocations(run.cluster.resource(id)));
   }
 
   private static String group(String... members) {
@@ -54,7 +54,7 @@ class ColocationListsTest {
             .colocation("A", "p", 1)
             .colocation("A", "high", 1)
             .run();
-    assertEquals("A-high A-p A-c A-g A-y A-z A-low", thisWith(run, "A"));
+    assertEquals("A-high A-p A-c A-g A-y A-z A-low", dependentColocations(run, "A"));
   }
 
   @Test
@@ -66,8 +66,8 @@ class ColocationListsTest {
                 "<rsc_colocation id='old' rsc='A' with-rsc='B' score='1'/>",
                 "<rsc_colocation id='new' rsc='A' with-rsc='B' score='2'/>")
             .run();
-    assertEquals("new old", thisWith(run, "A"));
-    assertEquals("new old", withThis(run, "B"));
+    assertEquals("new old", dependentColocations(run, "A"));
+    assertEquals("new old", primaryColocations(run, "B"));
   }
 
   @Test
@@ -78,11 +78,11 @@ class ColocationListsTest {
             .colocation("g", "X", 1)
             .colocation("Y", "g", 1)
             .run();
-    assertEquals("g-X", thisWith(run, "m1"));
-    assertEquals("#group-members", thisWith(run, "m2"));
-    assertEquals("#group-members", thisWith(run, "m3"));
-    assertEquals("Y-g", withThis(run, "m3"));
-    assertEquals("#group-members", withThis(run, "m1"));
+    assertEquals("g-X", dependentColocations(run, "m1"));
+    assertEquals("#group-members", dependentColocations(run, "m2"));
+    assertEquals("#group-members", dependentColocations(run, "m3"));
+    assertEquals("Y-g", primaryColocations(run, "m3"));
+    assertEquals("#group-members", primaryColocations(run, "m1"));
   }
 
   @Test
@@ -93,10 +93,10 @@ class ColocationListsTest {
             .colocation("m2", "X", 1)
             .colocation("Y", "m1", 1)
             .run();
-    assertEquals("m2-X", thisWith(run, "m1"));
-    assertEquals("Y-m1", withThis(run, "m2"));
-    assertEquals("m2-X", thisWith(run, "g"));
-    assertEquals("Y-m1", withThis(run, "g"));
+    assertEquals("m2-X", dependentColocations(run, "m1"));
+    assertEquals("Y-m1", primaryColocations(run, "m2"));
+    assertEquals("m2-X", dependentColocations(run, "g"));
+    assertEquals("Y-m1", primaryColocations(run, "g"));
   }
 
   @Test
@@ -113,7 +113,7 @@ class ColocationListsTest {
             .colocation("g", "X", "INFINITY")
             .colocation("g", "Y", 5)
             .run();
-    assertEquals("g-X #group-members", thisWith(run, "m2"));
+    assertEquals("g-X #group-members", dependentColocations(run, "m2"));
   }
 
   @Test
@@ -125,6 +125,6 @@ class ColocationListsTest {
             .colocation("X", "g", 1)
             .colocation("Y", "g", 1)
             .run();
-    assertEquals("X-g X-g Z-m2", withThis(run, "m2"));
+    assertEquals("X-g X-g Z-m2", primaryColocations(run, "m2"));
   }
 }

@@ -68,7 +68,7 @@ class StatusReportTest {
     options = "<nvpair id='o2' name='maintenance-mode' value='true'/>";
     resources = primitive("a", meta("target-role", "Stopped"));
     List<String> lines = new ArrayList<>();
-    new StatusReport(cluster(), true, Set.of()).writeHead(new Outline(lines::add));
+    new StatusReport(cluster(), true, Set.of()).writeHeader(new OutlineWriter(lines::add));
     assertEquals(
         List.of(
             "",
@@ -151,7 +151,7 @@ class StatusReportTest {
     List<String> lines = new ArrayList<>();
     EnumSet<StatusReport.Section> sections =
         EnumSet.of(StatusReport.Section.MIGRATION_SUMMARY, StatusReport.Section.FAILED_ACTIONS);
-    new StatusReport(cluster(), true, sections).write(new Outline(lines::add));
+    new StatusReport(cluster(), true, sections).write(new OutlineWriter(lines::add));
     String text = String.join("\n", lines);
     assertEquals(
         """
@@ -221,7 +221,7 @@ class StatusReportTest {
 
   private String report(boolean showPending) throws CibException {
     List<String> lines = new ArrayList<>();
-    Outline out = new Outline(lines::add);
+    OutlineWriter out = new OutlineWriter(lines::add);
     out.begin("Status");
     new StatusReport(cluster(), showPending, Set.of()).write(out);
     return String.join("\n", lines.subList(1, lines.size())).indent(-2);

@@ -58,7 +58,7 @@ class HistoryWriterTest {
 
   @Test
   void writesToFirstDuplicateHistoryWithResetCallId() {
-    Element resources = state.childOrNew("lrm").childOrNew("lrm_resources");
+    Element resources = state.getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (int i = 0; i < 2; i++) {
       resources
           .add(new Element("lrm_resource").set("id", "db"))

@@ -66,7 +66,10 @@ final class Observed {
 
   /** Sets a transient attribute. */
   Observed attribute(String node, String name, String value) {
-    Element set = state(node).childOrNew("transient_attributes").childOrNew("instance_attributes");
+    Element set =
+        state(node)
+            .getOrCreateChild("transient_attributes")
+            .getOrCreateChild("instance_attributes");
     pair(set.set("id", "transient-" + node), name, value);
     return this;
   }
@@ -107,7 +110,7 @@ final class Observed {
 
   /** Sets a meta-attribute of a resource. */
   static Element meta(Element resource, String name, String value) {
-    Element set = resource.childOrNew("meta_attributes").set("id", resource.id() + "-meta");
+    Element set = resource.getOrCreateChild("meta_attributes").set("id", resource.id() + "-meta");
     pair(set, name, value);
     return resource;
   }
@@ -115,7 +118,7 @@ final class Observed {
   /** Configures an operation. */
   static Element operation(Element resource, String name, String interval, String onFail) {
     resource
-        .childOrNew("operations")
+        .getOrCreateChild("operations")
         .add(
             new Element("op")
                 .set("id", resource.id() + "-" + name + "-" + interval)
@@ -150,7 +153,7 @@ final class Observed {
 
   /** Returns the {@code <lrm_resource>} of a resource on a node, creating it if necessary. */
   Element history(String node, String resource) {
-    Element histories = state(node).childOrNew("lrm").childOrNew("lrm_resources");
+    Element histories = state(node).getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (Element history : histories.children()) {
       if (history.id().equals(resource)) {
         return history;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.model.Action;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Made;
+import io.rulemaker.engine.model.InstanceCounter;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.OnFail;
 import io.rulemaker.engine.model.Primitive;
@@ -43,7 +43,7 @@ class OperationMeaningTest {
   /** Replaces the resource with a remote connection that has a reconnect interval. */
   private void reconnects() {
     Primitive before = web;
-    web = Made.primitive("web", Made.CONNECTION, 1);
+    web = InstanceCounter.primitive("web", InstanceCounter.CONNECTION, 1);
     web.placement.allow(before.placement.allowed());
     history = new ResourceHistory(node, web);
   }
@@ -148,7 +148,7 @@ class OperationMeaningTest {
     history.reaction = before;
     history.lastFailure = entry("monitor_10000", ExecutionStatus.DONE, 1, 0);
     OperationEntry entry = entry(operation, ExecutionStatus.DONE, exitCode, exitCode);
-    new SuccessHandling(cluster, null)
+    new SuccessfulOperationHandler(cluster, null)
         .apply(history, new OperationOutcome(entry, ExecutionStatus.DONE, exitCode, false));
     assertEquals(role, history.role());
     assertEquals(after, history.reaction);

@@ -77,8 +77,8 @@ class OperationOrderTest {
     assertEquals(-1, TransitionKey.targetRc("12:34:7"));
     assertEquals(-1, TransitionKey.targetRc("12:34:x:uuid"));
     assertEquals(-1, TransitionKey.targetRc(null));
-    assertNull(TransitionKey.ofMagic("0:0;12:34:7:"));
-    assertNull(TransitionKey.ofMagic("0:0"));
+    assertNull(TransitionKey.fromTransitionMagic("0:0;12:34:7:"));
+    assertNull(TransitionKey.fromTransitionMagic("0:0"));
   }
 
   private static Element operation(String task, int exitCode, int callId) {

@@ -42,15 +42,15 @@ class FailureReportTest {
         new RuntimeFacts(links, 2_000, 5_000));
   }
 
-  private static Forecast of(List<Forecast> forecasts, String loss) {
+  private static FailureForecast of(List<FailureForecast> forecasts, String loss) {
     return forecasts.stream().filter(each -> each.loss().equals(loss)).findFirst().orElseThrow();
   }
 
   @Test
   void forecastsDowntimeForFailoverAfterFencing() throws CibException {
-    List<Forecast> forecasts = report(FENCED + "location l web 100: n1\n").singles();
-    assertTrue(forecasts.stream().allMatch(Forecast::survived), forecasts::toString);
-    Forecast loss = of(forecasts, "node n1 loses power");
+    List<FailureForecast> forecasts = report(FENCED + "location l web 100: n1\n").singles();
+    assertTrue(forecasts.stream().allMatch(FailureForecast::survived), forecasts::toString);
+    FailureForecast loss = of(forecasts, "node n1 loses power");
     // 2 s detection, 5 s fencing and 2 s start: these are defaults, as the history has no timings
     // yet.
     assertEquals(Set.of("web"), loss.away().keySet());
@@ -65,7 +65,7 @@ class FailureReportTest {
         location cli-ban-web-on-n2 web -inf: n2
         location cli-ban-web-on-n3 web -inf: n3
         """;
-    Forecast loss = report(FENCED + bans).singles().get(0);
+    FailureForecast loss = report(FENCED + bans).singles().get(0);
     assertEquals("node n1 loses power", loss.loss());
     assertEquals(List.of("web"), loss.stops());
     assertEquals("resource clear web", loss.remedy());
@@ -74,7 +74,7 @@ class FailureReportTest {
   @Test
   void forecastsOutageWhenQuorumIsLost() throws CibException {
     FailureReport report = report(FENCED);
-    Forecast pair = of(report.pairs(), "node n1 loses power, and node n2 loses power");
+    FailureForecast pair = of(report.pairs(), "node n1 loses power, and node n2 loses power");
     assertEquals(List.of("web"), pair.stops());
   }
 
@@ -83,11 +83,12 @@ class FailureReportTest {
     String text =
         FENCED.replace("fence_x", "fence_x params pcmk_host_list=\"n2 n3\"")
             + "location l web 100: n1\n";
-    Forecast loss = of(report(text).singles(), "node n1 loses power");
+    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
     assertEquals(List.of("n1"), loss.unfenceable());
     assertEquals(List.of("web"), loss.stops());
     assertEquals("resource param power pcmk_host_list=n2,n3,n1", loss.remedy());
-    Forecast alone = of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
+    FailureForecast alone =
+        of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
     assertNull(alone.remedy(), "a device of one host reaches no other");
     assertTrue(alone.advice().startsWith("n1: name it in pcmk_host_list"), alone.advice());
   }
@@ -102,11 +103,11 @@ class FailureReportTest {
               primitive ip ocf:heartbeat:Dummy
               location l ip 100: n1
               """;
-    List<Forecast> forecasts = report(text).singles();
-    Forecast loss = of(forecasts, "resource ip fails once");
+    List<FailureForecast> forecasts = report(text).singles();
+    FailureForecast loss = of(forecasts, "resource ip fails once");
     assertEquals(List.of("ip"), loss.stops());
     assertEquals("configure monitor ip 11s", loss.remedy());
-    Forecast promoted = of(forecasts, "resource db fails once");
+    FailureForecast promoted = of(forecasts, "resource db fails once");
     assertEquals(List.of("db (promoted)"), promoted.stops(), "its monitor looks at the others");
     assertEquals("configure monitor db:Promoted 11s", promoted.remedy());
   }
@@ -119,19 +120,19 @@ class FailureReportTest {
             + "primitive data %s/data\nprimitive log %s/log\n".formatted(disk, disk)
             + "location l data 100: n1\nlocation m log 100: n1\nlocation o log 50: n2\n"
             + "location p data 50: n3\n";
-    Forecast loss = of(report(text).singles(), "node n1 loses power");
+    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
     assertEquals(List.of("data", "log"), loss.twice());
     assertEquals("configure colocation log-with-data inf: log data", loss.remedy());
   }
 
   @Test
   void forecastsOutageWhenOnlyLinkFails() throws CibException {
-    Forecast loss = report(FENCED, 1).singles().get(0);
+    FailureForecast loss = report(FENCED, 1).singles().get(0);
     assertEquals("the only link between members fails", loss.loss());
     assertEquals(List.of("web"), loss.stops());
     assertTrue(loss.advice().contains("a second network"), loss.advice());
-    assertTrue(report(FENCED, 2).singles().stream().allMatch(Forecast::survived));
-    Forecast both = of(report(FENCED, 2).pairs(), "both links between members fail");
+    assertTrue(report(FENCED, 2).singles().stream().allMatch(FailureForecast::survived));
+    FailureForecast both = of(report(FENCED, 2).pairs(), "both links between members fail");
     assertEquals(List.of("web"), both.stops());
   }
 
@@ -139,8 +140,8 @@ class FailureReportTest {
   void twoNodeClusterSurvivesNodeFailureOnlyWithWitness() throws CibException {
     String text = FENCED.replace("node n3\n", "") + "property witness=w:7820\n";
     FailureReport report = report(text);
-    assertTrue(report.singles().stream().allMatch(Forecast::survived));
-    Forecast both = of(report.pairs(), "node n1 loses power, and the witness is lost");
+    assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
+    FailureForecast both = of(report.pairs(), "node n1 loses power, and the witness is lost");
     assertEquals(List.of("web"), both.stops());
   }
 
@@ -161,14 +162,14 @@ class FailureReportTest {
               location m web 100: n2
               """;
     FailureReport report = report(text, 2);
-    List<SimulatedLoss> singles = report.played();
-    for (SimulatedLoss one : singles) {
-      for (SimulatedLoss other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
-        Forecast put = report.both(one, other);
-        Forecast played = report.play(one.loss().and(other.loss())).forecast();
-        assertEquals(played.stops(), put.stops(), put.loss());
-        assertEquals(played.twice(), put.twice(), put.loss());
-        assertEquals(played.away().keySet(), put.away().keySet(), put.loss());
+    List<SimulatedFailure> singles = report.simulatedFailures();
+    for (SimulatedFailure one : singles) {
+      for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
+        FailureForecast put = report.both(one, other);
+        FailureForecast simulatedFailures = report.play(one.loss().and(other.loss())).forecast();
+        assertEquals(simulatedFailures.stops(), put.stops(), put.loss());
+        assertEquals(simulatedFailures.twice(), put.twice(), put.loss());
+        assertEquals(simulatedFailures.away().keySet(), put.away().keySet(), put.loss());
       }
     }
   }
@@ -177,7 +178,7 @@ class FailureReportTest {
   void forecastsMultipleActiveWithoutFencing() throws CibException {
     String text =
         NODES + "primitive web ocf:heartbeat:Dummy\n" + UNFENCED + "location l web 100: n1\n";
-    Forecast loss = of(report(text).singles(), "node n1 loses power");
+    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
     assertEquals(List.of("web"), loss.twice());
     assertFalse(loss.survived());
   }
@@ -193,7 +194,7 @@ class FailureReportTest {
               clone filesystems fs
               order dlm-first inf: dlms filesystems
               """;
-    Forecast loss = of(report(text).singles(), "resource dlm fails once");
+    FailureForecast loss = of(report(text).singles(), "resource dlm fails once");
     assertEquals(List.of("fs"), loss.restarted());
     assertEquals("resource meta filesystems interleave=true", loss.remedy());
   }
@@ -220,7 +221,7 @@ class FailureReportTest {
               """;
     FailureReport report = report(text);
     assertEquals(List.of("off"), report.idle());
-    List<Forecast> forecasts = report.singles();
+    List<FailureForecast> forecasts = report.singles();
     assertEquals(
         Set.of("db (promoted)", "ip"), of(forecasts, "node n1 loses power").away().keySet());
     assertEquals(List.of("web"), of(forecasts, "ticket T is revoked").stops());
@@ -235,7 +236,7 @@ class FailureReportTest {
               location l vm 100: n1
               location m web inf: g1
               """;
-    List<Forecast> forecasts = report(text).singles();
+    List<FailureForecast> forecasts = report(text).singles();
     assertEquals(Set.of("vm", "web"), of(forecasts, "node n1 loses power").away().keySet());
     assertEquals(Set.of("vm", "web"), of(forecasts, "resource vm fails once").away().keySet());
     assertEquals(3, of(forecasts, "resource web fails once").away().get("web"), 1, "no fencing");
@@ -248,7 +249,7 @@ class FailureReportTest {
                 .replace("node n1", "node n1 attributes rack=a")
                 .replace("node n2", "node n2 attributes rack=a")
             + "property no-quorum-policy=ignore\n";
-    Forecast loss = of(report(text).singles(), "rack a loses power");
+    FailureForecast loss = of(report(text).singles(), "rack a loses power");
     assertTrue(loss.survived(), loss::toString);
   }
 
@@ -260,12 +261,12 @@ class FailureReportTest {
               primitive neighbour ocf:heartbeat:Dummy op monitor interval=10s
               colocation together inf: neighbour web
               """;
-    Forecast loss = of(report(text).singles(), "resource web fails, and its stop hangs");
+    FailureForecast loss = of(report(text).singles(), "resource web fails, and its stop hangs");
     assertEquals(Set.of("neighbour", "web"), loss.away().keySet());
     // 40 s stop timeout, 5 s fencing and 2 s start.
     assertEquals(47, loss.away().get("web"), 2);
     String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
-    Forecast held = of(report(unfenced).singles(), "resource web fails, and its stop hangs");
+    FailureForecast held = of(report(unfenced).singles(), "resource web fails, and its stop hangs");
     assertEquals(List.of("web"), held.stops());
   }
 
@@ -281,7 +282,7 @@ class FailureReportTest {
               """;
     FailureReport report = report(text);
     assertEquals(List.of(), report.idle());
-    List<Forecast> forecasts = report.singles();
+    List<FailureForecast> forecasts = report.singles();
     assertEquals(Set.of("web"), of(forecasts, "node n1 reaches no ping target").away().keySet());
     assertEquals(
         List.of("web"), of(forecasts, "a ping target of reach is reached from no node").stops());

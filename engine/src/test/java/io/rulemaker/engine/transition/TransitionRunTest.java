@@ -55,24 +55,24 @@ class TransitionRunTest {
     return new TransitionGraph(new TransitionGraph.Options("", "", true, "0", 0, 0), synapses);
   }
 
-  private TransitionRun transition(Limits limits) {
+  private TransitionRun transition(ConcurrencyLimits limits) {
     return new TransitionRun(graph(), limits);
   }
 
-  private static List<Integer> carriedOut(TransitionGraph graph, Outcome outcome, Integer... bad) {
-    List<Integer> carriedOut = new ArrayList<>();
+  private static List<Integer> executed(TransitionGraph graph, Outcome outcome, Integer... bad) {
+    List<Integer> executed = new ArrayList<>();
     assertEquals(
         outcome,
         TransitionRun.walk(
             graph,
             action -> {
-              carriedOut.add(action.id());
+              executed.add(action.id());
               return !Set.of(bad).contains(action.id());
             }));
-    return carriedOut;
+    return executed;
   }
 
-  private static final Limits UNLIMITED = new Limits(-1, -1, -1);
+  private static final ConcurrencyLimits UNLIMITED = new ConcurrencyLimits(-1, -1, -1);
 
   private static List<Integer> ids(List<GraphAction> actions) {
     return actions.stream().map(GraphAction::id).toList();
@@ -89,7 +89,7 @@ class TransitionRunTest {
     assertEquals(List.of(), transition.begin());
     assertTrue(transition.over());
     assertEquals(Outcome.TERMINATED, transition.outcome());
-    assertEquals(List.of(2, 3), ids(transition.circular()));
+    assertEquals(List.of(2, 3), ids(transition.deadlockedActions()));
   }
 
   /** Found by {@code try faults}. Pacemaker produces the same graph, which would never complete. */
@@ -100,12 +100,12 @@ class TransitionRunTest {
     synapse("monitor", Kind.RESOURCE, 3, "n2", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
     assertEquals(List.of(), transition.begin());
-    assertTrue(transition.freeProbes());
+    assertTrue(transition.unblockProbes());
     for (int next : List.of(3, 2, 1)) {
       assertEquals(List.of(next), ids(transition.begin()));
       transition.confirm(next);
     }
-    assertFalse(transition.freeProbes());
+    assertFalse(transition.unblockProbes());
     assertEquals(Outcome.COMPLETE, transition.outcome());
   }
 
@@ -131,7 +131,7 @@ class TransitionRunTest {
     action(2, "n1", 0);
     action(3, "n2", 0);
     action(4, "n3", 0);
-    TransitionRun transition = transition(new Limits(2, 1, -1));
+    TransitionRun transition = transition(new ConcurrencyLimits(2, 1, -1));
     assertEquals(List.of(1, 3), ids(transition.begin()));
     transition.confirm(1);
     assertEquals(List.of(2), ids(transition.begin()));
@@ -182,14 +182,14 @@ class TransitionRunTest {
     action(2, "n1", 0);
     action(3, "n1", 0, 2);
     action(4, "n1", 0, 3);
-    assertEquals(List.of(2, 3, 4, 1), carriedOut(graph(), Outcome.COMPLETE));
+    assertEquals(List.of(2, 3, 4, 1), executed(graph(), Outcome.COMPLETE));
   }
 
   @Test
   void neverRunsActionWhoseInputIsNotInGraph() {
     action(1, "n1", 0, 99);
     action(2, "n1", 0);
-    assertEquals(List.of(2), carriedOut(graph(), Outcome.TERMINATED));
+    assertEquals(List.of(2), executed(graph(), Outcome.TERMINATED));
   }
 
   @Test
@@ -199,6 +199,6 @@ class TransitionRunTest {
     event(3, 0);
     event(4, Score.INFINITY, 1);
     event(5, 0, 1);
-    assertEquals(List.of(1, 3, 4), carriedOut(graph(), Outcome.ABORTED, 1));
+    assertEquals(List.of(1, 3, 4), executed(graph(), Outcome.ABORTED, 1));
   }
 }

@@ -23,11 +23,11 @@ class PosixPatternTest {
 
   @Test
   void supportsPosixExtendedSyntax() {
-    assertTrue(pattern("^[[:alpha:]]+-[[:digit:]]{1,3}$").finds("web-12"));
-    assertFalse(pattern("^[[:alpha:]]+-[[:digit:]]{1,3}$").finds("web-1234"));
-    assertTrue(pattern("^(a|b)*c?$").finds("abba"));
-    assertFalse(pattern("WEB").finds("web"));
-    assertTrue(PosixPattern.compile("WEB", true).finds("web"));
+    assertTrue(pattern("^[[:alpha:]]+-[[:digit:]]{1,3}$").matchesAnywhere("web-12"));
+    assertFalse(pattern("^[[:alpha:]]+-[[:digit:]]{1,3}$").matchesAnywhere("web-1234"));
+    assertTrue(pattern("^(a|b)*c?$").matchesAnywhere("abba"));
+    assertFalse(pattern("WEB").matchesAnywhere("web"));
+    assertTrue(PosixPattern.compile("WEB", true).matchesAnywhere("web"));
   }
 
   @Test
@@ -58,7 +58,7 @@ class PosixPatternTest {
   void matchesBacktrackingProneExpressionsQuickly(String expression) {
     String id = "a".repeat(500) + "x".repeat(500);
     assertTimeoutPreemptively(
-        Duration.ofSeconds(5), () -> assertFalse(pattern(expression).finds(id)));
+        Duration.ofSeconds(5), () -> assertFalse(pattern(expression).matchesAnywhere(id)));
   }
 
   @Test
@@ -66,7 +66,7 @@ class PosixPatternTest {
     PosixPattern many = pattern(".?".repeat(300) + "b");
     assertNotNull(many);
     assertTimeoutPreemptively(
-        Duration.ofSeconds(5), () -> assertFalse(many.finds("a".repeat(300))));
+        Duration.ofSeconds(5), () -> assertFalse(many.matchesAnywhere("a".repeat(300))));
   }
 
   @ParameterizedTest
@@ -83,6 +83,6 @@ class PosixPatternTest {
 
   @Test
   void acceptsModerateRepetitionCounts() {
-    assertTrue(pattern("^([a-z]{1,20}-){3}[0-9]{1,4}$").finds("web-server-one-12"));
+    assertTrue(pattern("^([a-z]{1,20}-){3}[0-9]{1,4}$").matchesAnywhere("web-server-one-12"));
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the parsing of CIB values (CF-4 to CF-9). */
 class ValueSyntaxTest {
-  private static final HealthColours COLOURS = new HealthColours(-Score.INFINITY, -10, 5);
+  private static final HealthScores COLOURS = new HealthScores(-Score.INFINITY, -10, 5);
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "ON", "yes", "Y", "1"})

@@ -33,6 +33,7 @@ class FenceDeviceVerificationTest {
 
   private static List<Problem> review(String parameters) throws Exception {
     String text = "node 1: n1\nnode 2: n2\nprimitive power stonith:fence_apc params " + parameters;
-    return Verification.review(ClusterReader.parse(text, "test", ClusterReader.Status.NONE));
+    return ConfigurationVerifier.review(
+        ClusterReader.parse(text, "test", ClusterReader.Status.NONE));
   }
 }

@@ -25,7 +25,7 @@ class TimeoutVerificationTest {
     "stonith-watchdog-timeout=10s, WARNING, unsafe on virtual machines: softdog"
   })
   void reports(String properties, Problem.Severity severity, String text) {
-    List<Problem> problems = Verification.review(cib(properties));
+    List<Problem> problems = ConfigurationVerifier.review(cib(properties));
 
     assertTrue(
         problems.stream().anyMatch(p -> p.severity() == severity && p.message().contains(text)),
@@ -36,7 +36,7 @@ class TimeoutVerificationTest {
   void acceptsValidSettings() {
     Element cib = cib("loss-detection=30s stonith-watchdog-timeout=0 no-quorum-policy=ignore");
 
-    assertEquals(List.of(), Verification.review(cib));
+    assertEquals(List.of(), ConfigurationVerifier.review(cib));
   }
 
   @Test
@@ -58,8 +58,8 @@ class TimeoutVerificationTest {
   private static Element cib(String properties) {
     Element cib = new Element("cib");
     Element set =
-        cib.childOrNew("configuration")
-            .childOrNew("crm_config")
+        cib.getOrCreateChild("configuration")
+            .getOrCreateChild("crm_config")
             .add(new Element("cluster_property_set").set("id", "options"));
     for (String property : properties.split(" ")) {
       String[] pair = property.split("=");

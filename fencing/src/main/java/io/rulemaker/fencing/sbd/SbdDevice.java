@@ -50,7 +50,7 @@ public record SbdDevice(
   }
 
   /** Returns the enabled SBD devices that may be used to fence a node. */
-  public static List<SbdDevice> targeting(Cluster cluster, String node) {
+  public static List<SbdDevice> findForTarget(Cluster cluster, String node) {
     List<SbdDevice> devices = new ArrayList<>();
     for (Primitive resource : resources(cluster)) {
       Map<String, String> parameters = Parameters.of(cluster, resource, cluster.nodes.named(node));

@@ -54,10 +54,12 @@ public final class SbdPrecondition implements FencingPrecondition {
       return rejected(unprotected.reason());
     }
     if (report instanceof Watching watching) {
-      for (SbdDevice device : SbdDevice.targeting(now.cluster(), target)) {
+      for (SbdDevice device : SbdDevice.findForTarget(now.cluster(), target)) {
         if (device.id().equals(id)) {
           List<String> paths = device.disks();
-          return reader.read(paths).thenApply(disks -> mismatch(watching, device, paths, disks));
+          return reader
+              .read(paths)
+              .thenApply(disks -> findMismatch(watching, device, paths, disks));
         }
       }
       return rejected("device '" + id + "' is not configured for it");
@@ -74,7 +76,7 @@ public final class SbdPrecondition implements FencingPrecondition {
    * Checks that the device's slot and disks match the target's report. A path may refer to a
    * different disk on this host, and the device may have changed since the report.
    */
-  private static Optional<String> mismatch(
+  private static Optional<String> findMismatch(
       Watching report, SbdDevice device, List<String> paths, List<SbdDisk> readable) {
     if (!report.slot().equals(device.slot())) {
       return Optional.of(

@@ -24,7 +24,7 @@ public final class SbdProblems {
     }
     for (Node node : cluster.nodes) {
       if (node.online() && !node.isGuest()) {
-        for (SbdDevice device : SbdDevice.targeting(cluster, node.name)) {
+        for (SbdDevice device : SbdDevice.findForTarget(cluster, node.name)) {
           problem(device, SbdReport.of(cib, node.name).orElse(null))
               .ifPresent(problem -> problems.putIfAbsent(node.name, problem));
         }

@@ -78,13 +78,13 @@ public final class WatchdogFeeder {
    * Returns the confirmed watchdog timeout that the node can guarantee to the cluster, in ms; 0 if
    * there is none.
    */
-  public synchronized long confirmedMs() {
+  public synchronized long confirmedTimeoutMs() {
     return state == null ? 0 : state.timeoutMs();
   }
 
   /**
-   * Feeds the device if permitted. Call this every {@link FailureTimeout#WATCHDOG_FEED_MS} on the
-   * member's thread, so that a hung member causes a reset.
+   * Feeds the device if permitted. Call this every {@link FailureTimeout#WATCHDOG_FEED_INTERVAL_MS}
+   * on the member's thread, so that a hung member causes a reset.
    */
   public synchronized void tick(SelfFencing duty) {
     if (stopped) {
@@ -109,19 +109,19 @@ public final class WatchdogFeeder {
     // Persist first, so that the device is never armed without the next process being able to
     // detect it.
     store.save(new WatchdogState(0, NO_DEADLINE));
-    long confirmedMs = device.open(requestedMs);
+    long confirmedTimeoutMs = device.open(requestedMs);
     open = true;
-    state = new WatchdogState(confirmedMs, NO_DEADLINE);
-    if (confirmedMs == 0) {
+    state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE);
+    if (confirmedTimeoutMs == 0) {
       warn(
           "Watchdog "
               + device
               + " does not report its timeout, or stops when the service dies."
               + " It cannot fence this node; use another driver, such as softdog");
-    } else if (requestedMs != 0 && confirmedMs != requestedMs) {
+    } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
       warn(
           "Watchdog %s has a timeout of %d ms, not the requested %d ms; failover waits accordingly"
-              .formatted(device, confirmedMs, requestedMs));
+              .formatted(device, confirmedTimeoutMs, requestedMs));
     }
   }
 

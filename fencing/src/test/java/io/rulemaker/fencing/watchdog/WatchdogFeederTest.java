@@ -43,7 +43,7 @@ class WatchdogFeederTest {
   void reportsDeviceTimeoutInsteadOfRequestedTimeout() throws IOException {
     WatchdogFeeder feeder = joined();
 
-    assertEquals(60_000, feeder.confirmedMs());
+    assertEquals(60_000, feeder.confirmedTimeoutMs());
     assertTrue(warnings.get(0).contains("60000 ms, not the requested 5000 ms"), warnings.get(0));
   }
 
@@ -51,7 +51,7 @@ class WatchdogFeederTest {
   void reportsZeroTimeoutIfDeviceConfirmsNone() throws IOException {
     Files.delete(directory.resolve("watchdog.timeout"));
 
-    assertEquals(0, joined().confirmedMs());
+    assertEquals(0, joined().confirmedTimeoutMs());
   }
 
   @Test
@@ -104,10 +104,10 @@ class WatchdogFeederTest {
     WatchdogFeeder restarted = newProcess();
     restarted.join();
     assertEquals("", tick(restarted, Standing.ALONE));
-    assertEquals(60_000, restarted.confirmedMs());
+    assertEquals(60_000, restarted.confirmedTimeoutMs());
 
     bootId = "second-boot";
-    assertEquals(0, newProcess().confirmedMs());
+    assertEquals(0, newProcess().confirmedTimeoutMs());
   }
 
   @Test

@@ -25,7 +25,7 @@ public final class CompiledPolicy {
    * The maximum edit distance at which a rule name is reported as a likely misspelling of a
    * built-in rule's name.
    */
-  private static final int MISTYPED = 3;
+  private static final int MAX_TYPO_DISTANCE = 3;
 
   private final String file;
   private final PolicyFile policy;
@@ -39,7 +39,7 @@ public final class CompiledPolicy {
   private CompiledPolicy(String file, String text, UnaryOperator<String> texts) {
     this.file = file;
     PolicyFile read = Parser.parse(text, problems);
-    if (changesBuiltIn(read.packageName())) {
+    if (overridesBuiltIn(read.packageName())) {
       Parser.parse(texts.apply(read.packageName()), new ArrayList<>())
           .rules()
           .forEach(rule -> builtIn.put(rule.name(), rule.body()));
@@ -64,7 +64,7 @@ public final class CompiledPolicy {
     for (RuleText rule : changed) {
       builtIn.keySet().stream()
           .filter(name -> rule.on() && !builtIn.containsKey(rule.name()))
-          .filter(name -> ClosestWord.distance(name, rule.name()) <= MISTYPED)
+          .filter(name -> WordSuggester.distance(name, rule.name()) <= MAX_TYPO_DISTANCE)
           .sorted()
           .findFirst()
           .map(name -> "is added, and replaces none; did you mean [" + name + "]")
@@ -85,25 +85,26 @@ public final class CompiledPolicy {
   }
 
   /** Returns whether rules in the given package override built-in ones. */
-  static boolean changesBuiltIn(String packageName) {
+  static boolean overridesBuiltIn(String packageName) {
     return (packageName + ".").startsWith(BUILT_IN);
   }
 
   private void compile() {
-    Names vocabulary = new Names(policy.imports(), changesBuiltIn(), problems);
+    TypeResolver vocabulary = new TypeResolver(policy.imports(), overridesBuiltIn(), problems);
     Map<String, RuleText> byBody = new HashMap<>();
     for (RuleText rule : policy.rules().stream().filter(RuleText::on).toList()) {
       List<Refusal> said = new ArrayList<>();
-      Expressions expressions =
-          new Expressions(
+      ExpressionCompiler expressions =
+          new ExpressionCompiler(
               vocabulary,
               rule.body().contains(" matches "),
               (line, what) -> said.add(warning(line, rule, what)));
-      Demands demands =
-          new Demands(vocabulary, expressions, (line, what) -> said.add(warning(line, rule, what)));
+      ConclusionCompiler demands =
+          new ConclusionCompiler(
+              vocabulary, expressions, (line, what) -> said.add(warning(line, rule, what)));
       try {
         int number = 0;
-        for (List<Condition> branch : Branches.of(rule.conditions())) {
+        for (List<Condition> branch : BranchExpander.of(rule.conditions())) {
           // Each branch of an "or" becomes a separate engine rule, which needs a unique name.
           String id = rule.name() + "\n".repeat(number);
           rules.put(
@@ -112,7 +113,7 @@ public final class CompiledPolicy {
               rule);
           number++;
         }
-        if (!changesBuiltIn()) {
+        if (!overridesBuiltIn()) {
           said.addAll(RuleLint.warnings(rule, vocabulary));
         }
         RuleText earlier = byBody.putIfAbsent(rule.body(), rule);
@@ -156,7 +157,9 @@ public final class CompiledPolicy {
    */
   public List<String> unknownNames(Map<String, Collection<String>> known) {
     return lines(
-        texts().stream().flatMap(rule -> new NamedThings(known).unknownIn(rule).stream()).toList());
+        texts().stream()
+            .flatMap(rule -> new NameReferenceCheck(known).findUnknownNames(rule).stream())
+            .toList());
   }
 
   private List<String> lines(List<Refusal> refusals) {
@@ -191,8 +194,8 @@ public final class CompiledPolicy {
   }
 
   /** Returns whether the file overrides built-in rules rather than supplementing them. */
-  public boolean changesBuiltIn() {
-    return changesBuiltIn(policy.packageName());
+  public boolean overridesBuiltIn() {
+    return overridesBuiltIn(policy.packageName());
   }
 
   /**
@@ -215,7 +218,7 @@ public final class CompiledPolicy {
 
   /** Returns the built-in rules that the file replaces, disables or adds. */
   public List<Change> changes() {
-    return !changesBuiltIn() ? List.of() : policy.rules().stream().map(this::change).toList();
+    return !overridesBuiltIn() ? List.of() : policy.rules().stream().map(this::change).toList();
   }
 
   private Change change(RuleText rule) {
@@ -252,7 +255,7 @@ public final class CompiledPolicy {
    *
    * @param known the location of each rule name seen so far; this file's names are added to it
    */
-  public List<String> namedTwice(Map<String, String> known) {
+  public List<String> findDuplicateNames(Map<String, String> known) {
     List<String> problems = new ArrayList<>();
     for (RuleText rule : policy.rules()) {
       String earlier =
@@ -283,12 +286,12 @@ public final class CompiledPolicy {
                 RuleLint.patterns(rule.conditions())
                     .anyMatch(pattern -> !Vocabulary.isConfigured(pattern.type())))
         .flatMap(rule -> rule.conclusions().stream())
-        .anyMatch(conclusion -> Vocabulary.bearsOnStatus(conclusion.demand().type()));
+        .anyMatch(conclusion -> Vocabulary.affectsStatus(conclusion.demand().type()));
   }
 
   /** Returns the names of the rules that place resources relative to the placement of others. */
   public List<String> relatingPlaces() {
-    return texts().stream().filter(RelatedPlaces::in).map(RuleText::name).toList();
+    return texts().stream().filter(RelativePlacementLint::in).map(RuleText::name).toList();
   }
 
   /** Returns whether any enabled rule matches facts of the given type. */
@@ -297,7 +300,7 @@ public final class CompiledPolicy {
   }
 
   /** Returns whether any supplementary rule matches on placement conclusions. */
-  public boolean matchesPlacing() {
+  public boolean matchesOnPlacement() {
     return Vocabulary.PLACING.stream().anyMatch(demand -> match(texts(), demand));
   }
 
@@ -312,7 +315,7 @@ public final class CompiledPolicy {
    * built-in rules.
    */
   private List<RuleText> texts() {
-    return changesBuiltIn() ? List.of() : inForce();
+    return overridesBuiltIn() ? List.of() : inForce();
   }
 
   /** Returns the syntax trees of the enabled rules. */

@@ -21,9 +21,9 @@ final class ConditionParser {
   private static final Set<String> WORDS =
       Set.of("and", "or", "not", "exists", "forall", "accumulate", "then", "end");
 
-  private final Cursor in;
+  private final TokenCursor in;
 
-  ConditionParser(Cursor in) {
+  ConditionParser(TokenCursor in) {
     this.in = in;
   }
 
@@ -68,7 +68,7 @@ final class ConditionParser {
       condition = new Group(Word.EXISTS, List.of(single()), first.line());
     } else if (in.take("forall")) {
       in.expect("(", "after [forall]");
-      condition = new Group(Word.FORALL, untilClosed(), first.line());
+      condition = new Group(Word.FORALL, parseUntilClosed(), first.line());
     } else if (in.take("eval")) {
       in.expect("(", "after [eval]");
       condition = new Test(new ExpressionParser(in).expression(), first.line());
@@ -78,7 +78,7 @@ final class ConditionParser {
     } else if (in.take("(")) {
       Word word = in.take("or") ? Word.OR : Word.AND;
       in.take("and");
-      condition = new Group(word, untilClosed(), first.line());
+      condition = new Group(word, parseUntilClosed(), first.line());
     } else {
       condition = pattern();
     }
@@ -86,7 +86,7 @@ final class ConditionParser {
     return condition;
   }
 
-  private List<Condition> untilClosed() {
+  private List<Condition> parseUntilClosed() {
     List<Condition> all = new ArrayList<>();
     while (!in.take(")")) {
       all.add(or());
@@ -116,14 +116,14 @@ final class ConditionParser {
       binding = in.next().text();
       in.next();
     }
-    String type = in.dotted("the name of a fact");
+    String type = in.parseDottedName("the name of a fact");
     in.expect("(", "after [" + type + "]");
     List<Constraint> constraints = constraints();
     Expression source = null;
     if (in.take("from")) {
       Token what = in.peek();
       if (in.take("accumulate") || in.take("acc")) {
-        return reducedTo(binding, accumulate(what.line()), constraints);
+        return toPlainAccumulate(binding, accumulate(what.line()), constraints);
       }
       if (in.take("collect")) {
         in.expect("(", "after [collect]");
@@ -166,7 +166,7 @@ final class ConditionParser {
           first.line(),
           "[" + first + "] does not join or negate facts; write and, or, not, exists or forall");
     }
-    if (Functions.REDUCTIONS.contains(first.text()) && in.peek(1).is("(")) {
+    if (Functions.AGGREGATE_FUNCTIONS.contains(first.text()) && in.peek(1).is("(")) {
       throw new Refusal(
           first.line(),
           "["
@@ -181,7 +181,7 @@ final class ConditionParser {
    * Translates the form {@code $n : Number( intValue > 2 ) from accumulate( … )} into a plain
    * accumulate.
    */
-  private static Condition reducedTo(
+  private static Condition toPlainAccumulate(
       String binding, Accumulate accumulate, List<Constraint> constraints) {
     Reduction only = accumulate.functions().get(0);
     List<Constraint> tests = new ArrayList<>(accumulate.tests());

@@ -42,12 +42,12 @@ final class ExpressionParser {
 
   private static final int MAX_MEMBERS = 50;
 
-  private final Cursor in;
+  private final TokenCursor in;
 
   /** The left operand of the previous comparison, which the next comparison may omit. */
-  private Expression compared;
+  private Expression previousLeftOperand;
 
-  ExpressionParser(Cursor in) {
+  ExpressionParser(TokenCursor in) {
     this.in = in;
   }
 
@@ -88,27 +88,27 @@ final class ExpressionParser {
   }
 
   private Expression comparison() {
-    boolean shortened = compared != null && comparesNext(0);
-    Expression left = shortened ? compared : sum();
-    if (in.peek().is("(") && comparesNext(1)) {
-      compared = left;
+    boolean shortened = previousLeftOperand != null && isComparisonAhead(0);
+    Expression left = shortened ? previousLeftOperand : sum();
+    if (in.peek().is("(") && isComparisonAhead(1)) {
+      previousLeftOperand = left;
       in.next();
       Expression all = expression();
       in.expect(")", "after the comparisons");
       return all;
     }
     ForeignSyntax.checkOperator(in.peek());
-    while (comparesNext(0)) {
-      compared = left;
+    while (isComparisonAhead(0)) {
+      previousLeftOperand = left;
       boolean negated = in.take("not");
       Token operator = in.next();
-      Expression test = operator.is("str") ? textTest(left) : compare(left, operator);
+      Expression test = operator.is("str") ? parseStringTest(left) : compare(left, operator);
       left = negated ? new Unary("!", test, operator.line()) : test;
     }
     return left;
   }
 
-  private boolean comparesNext(int ahead) {
+  private boolean isComparisonAhead(int ahead) {
     Token token = in.peek(ahead);
     Token operator = token.is("not") ? in.peek(ahead + 1) : token;
     return (operator.kind() == Kind.SIGN || operator.kind() == Kind.NAME)
@@ -135,7 +135,7 @@ final class ExpressionParser {
   }
 
   /** Parses {@code str[startsWith] "x"}. */
-  private Expression textTest(Expression left) {
+  private Expression parseStringTest(Expression left) {
     in.expect("[", "after [str]");
     Token test = in.next();
     in.expect("]", "after [str[" + test + "]");
@@ -143,15 +143,15 @@ final class ExpressionParser {
   }
 
   private Expression sum() {
-    Expression left = product();
+    Expression left = parseProduct();
     while (in.peek().is("+") || in.peek().is("-")) {
       Token operator = in.next();
-      left = new Binary(operator.text(), left, product(), operator.line());
+      left = new Binary(operator.text(), left, parseProduct(), operator.line());
     }
     return left;
   }
 
-  private Expression product() {
+  private Expression parseProduct() {
     Expression left = unary();
     while (in.peek().is("*") || in.peek().is("/") || in.peek().is("%")) {
       Token operator = in.next();
@@ -198,8 +198,8 @@ final class ExpressionParser {
           throw new Refusal(name.line(), "[" + name + "] is no name; write one after the dot");
         }
         of =
-            in.peek().is("(") && !comparesNext(1)
-                ? new Call(of, name.text(), argumentList(name.text()), name.line())
+            in.peek().is("(") && !isComparisonAhead(1)
+                ? new Call(of, name.text(), parseArgumentList(name.text()), name.line())
                 : new Member(of, name.text(), name.line());
       } else if (in.take("[")) {
         of = new Element(of, expression(), sign.line());
@@ -240,18 +240,18 @@ final class ExpressionParser {
       case "null":
         return new Literal(null, token.line());
       case "new":
-        String demand = in.dotted("the name of a demand");
-        return new New(demand, argumentList(demand), token.line());
+        String demand = in.parseDottedName("the name of a demand");
+        return new New(demand, parseArgumentList(demand), token.line());
       case "not":
         throw new Refusal(token.line(), "[not] negates facts; write ! before a value");
       default:
-        return in.peek().is("(") && !comparesNext(1)
-            ? new Call(null, token.text(), argumentList(token.text()), token.line())
+        return in.peek().is("(") && !isComparisonAhead(1)
+            ? new Call(null, token.text(), parseArgumentList(token.text()), token.line())
             : new Name(token.text(), token.line());
     }
   }
 
-  private List<Expression> argumentList(String of) {
+  private List<Expression> parseArgumentList(String of) {
     in.expect("(", "after [" + of + "]");
     return arguments();
   }

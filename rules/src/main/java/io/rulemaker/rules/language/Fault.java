@@ -18,7 +18,7 @@ final class Fault extends RuntimeException {
 
   /** Creates a fault caused only by the facts at the given indexes of the frame. */
   Fault(String message, int[] places) {
-    super(Texts.printable(message), null, false, false);
+    super(PolicyStrings.printable(message), null, false, false);
     this.places = places;
   }
 

@@ -24,7 +24,7 @@ final class ForeignSyntax {
           Map.entry("~", "matches, with a regular expression"),
           Map.entry("like", "matches, with a regular expression"));
 
-  private static final Map<String, String> BETWEEN_CONSTRAINTS =
+  private static final Map<String, String> CONSTRAINT_SEPARATORS =
       Map.of("and", "&&, or a comma", "or", "||", "&", "&&", "|", "||", ";", "a comma");
 
   /** Synonyms for "node". */
@@ -50,7 +50,7 @@ final class ForeignSyntax {
 
   /** Rejects a logical operator or separator of another language between constraints. */
   static void checkJoin(Token token) {
-    String here = BETWEEN_CONSTRAINTS.get(token.text());
+    String here = CONSTRAINT_SEPARATORS.get(token.text());
     if (here != null && token.kind() != Token.Kind.TEXT) {
       throw new Refusal(token.line(), "[" + token + "] does not join constraints; write " + here);
     }

@@ -56,7 +56,7 @@ final class Functions {
         }
       }
       Object result = body.of(arguments);
-      return result instanceof String text ? Texts.bounded(text) : result;
+      return result instanceof String text ? PolicyStrings.bounded(text) : result;
     }
   }
 
@@ -141,7 +141,11 @@ final class Functions {
     add("text.contains", "tt", Type.BOOLEAN, a -> t(a, 0).contains(t(a, 1)));
     add("text.equalsIgnoreCase", "tt", Type.BOOLEAN, a -> t(a, 0).equalsIgnoreCase(t(a, 1)));
     add("text.compareTo", "tt", Type.NUMBER, a -> (long) t(a, 0).compareTo(t(a, 1)));
-    add("text.matches", "tt", Type.BOOLEAN, a -> Texts.matches(t(a, 0), Texts.pattern(t(a, 1))));
+    add(
+        "text.matches",
+        "tt",
+        Type.BOOLEAN,
+        a -> PolicyStrings.matches(t(a, 0), PolicyStrings.pattern(t(a, 1))));
     add("text.toLowerCase", "t", Type.TEXT, a -> t(a, 0).toLowerCase(Locale.ROOT));
     add("text.toUpperCase", "t", Type.TEXT, a -> t(a, 0).toUpperCase(Locale.ROOT));
     add("text.trim", "t", Type.TEXT, a -> t(a, 0).strip());
@@ -154,12 +158,12 @@ final class Functions {
     add("text.substring", "tnn", Type.TEXT, a -> part(t(a, 0), whole(a, 1), whole(a, 2)));
     add("text.replace", "ttt", Type.TEXT, a -> replaced(t(a, 0), t(a, 1), t(a, 2)));
     add("text.split", "tt", Type.LIST, a -> split(t(a, 0), t(a, 1)));
-    add("String.valueOf", "o", Type.TEXT, a -> Texts.of(a[0]));
+    add("String.valueOf", "o", Type.TEXT, a -> PolicyStrings.of(a[0]));
     add("String.format", "t*", Type.TEXT, Functions::format);
     add("text.formatted", "t*", Type.TEXT, Functions::format);
-    add("any.toString", "o", Type.TEXT, a -> Texts.of(a[0]));
-    add("any.hashCode", "o", Type.NUMBER, a -> (long) Texts.of(a[0]).hashCode());
-    add("any.name", "o", Type.TEXT, a -> Texts.of(a[0]));
+    add("any.toString", "o", Type.TEXT, a -> PolicyStrings.of(a[0]));
+    add("any.hashCode", "o", Type.NUMBER, a -> (long) PolicyStrings.of(a[0]).hashCode());
+    add("any.name", "o", Type.TEXT, a -> PolicyStrings.of(a[0]));
   }
 
   private static void collections() {
@@ -208,7 +212,7 @@ final class Functions {
     if (value != null && (number == null || whole && !Numbers.whole(number))) {
       throw new Fault(
           "["
-              + Texts.shortened(String.valueOf(value))
+              + PolicyStrings.shortened(String.valueOf(value))
               + "] is no "
               + (whole ? "whole " : "")
               + "number; write number( … ), which cannot fail");
@@ -220,7 +224,7 @@ final class Functions {
     if (begin < 0 || end > text.length() || begin > end) {
       throw new Fault(
           "["
-              + Texts.shortened(text)
+              + PolicyStrings.shortened(text)
               + "] has no characters "
               + begin
               + " to "
@@ -231,33 +235,35 @@ final class Functions {
   }
 
   private static String replaced(String text, String old, String by) {
-    if ((text.length() + 1L) * (by.length() + 1L) > 100L * Texts.MAX_LENGTH) {
-      throw Texts.tooLong();
+    if ((text.length() + 1L) * (by.length() + 1L) > 100L * PolicyStrings.MAX_LENGTH) {
+      throw PolicyStrings.tooLong();
     }
     return text.replace(old, by);
   }
 
   private static List<String> split(String text, String separator) {
-    Texts.pattern(separator);
+    PolicyStrings.pattern(separator);
     boolean plain = separator.length() == 1 && !"\\[](){}.*+?^$|".contains(separator);
     String quoted = plain ? Pattern.quote(separator) : separator;
-    return Texts.split(text, Texts.pattern(quoted));
+    return PolicyStrings.split(text, PolicyStrings.pattern(quoted));
   }
 
   private static String format(Object[] arguments) {
     String format = t(arguments, 0);
     if (!format.matches("(?:[^%]|%%|%[-+ 0,]?\\d{0,2}(?:\\.\\d{1,2})?[sdfn])*+")) {
-      throw new Fault("format [" + Texts.shortened(format) + "] is not known; use %s, %d and %.1f");
+      throw new Fault(
+          "format [" + PolicyStrings.shortened(format) + "] is not known; use %s, %d and %.1f");
     }
     try {
       Object[] values =
           Arrays.stream(arguments)
               .skip(1)
-              .map(value -> value instanceof Number ? value : Texts.of(value))
+              .map(value -> value instanceof Number ? value : PolicyStrings.of(value))
               .toArray();
       return String.format(Locale.ROOT, format, values);
     } catch (java.util.IllegalFormatException e) {
-      throw new Fault("format [" + Texts.shortened(format) + "] does not fit its values; use %s");
+      throw new Fault(
+          "format [" + PolicyStrings.shortened(format) + "] does not fit its values; use %s");
     }
   }
 
@@ -296,7 +302,7 @@ final class Functions {
       Work.look(1 + list.size() / 10);
       return list.stream().anyMatch(element -> same(element, part));
     }
-    return of != null && part != null && Texts.of(of).contains(Texts.of(part));
+    return of != null && part != null && PolicyStrings.of(of).contains(PolicyStrings.of(part));
   }
 
   /** Returns whether two values are equal; numbers are compared by value. */
@@ -330,13 +336,13 @@ final class Functions {
   }
 
   /** The aggregate functions available in {@code accumulate}. */
-  static final Set<String> REDUCTIONS =
+  static final Set<String> AGGREGATE_FUNCTIONS =
       Set.of("count", "sum", "average", "min", "max", "collectList", "collectSet");
 
   /** Compares numbers by value and all other values as strings. */
   static int compare(Object a, Object b) {
     return a instanceof Number x && b instanceof Number y
         ? Numbers.compare(x, y)
-        : Texts.of(a).compareTo(Texts.of(b));
+        : PolicyStrings.of(a).compareTo(PolicyStrings.of(b));
   }
 }

@@ -18,23 +18,24 @@ import java.util.stream.Collectors;
  */
 final class Parser {
   /** Attributes that control firing order. They are accepted but have no effect. */
-  private static final Set<String> WITHOUT_EFFECT = Set.of("salience", "no-loop", "lock-on-active");
+  private static final Set<String> FIRING_ORDER_ATTRIBUTES =
+      Set.of("salience", "no-loop", "lock-on-active");
 
   /**
    * The annotation on built-in rules that protect data. An override of such a rule must be
    * annotated with {@code EndangersData}.
    */
-  private static final String PROTECTS = "ProtectsData";
+  private static final String PROTECTS_ANNOTATION = "ProtectsData";
 
-  private static final String ENDANGERS = "EndangersData";
+  private static final String ENDANGERS_ANNOTATION = "EndangersData";
 
-  private final Cursor in;
+  private final TokenCursor in;
   private final List<Refusal> problems;
 
   /** Whether the file overrides built-in rules. */
   private boolean builtIn;
 
-  private Parser(Cursor in, List<Refusal> problems) {
+  private Parser(TokenCursor in, List<Refusal> problems) {
     this.in = in;
     this.problems = problems;
   }
@@ -45,7 +46,7 @@ final class Parser {
    */
   static PolicyFile parse(String text, List<Refusal> problems) {
     try {
-      return new Parser(new Cursor(Tokens.of(text)), problems).file();
+      return new Parser(new TokenCursor(PolicyLexer.of(text)), problems).file();
     } catch (Refusal refusal) {
       problems.add(refusal);
       return new PolicyFile("", List.of(), List.of());
@@ -64,9 +65,9 @@ final class Parser {
         }
         if (in.take("package")) {
           packageName = packageName();
-          builtIn = CompiledPolicy.changesBuiltIn(packageName);
+          builtIn = CompiledPolicy.overridesBuiltIn(packageName);
         } else if (in.take("import")) {
-          imports.add(importOf(first.line()));
+          imports.add(parseImport(first.line()));
         } else if (in.take("rule")) {
           rules.add(rule(first.line()));
         } else {
@@ -82,7 +83,7 @@ final class Parser {
 
   private String packageName() {
     Token first = in.peek();
-    String name = first.kind() == Kind.NAME ? in.dotted("the name of the package") : "";
+    String name = first.kind() == Kind.NAME ? in.parseDottedName("the name of the package") : "";
     Token next = in.peek();
     if (name.isEmpty() || next.kind() == Kind.SIGN && !next.is(";")) {
       throw new Refusal(
@@ -99,15 +100,15 @@ final class Parser {
             ? "["
                 + token
                 + "] is not allowed in a policy; "
-                + ClosestWord.proposal(
+                + WordSuggester.proposal(
                     token.text(),
                     List.of("rule", "import", "package"),
                     "say it as a rule with when and then, and end each rule with [end]")
             : "[" + token + "] begins no rule; a policy holds package, imports, and rules");
   }
 
-  private Import importOf(int line) {
-    String name = in.dotted("the name of a fact or demand");
+  private Import parseImport(int line) {
+    String name = in.parseDottedName("the name of a fact or demand");
     if (name.equals("static") || name.equals("function") || name.equals("accumulate")) {
       throw new Refusal(
           line, "[import " + name + "] is not allowed; a policy imports facts and demands only");
@@ -120,7 +121,7 @@ final class Parser {
     if (name.kind() != Kind.TEXT && name.kind() != Kind.NAME || name.is("when")) {
       throw new Refusal(line, "a rule has no name; write rule \"what it is for\"");
     }
-    if (name.text().isBlank() || !Texts.printable(name.text()).equals(name.text())) {
+    if (name.text().isBlank() || !PolicyStrings.printable(name.text()).equals(name.text())) {
       throw new Refusal(
           line, "[" + name.text() + "] is no name of a rule; write words in one line");
     }
@@ -156,7 +157,7 @@ final class Parser {
   private boolean endangers(Token rule) {
     in.next();
     Token word = in.next();
-    if (!word.is(PROTECTS) && !word.is(ENDANGERS)) {
+    if (!word.is(PROTECTS_ANNOTATION) && !word.is(ENDANGERS_ANNOTATION)) {
       throw new Refusal(
           word.line(),
           "[@"
@@ -164,9 +165,9 @@ final class Parser {
               + "] says nothing about rule ["
               + rule
               + "]; remove it, or write @"
-              + ENDANGERS);
+              + ENDANGERS_ANNOTATION);
     }
-    return word.is(ENDANGERS);
+    return word.is(ENDANGERS_ANNOTATION);
   }
 
   private void attribute(Token rule, List<Token> ignored) {
@@ -182,7 +183,7 @@ final class Parser {
     while (first.kind() == Kind.NAME && in.take("-")) {
       name.append('-').append(in.next().text());
     }
-    if (!WITHOUT_EFFECT.contains(name.toString())) {
+    if (!FIRING_ORDER_ATTRIBUTES.contains(name.toString())) {
       throw new Refusal(
           first.line(),
           "["
@@ -202,7 +203,7 @@ final class Parser {
   }
 
   private static boolean isDemand(Token word) {
-    return Vocabulary.DEMANDS.stream().anyMatch(demand -> word.is(demand.getSimpleName()));
+    return Vocabulary.CONCLUSION_TYPES.stream().anyMatch(demand -> word.is(demand.getSimpleName()));
   }
 
   private static String conclusionFor(Token verb) {
@@ -211,7 +212,7 @@ final class Parser {
     }
     return verb.is("if")
         ? "write its condition before [then]"
-        : ClosestWord.proposal(
+        : WordSuggester.proposal(
             verb.text(),
             List.of("insertLogical", "end"),
             "a rule only concludes: write insertLogical( new LocationScore( … ) ); or another"
@@ -240,14 +241,14 @@ final class Parser {
     if (demand instanceof Call call
         && call.of() != null
         && (builtIn || ofConstraint && call.name().equals("of"))) {
-      String function = Wording.shown(call.of()) + "." + call.name();
+      String function = ExpressionFormatter.shown(call.of()) + "." + call.name();
       demand = new New(function, call.arguments(), call.line());
     }
     if (!(demand instanceof New made)) {
       throw new Refusal(
           verb.line(),
           "["
-              + Wording.shown(demand)
+              + ExpressionFormatter.shown(demand)
               + "] is more than a demand; write "
               + verb
               + "( new LocationScore( … ) );");

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class PatternLint {
   /** The minimum and maximum value of each time field. */
-  private static final Map<String, List<Integer>> TIMES =
+  private static final Map<String, List<Integer>> TIME_FIELD_RANGES =
       Map.of("hour", List.of(0, 23), "minute", List.of(0, 59), "weekday", List.of(1, 7));
 
   private final Class<?> type;
@@ -89,7 +89,7 @@ final class PatternLint {
     Map<String, String> wanted = new HashMap<>();
     for (Binary test : tests) {
       if (test.right() instanceof Literal value) {
-        String component = Wording.shown(test.left());
+        String component = ExpressionFormatter.shown(test.left());
         if (value.value() instanceof Number number) {
           compareNumber(component, test, number, ranges);
         } else if (test.operator().equals("==")) {
@@ -113,7 +113,7 @@ final class PatternLint {
 
   private void compareNumber(
       String component, Binary test, Number value, Map<String, Range> ranges) {
-    List<Integer> all = type == DecisionTime.class ? TIMES.get(component) : null;
+    List<Integer> all = type == DecisionTime.class ? TIME_FIELD_RANGES.get(component) : null;
     Range range = ranges.computeIfAbsent(component, c -> new Range());
     if (all != null && range.lowest == null && range.highest == null) {
       range.low = all.get(0);
@@ -125,7 +125,7 @@ final class PatternLint {
     range.narrow(test, value.doubleValue());
     Binary other = range.lowest == test ? range.highest : range.lowest;
     if (range.isEmpty() && other != null) {
-      contradiction(test, Wording.shown(other), Wording.shown(test));
+      reportContradiction(test, ExpressionFormatter.shown(other), ExpressionFormatter.shown(test));
     } else if (range.isEmpty()) {
       warnings.accept(
           test.line(),
@@ -156,9 +156,9 @@ final class PatternLint {
               + "( … )");
       return;
     }
-    String other = wanted.put(component, Wording.shown(test));
-    if (other != null && !other.equals(Wording.shown(test))) {
-      contradiction(test, other, Wording.shown(test));
+    String other = wanted.put(component, ExpressionFormatter.shown(test));
+    if (other != null && !other.equals(ExpressionFormatter.shown(test))) {
+      reportContradiction(test, other, ExpressionFormatter.shown(test));
     }
     if (type == ConfiguredResource.class
         && component.equals("agent")
@@ -179,16 +179,16 @@ final class PatternLint {
    * Returns whether the expression is a fact component that is never null. Only {@code Boolean}
    * components are nullable.
    */
-  private boolean alwaysHasValue(Expression compared) {
+  private boolean alwaysHasValue(Expression previousLeftOperand) {
     return type != null
         && type.isRecord()
-        && compared instanceof Name name
+        && previousLeftOperand instanceof Name name
         && Stream.of(type.getRecordComponents())
             .anyMatch(
                 each -> each.getName().equals(name.name()) && each.getType() != Boolean.class);
   }
 
-  private void contradiction(Binary test, String one, String other) {
+  private void reportContradiction(Binary test, String one, String other) {
     warnings.accept(
         test.line(),
         "can never match: ["

@@ -8,7 +8,7 @@ final class Refusal extends RuntimeException {
 
   /** Creates a diagnostic for a 1-based line. The message states the problem and the remedy. */
   Refusal(int line, String problem) {
-    super(Texts.printable(problem), null, false, false);
+    super(PolicyStrings.printable(problem), null, false, false);
     this.line = line;
   }
 

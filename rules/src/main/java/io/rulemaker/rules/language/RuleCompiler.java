@@ -38,9 +38,9 @@ final class RuleCompiler {
   private final RuleGuard guard;
   private final RuleText rule;
   private final String id;
-  private final Names vocabulary;
-  private final Expressions expressions;
-  private final Demands demands;
+  private final TypeResolver vocabulary;
+  private final ExpressionCompiler expressions;
+  private final ConclusionCompiler demands;
   private int names;
 
   /**
@@ -52,9 +52,9 @@ final class RuleCompiler {
       String file,
       RuleText rule,
       String id,
-      Names vocabulary,
-      Expressions expressions,
-      Demands demands) {
+      TypeResolver vocabulary,
+      ExpressionCompiler expressions,
+      ConclusionCompiler demands) {
     this.guard = new RuleGuard(file, rule.name());
     this.rule = rule;
     this.id = id;
@@ -104,7 +104,7 @@ final class RuleCompiler {
     return new RuleImpl(packageName, id, null, all, consequence, Map.of(), Map.of());
   }
 
-  private record Step(Conclusion conclusion, Code demand) {}
+  private record Step(Conclusion conclusion, CompiledExpression demand) {}
 
   private void conclude(List<Step> steps, Object[] arguments) {
     DroolsImpl engine = (DroolsImpl) arguments[0];
@@ -144,10 +144,11 @@ final class RuleCompiler {
 
   private void addTest(Expression test, Scope scope, Matches matches) {
     Frame frame = new Frame();
-    Code code = expressions.condition(test, scope, frame);
+    CompiledExpression code = expressions.condition(test, scope, frame);
     if (frame.variables().length == 0) {
       throw new Refusal(
-          test.line(), "[" + Wording.shown(test) + "] speaks of no fact; name one, or remove it");
+          test.line(),
+          "[" + ExpressionFormatter.shown(test) + "] speaks of no fact; name one, or remove it");
     }
     matches.conditions().add(new EvalImpl(test(code, test.line(), frame)));
   }
@@ -161,7 +162,8 @@ final class RuleCompiler {
     Scope.Definition subject =
         frame -> {
           int place = frame.place(fact);
-          return new Code(io.rulemaker.rules.language.Type.of(type, null), facts -> facts[place]);
+          return new CompiledExpression(
+              io.rulemaker.rules.language.Type.of(type, null), facts -> facts[place]);
         };
     if (pattern.binding() != null) {
       scope.define(pattern.binding(), subject, pattern.line());
@@ -182,7 +184,7 @@ final class RuleCompiler {
     }
     if (!matches.facts().isEmpty()) {
       matched.addConstraint(
-          new FactTest(
+          new FactConstraint(
               name("count"),
               new Variable<?>[] {fact, matches.facts().get(matches.facts().size() - 1)},
               facts -> counted(pattern.line(), facts)));
@@ -221,12 +223,12 @@ final class RuleCompiler {
   /** Makes a pattern match the elements of a list instead of facts. */
   private void setSource(DeclarationImpl<?> fact, Pattern pattern, Scope scope) {
     Frame frame = new Frame();
-    Code list = expressions.compile(pattern.source(), scope, frame);
+    CompiledExpression list = expressions.compile(pattern.source(), scope, frame);
     if (!list.type().fits(io.rulemaker.rules.language.Type.LIST)) {
       throw new Refusal(
           pattern.line(),
           "["
-              + Wording.shown(pattern.source())
+              + ExpressionFormatter.shown(pattern.source())
               + "] is "
               + list.type()
               + " and no list; write one after [from], such as List.of( \"a\", \"b\" )");
@@ -242,7 +244,7 @@ final class RuleCompiler {
             : DSL.from(facts[0], each -> list(list, pattern.line(), each)));
   }
 
-  private Object list(Code list, int line, Object... facts) {
+  private Object list(CompiledExpression list, int line, Object... facts) {
     Object values = guard.run(line, facts, () -> list.value(facts));
     return values == null ? List.of() : values;
   }
@@ -260,8 +262,8 @@ final class RuleCompiler {
     }
     Frame frame = new Frame();
     frame.place(fact);
-    Code code = expressions.condition(test, within, frame);
-    FactTest constraint = test(code, test.line(), frame);
+    CompiledExpression code = expressions.condition(test, within, frame);
+    FactConstraint constraint = test(code, test.line(), frame);
     if (frame.variables().length == 2
         && test instanceof Binary equal
         && equal.operator().equals("==")) {
@@ -274,13 +276,15 @@ final class RuleCompiler {
    * Adds an index, so that the engine can join on equal strings without comparing every pair of
    * facts.
    */
-  private void setIndex(FactTest constraint, Variable<?> fact, Binary equal, Scope within) {
+  private void setIndex(FactConstraint constraint, Variable<?> fact, Binary equal, Scope within) {
     for (boolean turned : new boolean[] {false, true}) {
       Frame own = new Frame();
       own.place(fact);
-      Code key = expressions.compile(turned ? equal.right() : equal.left(), within, own);
+      CompiledExpression key =
+          expressions.compile(turned ? equal.right() : equal.left(), within, own);
       Frame others = new Frame();
-      Code wanted = expressions.compile(turned ? equal.left() : equal.right(), within, others);
+      CompiledExpression wanted =
+          expressions.compile(turned ? equal.left() : equal.right(), within, others);
       if (own.variables().length == 1
           && others.variables().length == 1
           && others.variables()[0] != fact
@@ -291,7 +295,7 @@ final class RuleCompiler {
             new BetaIndexImpl<Object, Object, String>(
                 String.class,
                 ConstraintType.EQUAL,
-                INDEXES.incrementAndGet(),
+                NEXT_INDEX_ID.incrementAndGet(),
                 mine -> (String) value(key, line, mine),
                 other -> value(wanted, line, other),
                 String.class));
@@ -301,15 +305,15 @@ final class RuleCompiler {
   }
 
   /** Generates index ids, which the engine requires to be unique. */
-  private static final java.util.concurrent.atomic.AtomicInteger INDEXES =
+  private static final java.util.concurrent.atomic.AtomicInteger NEXT_INDEX_ID =
       new java.util.concurrent.atomic.AtomicInteger(1_000_000);
 
-  private Object value(Code code, int line, Object... facts) {
+  private Object value(CompiledExpression code, int line, Object... facts) {
     return guard.run(line, facts, () -> code.value(facts));
   }
 
   private void addAccumulate(Accumulate accumulate, Scope scope, Matches matches) {
-    List<List<Condition>> ways = Branches.of(List.of(accumulate.source()));
+    List<List<Condition>> ways = BranchExpander.of(List.of(accumulate.source()));
     if (ways.size() > 1 || ways.get(0).stream().anyMatch(Accumulate.class::isInstance)) {
       throw new Refusal(
           accumulate.line(),
@@ -334,7 +338,7 @@ final class RuleCompiler {
         .conditions()
         .add(
             new AccumulatePatternImpl<>(
-                inner.joined(), null, new AccumulateFunction(row, Rows::new).as(rows)));
+                inner.joined(), null, new AccumulateFunction(row, RowAccumulator::new).as(rows)));
     Scope.Definition result = null;
     for (Reduction function : accumulate.functions()) {
       Scope.Definition reduced = frame -> reduced(function, own, matched, rows, frame);
@@ -360,29 +364,32 @@ final class RuleCompiler {
    * Compiles an aggregate function over all matches. Its argument may also use facts bound outside
    * the {@code accumulate}.
    */
-  private Code reduced(
+  private CompiledExpression reduced(
       Reduction function, Scope scope, Variable<?>[] matched, Variable<?> rows, Frame frame) {
-    if (!Functions.REDUCTIONS.contains(function.function())) {
+    if (!Functions.AGGREGATE_FUNCTIONS.contains(function.function())) {
       throw new Refusal(
           function.line(),
           "["
               + function.function()
               + "] is no function of [accumulate]; "
-              + ClosestWord.proposal(
+              + WordSuggester.proposal(
                   function.function(),
-                  Functions.REDUCTIONS,
+                  Functions.AGGREGATE_FUNCTIONS,
                   "use one of "
-                      + Functions.REDUCTIONS.stream().sorted().collect(Collectors.joining(" "))));
+                      + Functions.AGGREGATE_FUNCTIONS.stream()
+                          .sorted()
+                          .collect(Collectors.joining(" "))));
     }
     Frame inner = new Frame();
-    Code argument =
+    CompiledExpression argument =
         function.argument() == null
-            ? new Code(io.rulemaker.rules.language.Type.ANY, facts -> true)
+            ? new CompiledExpression(io.rulemaker.rules.language.Type.ANY, facts -> true)
             : expressions.compile(function.argument(), scope, inner);
     boolean collects = function.function().startsWith("collect");
     if (function.argument() == null && collects) {
       int place = inner.place(matched[matched.length - 1]);
-      argument = new Code(io.rulemaker.rules.language.Type.ANY, facts -> facts[place]);
+      argument =
+          new CompiledExpression(io.rulemaker.rules.language.Type.ANY, facts -> facts[place]);
     }
     int rowsPlace = frame.place(rows);
     int[] inRow = new int[inner.variables().length];
@@ -391,14 +398,14 @@ final class RuleCompiler {
       inRow[i] = Arrays.asList(matched).indexOf(inner.variables()[i]);
       outside[i] = inRow[i] < 0 ? frame.place(inner.variables()[i]) : -1;
     }
-    Code each = argument;
+    CompiledExpression each = argument;
     io.rulemaker.rules.language.Type type =
         collects
             ? io.rulemaker.rules.language.Type.LIST
             : function.function().matches("min|max")
                 ? each.type()
                 : io.rulemaker.rules.language.Type.NUMBER;
-    return new Code(
+    return new CompiledExpression(
         type,
         facts -> {
           List<Object> values = new ArrayList<>();
@@ -414,8 +421,8 @@ final class RuleCompiler {
         });
   }
 
-  private FactTest test(Code code, int line, Frame frame) {
-    return new FactTest(
+  private FactConstraint test(CompiledExpression code, int line, Frame frame) {
+    return new FactConstraint(
         name("test"),
         frame.variables(),
         facts ->

@@ -31,7 +31,7 @@ final class RuleGuard {
    * involved.
    */
   <T> T run(int line, Object[] facts, java.util.function.Supplier<T> part) {
-    RuleTimes.at(this);
+    RuleProfiler.at(this);
     try {
       return part.get();
     } catch (RuleFailure failure) {
@@ -56,13 +56,13 @@ final class RuleGuard {
       return rows.size() + " matches";
     }
     if (!(fact instanceof Record)) {
-      return Texts.shortened(String.valueOf(fact));
+      return PolicyStrings.shortened(String.valueOf(fact));
     }
     StringBuilder text = new StringBuilder(fact.getClass().getSimpleName());
     for (RecordComponent component : fact.getClass().getRecordComponents()) {
       text.append(component.getName().equals("value") ? "=" : " ")
-          .append(Parts.read(component.getAccessor(), fact));
+          .append(MemberAccessCompiler.read(component.getAccessor(), fact));
     }
-    return Texts.shortened(text.toString());
+    return PolicyStrings.shortened(text.toString());
   }
 }

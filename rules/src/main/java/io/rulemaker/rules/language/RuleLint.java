@@ -25,15 +25,15 @@ import java.util.stream.Stream;
 /** Detects rules that are valid but probably do not do what the author intended. */
 final class RuleLint {
   /** Fact types that describe a resource on a node. */
-  private static final List<Class<?>> OF_RESOURCES =
+  private static final List<Class<?>> RESOURCE_FACT_TYPES =
       List.of(Running.class, FailCount.class, LastStart.class);
 
   private final RuleText rule;
-  private final Names vocabulary;
+  private final TypeResolver vocabulary;
   private final List<Refusal> warnings = new ArrayList<>();
   private final List<String> words;
 
-  private RuleLint(RuleText rule, Names vocabulary) {
+  private RuleLint(RuleText rule, TypeResolver vocabulary) {
     this.rule = rule;
     this.vocabulary = vocabulary;
     this.words = List.of(rule.body().split(" then ", 2)[0].split(" "));
@@ -44,10 +44,10 @@ final class RuleLint {
    *
    * @throws Refusal if the rule can only do harm
    */
-  static List<Refusal> warnings(RuleText rule, Names vocabulary) {
+  static List<Refusal> warnings(RuleText rule, TypeResolver vocabulary) {
     RuleLint lint = new RuleLint(rule, vocabulary);
-    lint.lookAtConclusions();
-    patterns(rule.conditions()).forEach(lint::lookAtPattern);
+    lint.checkConclusions();
+    patterns(rule.conditions()).forEach(lint::lintPattern);
     return lint.warnings;
   }
 
@@ -69,7 +69,7 @@ final class RuleLint {
             });
   }
 
-  private void lookAtConclusions() {
+  private void checkConclusions() {
     rule.ignored()
         .forEach(
             word ->
@@ -89,15 +89,15 @@ final class RuleLint {
             "inserts a fact that outlives its reason; use insertLogical instead of insert");
       }
       Class<?> demand = vocabulary.find(conclusion.demand().type());
-      lookAtReach(demand, conclusion);
-      lookAtOwner(conclusion);
+      checkConclusionScope(demand, conclusion);
+      checkNodeSource(conclusion);
       if (demand == OrderDemand.class) {
-        lookAtCircle(conclusion);
+        checkOrderingCycle(conclusion);
       }
     }
   }
 
-  private void lookAtReach(Class<?> demand, Conclusion conclusion) {
+  private void checkConclusionScope(Class<?> demand, Conclusion conclusion) {
     List<Expression> values = conclusion.demand().arguments();
     boolean ban =
         demand == NodeBan.class
@@ -112,7 +112,7 @@ final class RuleLint {
               + " it means");
     }
     if (demand == FencingDemand.class && isAny(values.get(0))) {
-      String node = Wording.shown(values.get(0));
+      String node = ExpressionFormatter.shown(values.get(0));
       warn(
           conclusion.line(),
           "fences every node as soon as its other conditions hold; compare ["
@@ -127,7 +127,7 @@ final class RuleLint {
    * Warns if a conclusion about one resource takes its node from a pattern that matches any
    * resource.
    */
-  private void lookAtOwner(Conclusion conclusion) {
+  private void checkNodeSource(Conclusion conclusion) {
     List<Expression> values = conclusion.demand().arguments();
     if (values.size() < 2
         || !(values.get(0) instanceof Name resource)
@@ -137,7 +137,7 @@ final class RuleLint {
     Pattern where = binding(node.name());
     if (where != null
         && where.binding() == null
-        && OF_RESOURCES.contains(vocabulary.find(where.type()))
+        && RESOURCE_FACT_TYPES.contains(vocabulary.find(where.type()))
         && where != binding(resource.name())
         && where.constraints().stream().noneMatch(RuleLint::namesResource)) {
       warn(
@@ -156,7 +156,8 @@ final class RuleLint {
 
   private static boolean namesResource(Constraint constraint) {
     return Stream.of(constraint.bound(), constraint.test())
-        .anyMatch(each -> each != null && Wording.shown(each).matches(".*\\bresource\\b.*"));
+        .anyMatch(
+            each -> each != null && ExpressionFormatter.shown(each).matches(".*\\bresource\\b.*"));
   }
 
   /** Returns whether a variable ranges over all facts of its type, without any constraint. */
@@ -181,12 +182,13 @@ final class RuleLint {
    * Rejects an ordering between two patterns with the same constraints, which also match in reverse
    * and so form a cycle.
    */
-  private void lookAtCircle(Conclusion conclusion) {
+  private void checkOrderingCycle(Conclusion conclusion) {
     List<Expression> values = conclusion.demand().arguments();
     if (!(values.get(0) instanceof Name first)
         || !(values.get(values.size() == 5 ? 2 : 1) instanceof Name then)
         || values.size() == 5
-            && !Wording.shown(values.get(1)).equals(Wording.shown(values.get(3)))) {
+            && !ExpressionFormatter.shown(values.get(1))
+                .equals(ExpressionFormatter.shown(values.get(3)))) {
       return;
     }
     Pattern one = binding(first.name());
@@ -208,7 +210,7 @@ final class RuleLint {
                           .flatMap(
                               sign ->
                                   Stream.of(
-                                      Wording.shown(each.bound())
+                                      ExpressionFormatter.shown(each.bound())
                                           + " "
                                           + sign
                                           + " "
@@ -217,7 +219,7 @@ final class RuleLint {
                                           + " "
                                           + sign
                                           + " "
-                                          + Wording.shown(each.bound()))))
+                                          + ExpressionFormatter.shown(each.bound()))))
               .anyMatch(test::equals);
       if (!mutual) {
         own.add(test);
@@ -238,7 +240,7 @@ final class RuleLint {
   private static List<String> tests(Pattern pattern) {
     return pattern.constraints().stream()
         .filter(each -> each.test() != null)
-        .map(each -> Wording.shown(each.test()))
+        .map(each -> ExpressionFormatter.shown(each.test()))
         .sorted()
         .toList();
   }
@@ -252,9 +254,11 @@ final class RuleLint {
         .orElse(null);
   }
 
-  private void lookAtPattern(Pattern pattern) {
+  private void lintPattern(Pattern pattern) {
     Class<?> type = pattern.source() == null ? vocabulary.find(pattern.type()) : null;
-    if (type != null && !Vocabulary.FACTS.contains(type) && !Vocabulary.DEMANDS.contains(type)) {
+    if (type != null
+        && !Vocabulary.FACTS.contains(type)
+        && !Vocabulary.CONCLUSION_TYPES.contains(type)) {
       warn(
           pattern.line(),
           "can never match: ["

@@ -9,7 +9,7 @@ import java.util.Set;
 final class Scope {
   /** A named value, which is recompiled for each expression that uses it. */
   interface Definition {
-    Code in(Frame frame);
+    CompiledExpression in(Frame frame);
   }
 
   private final Map<String, Definition> names;
@@ -59,7 +59,7 @@ final class Scope {
   }
 
   /** Returns whether a name is defined elsewhere in the rule but is not visible here. */
-  boolean hides(String name) {
+  boolean isOutOfScope(String name) {
     return hidden.contains(name) && !names.containsKey(name);
   }
 

@@ -16,7 +16,7 @@ final class UnknownNames {
     if (word.equals("INFINITY")) {
       return new Refusal(name.line(), "[INFINITY] is no word here; write 1000000, or -1000000");
     }
-    if (scope.hides(word)) {
+    if (scope.isOutOfScope(word)) {
       return new Refusal(
           name.line(),
           "["
@@ -28,7 +28,7 @@ final class UnknownNames {
     if (scope.subject() != null && !word.startsWith("$")) {
       Type subject = scope.subject().in(new Frame()).type();
       if (subject.raw().isRecord()) {
-        List<String> components = Names.components(subject.raw());
+        List<String> components = TypeResolver.components(subject.raw());
         names.addAll(components);
         return new Refusal(
             name.line(),
@@ -37,10 +37,10 @@ final class UnknownNames {
                 + "] has no ["
                 + word
                 + "]; "
-                + constantFor(subject.raw(), word)
+                + suggestEnumConstant(subject.raw(), word)
                     .orElseGet(
                         () ->
-                            ClosestWord.proposal(
+                            WordSuggester.proposal(
                                 ForeignSyntax.name(word),
                                 names,
                                 "it has "
@@ -53,7 +53,7 @@ final class UnknownNames {
         "nothing is called ["
             + word
             + "]; "
-            + ClosestWord.proposal(
+            + WordSuggester.proposal(
                 word,
                 names,
                 word.startsWith("$")
@@ -64,7 +64,7 @@ final class UnknownNames {
   /**
    * Suggests the qualified name if the word is an enum constant of one of the record's components.
    */
-  private static Optional<String> constantFor(Class<?> record, String word) {
+  private static Optional<String> suggestEnumConstant(Class<?> record, String word) {
     return Arrays.stream(record.getRecordComponents())
         .map(RecordComponent::getType)
         .filter(Class::isEnum)

@@ -73,7 +73,7 @@ public final class Vocabulary {
           LeaveAlone.class);
 
   /** The conclusion types available to user policies. */
-  public static final List<Class<? extends Record>> DEMANDS =
+  public static final List<Class<? extends Record>> CONCLUSION_TYPES =
       Stream.concat(
               PLACING.stream(),
               Stream.of(
@@ -87,11 +87,11 @@ public final class Vocabulary {
           .toList();
 
   /** Conclusions that affect how the status is interpreted. */
-  private static final Set<Class<?>> OF_CONFIGURATION =
+  private static final Set<Class<?>> STATUS_AFFECTING_CONCLUSIONS =
       Set.of(OnFailDemand.class, FailureLimit.class, CapacityDemand.class, QuorumDemand.class);
 
   /** Facts that do not depend on the status. */
-  private static final Set<Class<?>> CONFIGURED =
+  private static final Set<Class<?>> CONFIGURATION_FACTS =
       Set.of(
           ConfiguredResource.class,
           ResourceMeta.class,
@@ -103,7 +103,7 @@ public final class Vocabulary {
 
   /** Returns the record with this simple name; empty if it is not part of the vocabulary. */
   public static Optional<Class<? extends Record>> named(String name) {
-    return Stream.concat(FACTS.stream(), DEMANDS.stream())
+    return Stream.concat(FACTS.stream(), CONCLUSION_TYPES.stream())
         .filter(type -> type.getSimpleName().equals(name))
         .findFirst();
   }
@@ -113,17 +113,17 @@ public final class Vocabulary {
    * their overrides.
    */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
-    return named(name).or(() -> Names.record(name));
+    return named(name).or(() -> TypeResolver.record(name));
   }
 
   /** Returns whether the named conclusion type affects how the status is interpreted. */
-  static boolean bearsOnStatus(String name) {
-    return OF_CONFIGURATION.stream().anyMatch(type -> isNamed(type, name));
+  static boolean affectsStatus(String name) {
+    return STATUS_AFFECTING_CONCLUSIONS.stream().anyMatch(type -> isNamed(type, name));
   }
 
   /** Returns whether the named fact type is independent of the status. */
   static boolean isConfigured(String name) {
-    return CONFIGURED.stream().anyMatch(type -> isNamed(type, name));
+    return CONFIGURATION_FACTS.stream().anyMatch(type -> isNamed(type, name));
   }
 
   /** Returns whether a name is the simple or fully qualified name of a type. */

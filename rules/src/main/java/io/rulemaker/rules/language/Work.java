@@ -9,22 +9,22 @@ import java.util.function.BooleanSupplier;
  */
 public final class Work {
   /** The maximum number of fact combinations to evaluate, which takes a few seconds. */
-  static final int MAX_LOOKS = 50_000_000;
+  static final int MAX_EVALUATION_STEPS = 50_000_000;
 
   /** The memory that the engine uses per matching combination, in bytes. */
-  private static final int MATCH_SIZE = 700;
+  private static final int BYTES_PER_MATCH = 700;
 
   /**
    * The maximum number of matching combinations. Each is kept in memory, so the limit is lower on a
    * small heap.
    */
   static final int MAX_MATCHES =
-      (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / MATCH_SIZE);
+      (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / BYTES_PER_MATCH);
 
   /** The maximum number of conclusions. */
   static final int MAX_CONCLUSIONS = 250_000;
 
-  private static final int LOOKS_BETWEEN_QUESTIONS = 1 << 12;
+  private static final int STEPS_BETWEEN_CHECKS = 1 << 12;
 
   private static final ThreadLocal<Work> CURRENT = new ThreadLocal<>();
 
@@ -62,7 +62,7 @@ public final class Work {
       }
       throw e;
     } finally {
-      RuleTimes.at(null);
+      RuleProfiler.at(null);
       CURRENT.remove();
     }
   }
@@ -89,10 +89,11 @@ public final class Work {
     }
     int before = work.looks;
     work.looks += steps;
-    if (work.looks > MAX_LOOKS) {
-      throw new Fault("looks at more than " + MAX_LOOKS + " combinations of facts" + REMEDY);
+    if (work.looks > MAX_EVALUATION_STEPS) {
+      throw new Fault(
+          "looks at more than " + MAX_EVALUATION_STEPS + " combinations of facts" + REMEDY);
     }
-    boolean ask = before / LOOKS_BETWEEN_QUESTIONS < work.looks / LOOKS_BETWEEN_QUESTIONS;
+    boolean ask = before / STEPS_BETWEEN_CHECKS < work.looks / STEPS_BETWEEN_CHECKS;
     if (ask && work.over.getAsBoolean()) {
       throw new Fault("was still busy when the time for a decision was over" + REMEDY);
     }

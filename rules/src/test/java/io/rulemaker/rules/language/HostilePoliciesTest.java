@@ -116,7 +116,7 @@ class HostilePoliciesTest {
     Object node = new ClusterNode("n1", NodeKind.CLUSTER, true, true, false, false, false);
     FencingDemand demand =
         PolicySet.builtIn().with(user).deriveUser(List.of(node)).of(FencingDemand.class).get(0);
-    assertEquals(Texts.printable(demand.reason()), demand.reason());
+    assertEquals(PolicyStrings.printable(demand.reason()), demand.reason());
     try (Stream<Path> written = Files.list(proofs)) {
       assertEquals(List.of(), written.toList());
     }

@@ -97,7 +97,8 @@ public final class PolicyTestFile {
     for (JsonNode expected : one.path("expect")) {
       Map.Entry<String, JsonNode> entry = onlyEntry(name, expected);
       List<?> concluded = conclusions.of(type(name, entry.getKey()));
-      if (concluded.stream().noneMatch(fact -> agrees(entry.getValue(), YAML.valueToTree(fact)))) {
+      if (concluded.stream()
+          .noneMatch(fact -> matchesExpected(entry.getValue(), YAML.valueToTree(fact)))) {
         failures.add(
             "expected " + entry.getKey() + " " + entry.getValue() + ", concluded " + concluded);
       }
@@ -192,7 +193,7 @@ public final class PolicyTestFile {
   }
 
   /** Returns whether the named components are equal; objects and lists are compared as a whole. */
-  private static boolean agrees(JsonNode expected, JsonNode actual) {
+  private static boolean matchesExpected(JsonNode expected, JsonNode actual) {
     for (Iterator<String> names = expected.fieldNames(); names.hasNext(); ) {
       String component = names.next();
       JsonNode value = actual.get(component);

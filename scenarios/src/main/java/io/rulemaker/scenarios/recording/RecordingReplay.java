@@ -112,7 +112,7 @@ public final class RecordingReplay {
     recorded.addAll(step.decisions());
     try {
       controller.step(step.events(), atMs);
-    } catch (UnforeseenDecision e) {
+    } catch (UnrecordedDecisionException e) {
       giveUp("a decision is made that the cluster did not make");
       return;
     }
@@ -129,7 +129,7 @@ public final class RecordingReplay {
   }
 
   /** Aborts a step that makes a decision that is not in the recording. */
-  private static final class UnforeseenDecision extends RuntimeException {
+  private static final class UnrecordedDecisionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
@@ -138,7 +138,7 @@ public final class RecordingReplay {
     decisions++;
     Recording.Decided then = recorded.poll();
     if (then == null) {
-      throw new UnforeseenDecision();
+      throw new UnrecordedDecisionException();
     }
     DecisionDifference difference = DecisionDifference.between(then, now);
     differences += difference.none() ? 0 : 1;

@@ -58,9 +58,9 @@ record Placements(Element cib, ActualState world, View view) {
           ? "the cluster believes it to be stopped"
           : "the cluster believes it to run on " + String.join(", ", believed);
     }
-    if (view.flagged(primitive, "blocked")) {
+    if (view.hasStatusFlag(primitive, "blocked")) {
       return "blocked";
     }
-    return view.flagged(primitive, "unmanaged") ? "unmanaged" : "";
+    return view.hasStatusFlag(primitive, "unmanaged") ? "unmanaged" : "";
   }
 }

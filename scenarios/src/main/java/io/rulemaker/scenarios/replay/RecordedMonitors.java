@@ -21,7 +21,7 @@ final class RecordedMonitors {
    */
   static List<PerformOperation> of(Element cib, String node, ActualState world) {
     List<PerformOperation> orders = new ArrayList<>();
-    for (Element state : cib.childOrNew("status").children("node_state")) {
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       Element lrm = state.child("lrm");
       Element resources = lrm == null ? null : lrm.child("lrm_resources");
       if (resources == null || !node.equals(state.get("uname", state.id()))) {

@@ -24,10 +24,10 @@ import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.StepAction;
-import io.rulemaker.scenarios.replay.Checks.Outcome;
+import io.rulemaker.scenarios.replay.ExpectationChecker.Outcome;
 import io.rulemaker.scenarios.replay.ReplayResult.Failure;
-import io.rulemaker.scenarios.replay.ReplayedCluster.UnsettledException;
-import io.rulemaker.scenarios.replay.StepRunner.SenselessStepException;
+import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
+import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.SimulatedFenceDevices;
 import io.rulemaker.scenarios.virtual.SimulatedService;
@@ -193,7 +193,7 @@ public final class Replay implements Watcher {
     listener.note(timeMs(), text);
   }
 
-  private void acted(DoneAction action) {
+  private void acted(CompletedAction action) {
     actions += action.task().equals("monitor") ? 0 : 1;
     listener.acted(timeMs(), action);
   }
@@ -210,13 +210,13 @@ public final class Replay implements Watcher {
         number++;
         if (number > 1 || !step.actions().isEmpty()) {
           log.clear();
-          fencer().takeFenced();
+          fencer().drainFencedNodes();
         }
         listener.step(timeMs(), number, title(step));
         run(step, runner);
         rest(step, number);
       }
-    } catch (UnsettledException e) {
+    } catch (NotConvergedException e) {
       int line = number == 0 ? 1 : scenario.steps().get(number - 1).line();
       fail(line, number, "the cluster comes to rest", e.getMessage() + causes());
     }
@@ -251,7 +251,7 @@ public final class Replay implements Watcher {
     for (StepAction action : step.actions()) {
       try {
         waitMs = Math.max(waitMs, runner.run(action));
-      } catch (SenselessStepException e) {
+      } catch (InapplicableStepException e) {
         throw new ScenarioException(scenario.file() + ":" + step.line() + ": " + e.getMessage(), e);
       }
     }
@@ -261,13 +261,14 @@ public final class Replay implements Watcher {
   private void rest(Step step, int number) {
     View view = view();
     listener.rests(timeMs(), placements(view));
-    for (String violation : world().takeViolations()) {
+    for (String violation : world().drainViolations()) {
       if (!isExpected(violation, step)) {
         fail(step.line(), number, "this never happens", violation);
       }
     }
-    Checks check =
-        new Checks(world(), view, cluster.cib(), log, fencer().takeFenced(), cluster.quorate());
+    ExpectationChecker check =
+        new ExpectationChecker(
+            world(), view, cluster.cib(), log, fencer().drainFencedNodes(), cluster.quorate());
     for (Expectation expectation : step.expected()) {
       Outcome outcome = check.check(expectation);
       checks++;
@@ -316,7 +317,7 @@ public final class Replay implements Watcher {
 
   private Set<String> configuredNodes() {
     Set<String> names = new TreeSet<>();
-    Element nodes = cib.childOrNew("configuration").childOrNew("nodes");
+    Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     for (Element node : nodes.children("node")) {
       if (!"remote".equals(node.get("type"))) {
         names.add(node.get("uname"));

@@ -38,7 +38,7 @@ public interface ReplayListener {
   default void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {}
 
   /** Called when an action has completed. */
-  default void acted(long timeMs, DoneAction action) {}
+  default void acted(long timeMs, CompletedAction action) {}
 
   /** Called when a transition has ended. */
   default void ended(long timeMs, Effect.TransitionEnded ending) {}

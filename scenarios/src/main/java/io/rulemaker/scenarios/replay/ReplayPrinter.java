@@ -63,7 +63,7 @@ public final class ReplayPrinter implements ReplayListener {
   }
 
   @Override
-  public void acted(long timeMs, DoneAction action) {
+  public void acted(long timeMs, CompletedAction action) {
     boolean dull = action.ok() && !action.changes();
     if (!dull) {
       line(timeMs, action.ok() ? "done" : "FAILED", action + ": " + action.result());

@@ -16,7 +16,7 @@ import io.rulemaker.engine.member.leader.Housekeeping;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.place.ScoreListener;
 import io.rulemaker.engine.port.MemberDocument;
-import io.rulemaker.engine.trial.Oscillation;
+import io.rulemaker.engine.trial.OscillationDetector;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -39,7 +39,7 @@ final class ReplayedCluster {
   /** The number of decisions after which the cluster is assumed never to converge. */
   private static final int MAX_DECISIONS = 200;
 
-  private static final long MAX_SETTLE_MS = 4 * 3_600_000L;
+  private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
 
   /** The interval between convergence checks, in ms. */
   private static final long LOOK_MS = 20;
@@ -48,7 +48,7 @@ final class ReplayedCluster {
    * How long the cluster must stay idle to count as converged, in ms. Longer than any message is in
    * flight.
    */
-  private static final long REST_MS = 100;
+  private static final long IDLE_PERIOD_MS = 100;
 
   /** The client timeout for a command, in ms. */
   private static final long PATIENCE_MS = 60_000;
@@ -62,10 +62,10 @@ final class ReplayedCluster {
   private int decisions;
 
   /** Thrown when the cluster does not converge. The message is a single line for the operator. */
-  static final class UnsettledException extends RuntimeException {
+  static final class NotConvergedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    UnsettledException(String message) {
+    NotConvergedException(String message) {
       super(message);
     }
   }
@@ -88,12 +88,12 @@ final class ReplayedCluster {
     configured.children("status").forEach(Element::detach);
     // Add the entries that a running cluster maintains, to avoid a second decision at startup.
     Housekeeping.complete(
-        configured.childOrNew("configuration"), quorum.members(), false, VirtualCluster.NAME);
+        configured.getOrCreateChild("configuration"), quorum.members(), false, VirtualCluster.NAME);
     this.initial = configured;
     this.cluster =
         new VirtualCluster(
             quorum, policies, configured, startMs, new RandomChoices.None(timing), null);
-    cluster.decideBy(this::decider);
+    cluster.setDeciderFactory(this::decider);
   }
 
   VirtualCluster virtual() {
@@ -109,7 +109,7 @@ final class ReplayedCluster {
     PlacementReasons recording = new PlacementReasons();
     Decision decision =
         cluster.scheduler().decide(session.observe(snapshot, recording), ScoreListener.NONE);
-    Oscillation.check(snapshot, decision);
+    OscillationDetector.check(snapshot, decision);
     reasons.put(decision, ExplainedEffect.of(decision, new Explainer(decision, recording)));
     return decision;
   }
@@ -118,7 +118,7 @@ final class ReplayedCluster {
   List<ExplainedEffect> reasonsOf(Decision decision) {
     decisions++;
     decision.cluster().problems.stream()
-        .filter(problem -> problem.ofPolicy() && known.add(problem))
+        .filter(problem -> problem.isCausedByPolicy() && known.add(problem))
         .forEach(problem -> notes.accept(problem.toString()));
     return reasons.remove(decision);
   }
@@ -176,7 +176,7 @@ final class ReplayedCluster {
   }
 
   /** Returns all nodes except the given ones. */
-  List<String> allBut(List<String> some) {
+  List<String> allExcept(List<String> some) {
     return cluster.all().stream()
         .map(SimulatedMachine::name)
         .filter(name -> !some.contains(name))
@@ -246,21 +246,21 @@ final class ReplayedCluster {
   /** Runs until no action is in progress and no decision is pending. */
   void settle() {
     int before = decisions;
-    long endMs = cluster.time().nowMs() + MAX_SETTLE_MS;
+    long endMs = cluster.time().nowMs() + CONVERGENCE_TIMEOUT_MS;
     long busyMs = cluster.time().nowMs();
-    while (cluster.time().nowMs() - busyMs < REST_MS) {
+    while (cluster.time().nowMs() - busyMs < IDLE_PERIOD_MS) {
       if (cluster.time().nowMs() > endMs) {
-        throw new UnsettledException(
+        throw new NotConvergedException(
             "the cluster does not come to rest: something is still under way after ["
-                + MAX_SETTLE_MS / 60_000
+                + CONVERGENCE_TIMEOUT_MS / 60_000
                 + " min]");
       }
       run(LOOK_MS, before, "in this step");
-      busyMs = atRest() ? busyMs : cluster.time().nowMs();
+      busyMs = isClusterIdle() ? busyMs : cluster.time().nowMs();
     }
   }
 
-  private boolean atRest() {
+  private boolean isClusterIdle() {
     if (!cluster.network().isSettled()) {
       return false;
     }
@@ -270,7 +270,7 @@ final class ReplayedCluster {
       }
       if (machine.votes() && machine.serves() && machine.service().responds()) {
         Reply.State state = machine.state();
-        if (!waitsForRecovery(state) && (state.leader() == null || !state.settled())) {
+        if (!isAwaitingRecovery(state) && (state.leader() == null || !state.settled())) {
           return false;
         }
       }
@@ -279,7 +279,7 @@ final class ReplayedCluster {
   }
 
   /** Returns whether no leader can be elected, because all connected members are recovering. */
-  private static boolean waitsForRecovery(Reply.State state) {
+  private static boolean isAwaitingRecovery(Reply.State state) {
     return !state.members().isEmpty() && state.voting().recovering().containsAll(state.members());
   }
 
@@ -298,7 +298,7 @@ final class ReplayedCluster {
     long endMs = cluster.time().nowMs() + ms;
     while (cluster.next(endMs)) {
       if (decisions - before > MAX_DECISIONS) {
-        throw new UnsettledException(
+        throw new NotConvergedException(
             "the cluster does not come to rest: it decided [" + MAX_DECISIONS + "] times " + when);
       }
     }

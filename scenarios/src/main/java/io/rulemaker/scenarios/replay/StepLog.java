@@ -12,7 +12,7 @@ import java.util.List;
 
 /** Collects the actions, reasons and decision causes of a step. */
 final class StepLog {
-  private final List<DoneAction> actions = new ArrayList<>();
+  private final List<CompletedAction> actions = new ArrayList<>();
   private final List<ExplainedEffect> reasons = new ArrayList<>();
   private final List<String> causes = new ArrayList<>();
 
@@ -22,7 +22,7 @@ final class StepLog {
     causes.clear();
   }
 
-  List<DoneAction> actions() {
+  List<CompletedAction> actions() {
     return actions;
   }
 
@@ -41,11 +41,11 @@ final class StepLog {
   }
 
   /** Adds the result of an operation. */
-  DoneAction add(Event.OperationFinished event) {
+  CompletedAction add(Event.OperationFinished event) {
     OperationRequest request = event.request();
     boolean probe = request.probes();
-    DoneAction action =
-        new DoneAction(
+    CompletedAction action =
+        new CompletedAction(
             probe ? "probe" : request.task(),
             request.resource(),
             request.node(),
@@ -80,11 +80,11 @@ final class StepLog {
   }
 
   /** Adds the result of a fencing operation. */
-  DoneAction add(Event.FencingFinished event) {
+  CompletedAction add(Event.FencingFinished event) {
     String task = event.request().action().equals("on") ? "unfence" : "fence";
     boolean ok = event.result().succeeded();
-    DoneAction action =
-        new DoneAction(
+    CompletedAction action =
+        new CompletedAction(
             task, "", event.request().target(), 0, ok, ok ? "OK" : event.result().reason());
     actions.add(action);
     return action;

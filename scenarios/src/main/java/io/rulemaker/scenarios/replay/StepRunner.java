@@ -70,16 +70,16 @@ record StepRunner(
    * Thrown when an action cannot be applied to this cluster. The message gives the reason, without
    * file and line.
    */
-  static final class SenselessStepException extends Exception {
+  static final class InapplicableStepException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    SenselessStepException(String message) {
+    InapplicableStepException(String message) {
       super(message);
     }
   }
 
   /** Applies an action and returns how long the cluster may take to detect it, in ms. */
-  long run(StepAction action) throws SenselessStepException, ScenarioException {
+  long run(StepAction action) throws InapplicableStepException, ScenarioException {
     try {
       if (action instanceof BreakService a) {
         return breakService(a);
@@ -99,12 +99,12 @@ record StepRunner(
       }
       return 0;
     } catch (EditException e) {
-      throw new SenselessStepException(e.getMessage());
+      throw new InapplicableStepException(e.getMessage());
     }
   }
 
   /** Applies a backup, disk replacement or recovery action. Returns false for any other action. */
-  private boolean recovery(StepAction action) throws SenselessStepException {
+  private boolean recovery(StepAction action) throws InapplicableStepException {
     if (action instanceof Backup a) {
       cluster.backUp(up(List.of(a.node()), "backed up").get(0));
     } else if (action instanceof ReplaceDisks a) {
@@ -123,21 +123,21 @@ record StepRunner(
     return true;
   }
 
-  private MemberDocument diskContent(DiskContent content) throws SenselessStepException {
+  private MemberDocument diskContent(DiskContent content) throws InapplicableStepException {
     if (content == DiskContent.EMPTY) {
       return null;
     }
     if (cluster.backup() == null) {
-      throw new SenselessStepException("there is no backup; add an earlier step [backup: NODE]");
+      throw new InapplicableStepException("there is no backup; add an earlier step [backup: NODE]");
     }
     return content == DiskContent.RESTORED ? cluster.backup().restored() : cluster.backup();
   }
 
-  private boolean node(StepAction action) throws SenselessStepException {
+  private boolean node(StepAction action) throws InapplicableStepException {
     if (action instanceof JoinNodes a) {
       for (String node : a.nodes()) {
         if (cluster.up().contains(node)) {
-          throw new SenselessStepException("node [" + node + "] is up already");
+          throw new InapplicableStepException("node [" + node + "] is up already");
         }
       }
       happened.accept(String.join(", ", a.nodes()) + " up");
@@ -156,7 +156,7 @@ record StepRunner(
   }
 
   /** Applies a host or network action. Returns false for any other action. */
-  private boolean machine(StepAction action) throws SenselessStepException {
+  private boolean machine(StepAction action) throws InapplicableStepException {
     if (action instanceof LoseNodes a) {
       for (SimulatedMachine machine : up(a.nodes(), "lost power")) {
         machine.powerOff("power loss");
@@ -173,11 +173,11 @@ record StepRunner(
     } else if (action instanceof FillDisks a) {
       for (SimulatedMachine machine : up(a.nodes(), a.full() ? "disk full" : "disk works")) {
         machine.disk().setFull(a.full());
-        machine.disk().slowBy(0);
+        machine.disk().setExtraLatency(0);
       }
     } else if (action instanceof SlowDisks a) {
       for (SimulatedMachine machine : up(a.nodes(), "disk slower by " + a.byMs() + " ms")) {
-        machine.disk().slowBy(a.byMs());
+        machine.disk().setExtraLatency(a.byMs());
       }
     } else {
       return network(action);
@@ -185,10 +185,10 @@ record StepRunner(
     return true;
   }
 
-  private boolean network(StepAction action) throws SenselessStepException {
+  private boolean network(StepAction action) throws InapplicableStepException {
     SimulatedNetwork network = cluster.virtual().network();
     if (action instanceof Cut a) {
-      List<String> others = a.to().isEmpty() ? cluster.allBut(a.from()) : a.to();
+      List<String> others = a.to().isEmpty() ? cluster.allExcept(a.from()) : a.to();
       happened.accept(
           named(a.from())
               + (a.oneWay() ? " not heard by " : " cut off from ")
@@ -203,7 +203,7 @@ record StepRunner(
       }
     } else if (action instanceof Heal a) {
       happened.accept("network works" + (a.nodes().isEmpty() ? "" : " at " + named(a.nodes())));
-      (a.nodes().isEmpty() ? cluster.allBut(List.of()) : a.nodes()).forEach(network::heal);
+      (a.nodes().isEmpty() ? cluster.allExcept(List.of()) : a.nodes()).forEach(network::heal);
     } else if (action instanceof SlowDown a) {
       happened.accept("network slower by " + a.byMs() + " ms at " + named(a.nodes()));
       a.nodes().forEach(node -> network.slow(node, a.byMs()));
@@ -213,7 +213,7 @@ record StepRunner(
     return true;
   }
 
-  private long flapLinks(FlapLinks action) throws SenselessStepException {
+  private long flapLinks(FlapLinks action) throws InapplicableStepException {
     Cut cut = new Cut(action.nodes(), List.of(), false);
     network(cut);
     cluster.run(action.downMs());
@@ -224,18 +224,19 @@ record StepRunner(
   }
 
   /** Checks that the nodes belong to this cluster and joins their names with commas. */
-  private String named(List<String> nodes) throws SenselessStepException {
-    List<String> all = cluster.allBut(List.of());
+  private String named(List<String> nodes) throws InapplicableStepException {
+    List<String> all = cluster.allExcept(List.of());
     for (String node : nodes) {
       if (!all.contains(node)) {
-        throw new SenselessStepException("there is no node [" + node + "]; there are " + all);
+        throw new InapplicableStepException("there is no node [" + node + "]; there are " + all);
       }
     }
     return String.join(", ", nodes);
   }
 
   /** Checks that the nodes are up, reports the event, and returns their machines. */
-  private List<SimulatedMachine> up(List<String> nodes, String what) throws SenselessStepException {
+  private List<SimulatedMachine> up(List<String> nodes, String what)
+      throws InapplicableStepException {
     for (String node : nodes) {
       requireUp(node);
     }
@@ -243,14 +244,14 @@ record StepRunner(
     return nodes.stream().map(cluster.virtual()::machine).toList();
   }
 
-  private void requireUp(String node) throws SenselessStepException {
+  private void requireUp(String node) throws InapplicableStepException {
     if (!cluster.up().contains(node)) {
-      throw new SenselessStepException(
+      throw new InapplicableStepException(
           "node [" + node + "] is not up; the nodes that are: " + cluster.up());
     }
   }
 
-  private boolean world(StepAction action) throws SenselessStepException {
+  private boolean world(StepAction action) throws InapplicableStepException {
     if (action instanceof Repair a) {
       happened.accept((a.resource() == null ? "everything" : a.resource()) + " is repaired");
       cluster.virtual().world().repair(a.resource(), a.node());
@@ -278,25 +279,28 @@ record StepRunner(
     return true;
   }
 
-  private long breakService(BreakService action) throws SenselessStepException {
+  private long breakService(BreakService action) throws InapplicableStepException {
     requireConfigured(action.resource());
     long waitMs = 0;
     boolean anywhere = false;
     for (String primitive : View.primitives(cluster.cib(), action.resource())) {
       for (String node : cluster.virtual().world().nodesOf(primitive)) {
         if (action.node() == null || action.node().equals(node)) {
-          waitMs = Math.max(waitMs, noticedAfterMs(primitive, node));
+          waitMs = Math.max(waitMs, detectionDelayMs(primitive, node));
         }
       }
       Set<String> broken =
-          cluster.virtual().world().breakDown(primitive, action.node(), action.exitCode());
+          cluster
+              .virtual()
+              .world()
+              .injectServiceFailure(primitive, action.node(), action.exitCode());
       anywhere |= !broken.isEmpty();
       if (!broken.isEmpty()) {
         happened.accept(primitive + " broke on " + String.join(", ", broken));
       }
     }
     if (!anywhere) {
-      throw new SenselessStepException(
+      throw new InapplicableStepException(
           "resource ["
               + action.resource()
               + "] does not run"
@@ -306,15 +310,15 @@ record StepRunner(
     return waitMs;
   }
 
-  private void requireConfigured(String resource) throws SenselessStepException {
+  private void requireConfigured(String resource) throws InapplicableStepException {
     if (!View.isConfigured(cluster.cib(), resource)) {
-      throw new SenselessStepException(
+      throw new InapplicableStepException(
           "resource [%s] is not configured; there are %s"
               .formatted(resource, View.resources(cluster.cib()).keySet()));
     }
   }
 
-  private long failOperation(FailOperation action) throws SenselessStepException {
+  private long failOperation(FailOperation action) throws InapplicableStepException {
     requireConfigured(action.resource());
     int times = action.times();
     if (times < 0 && action.task().equals("monitor")) {
@@ -343,7 +347,7 @@ record StepRunner(
       if (action.task().equals("monitor")) {
         for (String node : cluster.virtual().world().nodesOf(primitive)) {
           if (action.node() == null || action.node().equals(node)) {
-            waitMs = Math.max(waitMs, noticedAfterMs(primitive, node));
+            waitMs = Math.max(waitMs, detectionDelayMs(primitive, node));
           }
         }
       }
@@ -351,8 +355,8 @@ record StepRunner(
     return waitMs;
   }
 
-  private long noticedAfterMs(String primitive, String node) {
-    long everyMs = cluster.virtual().world().monitoredEveryMs(primitive, node);
+  private long detectionDelayMs(String primitive, String node) {
+    long everyMs = cluster.virtual().world().longestMonitorIntervalMs(primitive, node);
     if (everyMs == 0) {
       notes.accept(
           "no monitor of " + primitive + " on " + node + ": the cluster does not see its failure");
@@ -362,7 +366,7 @@ record StepRunner(
   }
 
   private void configuration(StepAction action)
-      throws EditException, ScenarioException, SenselessStepException {
+      throws EditException, ScenarioException, InapplicableStepException {
     ConfigurationEdit edit = new ConfigurationEdit(cluster.cib());
     if (action instanceof Configure a) {
       Element configuration = documents.read(a.document()).child("configuration");
@@ -377,7 +381,7 @@ record StepRunner(
 
   /** Applies an action to the configuration edit and returns a description of the change. */
   private String describe(ConfigurationEdit edit, StepAction action)
-      throws EditException, SenselessStepException {
+      throws EditException, InapplicableStepException {
     if (action instanceof SetNodeAttribute a) {
       for (String node : a.nodes()) {
         edit.nodeAttribute(node, a.name(), value(a.value()));
@@ -431,11 +435,11 @@ record StepRunner(
   }
 
   private String banFromCurrent(ConfigurationEdit edit, String resource)
-      throws EditException, SenselessStepException {
+      throws EditException, InapplicableStepException {
     List<String> primitives = View.primitives(cluster.cib(), resource);
     Set<String> nodes = cluster.virtual().world().nodesOf(primitives.get(0));
     if (nodes.isEmpty()) {
-      throw new SenselessStepException(
+      throw new InapplicableStepException(
           "resource [" + resource + "] runs nowhere; say where it is to be moved with [to]");
     }
     for (String node : nodes) {

@@ -9,7 +9,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
-import io.rulemaker.engine.survive.Services;
+import io.rulemaker.engine.survive.ServiceLocations;
 import io.rulemaker.engine.value.Score;
 import io.rulemaker.scenarios.virtual.ActualState;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class View {
   /** Returns the configured top-level resources, each with its primitives. */
   static Map<String, List<String>> resources(Element cib) {
     Map<String, List<String>> resources = new LinkedHashMap<>();
-    Element section = cib.childOrNew("configuration").childOrNew("resources");
+    Element section = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
     for (Element top : section.children()) {
       if (!top.is("template")) {
         resources.put(top.id(), primitives(top));
@@ -47,8 +47,8 @@ final class View {
    */
   static List<String> primitives(Element cib, String resource) {
     List<String> found = new ArrayList<>();
-    cib.childOrNew("configuration")
-        .childOrNew("resources")
+    cib.getOrCreateChild("configuration")
+        .getOrCreateChild("resources")
         .walk(
             element -> {
               if (resource.equals(element.id()) && found.isEmpty()) {
@@ -61,8 +61,8 @@ final class View {
   /** Returns whether a resource is configured at any level. */
   static boolean isConfigured(Element cib, String resource) {
     boolean[] found = {false};
-    cib.childOrNew("configuration")
-        .childOrNew("resources")
+    cib.getOrCreateChild("configuration")
+        .getOrCreateChild("resources")
         .walk(element -> found[0] |= resource.equals(element.id()));
     return found[0];
   }
@@ -80,7 +80,7 @@ final class View {
 
   /** Returns the nodes on which each service runs according to the cluster status. */
   Map<String, Set<String>> services() {
-    return Services.of(cluster);
+    return ServiceLocations.of(cluster);
   }
 
   /**
@@ -99,15 +99,15 @@ final class View {
   }
 
   /** Returns whether the cluster shows a flag for a primitive, or one of its instances. */
-  boolean flagged(String primitive, String flag) {
+  boolean hasStatusFlag(String primitive, String flag) {
     for (Primitive instance : instances(primitive)) {
-      boolean flagged =
+      boolean hasStatusFlag =
           switch (flag) {
             case "blocked" -> instance.isBlocked();
             case "unmanaged" -> !instance.isManaged();
             default -> instance.hasFailed();
           };
-      if (flagged) {
+      if (hasStatusFlag) {
         return true;
       }
     }
@@ -118,7 +118,7 @@ final class View {
     List<Primitive> instances = new ArrayList<>();
     for (Resource top : cluster.resources) {
       for (Primitive instance : top.primitives()) {
-        if (ActualState.sameResource(primitive, instance.id)) {
+        if (ActualState.isInstanceOfResource(primitive, instance.id)) {
           instances.add(instance);
         }
       }
@@ -152,7 +152,7 @@ final class View {
    */
   String failCount(String resource, String nodeName) {
     int sum = 0;
-    for (Element state : cib.childOrNew("status").children("node_state")) {
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       if (!nodeName.equals(state.get("uname")) || state.child("transient_attributes") == null) {
         continue;
       }

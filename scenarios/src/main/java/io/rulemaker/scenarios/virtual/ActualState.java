@@ -36,7 +36,7 @@ public final class ActualState {
 
   private final Map<String, Map<String, Service>> services = new TreeMap<>();
   private final Map<String, OperationRequest> starts = new LinkedHashMap<>();
-  private final Map<String, Set<Long>> monitorsMs = new LinkedHashMap<>();
+  private final Map<String, Set<Long>> monitorIntervalsMs = new LinkedHashMap<>();
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
@@ -44,7 +44,7 @@ public final class ActualState {
    * Returns whether an instance id belongs to the named resource, as {@code db:0} belongs to {@code
    * db}.
    */
-  public static boolean sameResource(String name, String instance) {
+  public static boolean isInstanceOfResource(String name, String instance) {
     return instance.equals(name)
         || (instance.startsWith(name + ":")
             && instance.substring(name.length() + 1).matches("\\d+"));
@@ -110,7 +110,7 @@ public final class ActualState {
   /** Consumes a matching injected fault and returns its result, or null if there is none. */
   public OperationResult fault(OperationRequest request) {
     if (request.recurring()) {
-      monitorsMs
+      monitorIntervalsMs
           .computeIfAbsent(key(request.node(), request.resource()), k -> new TreeSet<>())
           .add(request.intervalMs());
     }
@@ -168,7 +168,7 @@ public final class ActualState {
           return running;
         });
     starts.remove(key(node, resource));
-    monitorsMs.remove(key(node, resource));
+    monitorIntervalsMs.remove(key(node, resource));
   }
 
   /** Returns the service with exactly this name on a node; null if it does not run. */
@@ -183,13 +183,13 @@ public final class ActualState {
    * @param exitCode the result that its monitor returns from now on; {@link ExitCode#NOT_RUNNING}
    *     if it has crashed
    */
-  public Set<String> breakDown(String resource, String node, int exitCode) {
+  public Set<String> injectServiceFailure(String resource, String node, int exitCode) {
     Set<String> broken = new TreeSet<>();
     services.forEach(
         (place, running) -> {
           if (node == null || node.equals(place)) {
             for (String instance : List.copyOf(running.keySet())) {
-              if (sameResource(resource, instance)) {
+              if (isInstanceOfResource(resource, instance)) {
                 broken.add(place);
                 running.put(instance, new Service(running.get(instance).promoted(), exitCode));
               }
@@ -205,11 +205,11 @@ public final class ActualState {
   }
 
   /** Returns the longest monitor interval of a service, in ms, or 0 if it is not monitored. */
-  public long monitoredEveryMs(String resource, String node) {
+  public long longestMonitorIntervalMs(String resource, String node) {
     long longest = 0;
-    for (Map.Entry<String, Set<Long>> entry : monitorsMs.entrySet()) {
+    for (Map.Entry<String, Set<Long>> entry : monitorIntervalsMs.entrySet()) {
       String[] parts = entry.getKey().split("\n");
-      if (parts[0].equals(node) && sameResource(resource, parts[1])) {
+      if (parts[0].equals(node) && isInstanceOfResource(resource, parts[1])) {
         for (long interval : entry.getValue()) {
           longest = Math.max(longest, interval);
         }
@@ -226,7 +226,7 @@ public final class ActualState {
   public void powerOff(String node) {
     services.remove(node);
     starts.keySet().removeIf(key -> key.startsWith(node + "\n"));
-    monitorsMs.keySet().removeIf(key -> key.startsWith(node + "\n"));
+    monitorIntervalsMs.keySet().removeIf(key -> key.startsWith(node + "\n"));
   }
 
   /** Injects an agent fault. */
@@ -250,7 +250,7 @@ public final class ActualState {
           if (node == null || node.equals(place)) {
             running.replaceAll(
                 (id, service) ->
-                    resource == null || sameResource(resource, id)
+                    resource == null || isInstanceOfResource(resource, id)
                         ? new Service(service.promoted(), 0)
                         : service);
           }
@@ -273,7 +273,7 @@ public final class ActualState {
         (node, running) ->
             running.forEach(
                 (instance, service) -> {
-                  if (sameResource(resource, instance) && condition.test(service)) {
+                  if (isInstanceOfResource(resource, instance) && condition.test(service)) {
                     nodes.add(node);
                   }
                 }));
@@ -286,7 +286,7 @@ public final class ActualState {
   }
 
   /** Returns and clears the invariant violations recorded since the last call. */
-  public List<String> takeViolations() {
+  public List<String> drainViolations() {
     List<String> taken = List.copyOf(violations);
     violations.clear();
     return taken;

@@ -24,7 +24,7 @@ public record AgentFault(
     int times) {
 
   boolean concerns(OperationRequest request) {
-    return ActualState.sameResource(resource, request.resource())
+    return ActualState.isInstanceOfResource(resource, request.resource())
         && (node == null || node.equals(request.node()))
         && task.equals(task(request));
   }

@@ -43,7 +43,7 @@ public class RandomChoices {
   }
 
   /** Returns a random number in an inclusive range, biased toward small values. */
-  public long mostlyShort(long low, long high) {
+  public long skewedLow(long low, long high) {
     double share = random.nextDouble();
     return low + Math.round((high - low) * share * share * share);
   }
@@ -60,18 +60,18 @@ public class RandomChoices {
 
   /** Returns how long an agent takes for a task, in ms. */
   public long operationMs(String task) {
-    return mostlyShort(5, task.equals("monitor") ? 400 : 3_000);
+    return skewedLow(5, task.equals("monitor") ? 400 : 3_000);
   }
 
   /** Returns how long a fence device takes, in ms. */
   public long fencingMs() {
-    return mostlyShort(300, 4_000);
+    return skewedLow(300, 4_000);
   }
 
   /**
    * Returns the time that a member takes to detect that another member's process has exited, in ms.
    */
-  public long goneMs() {
+  public long exitDetectionMs() {
     return between(20, 400);
   }
 
@@ -91,8 +91,8 @@ public class RandomChoices {
   }
 
   /** Returns how long a message between two members takes, in ms. */
-  public long messageMs(long slowestMs) {
-    return mostlyShort(0, slowestMs);
+  public long messageLatencyMs(long slowestMs) {
+    return skewedLow(0, slowestMs);
   }
 
   /**
@@ -128,7 +128,7 @@ public class RandomChoices {
     }
 
     @Override
-    public long mostlyShort(long low, long high) {
+    public long skewedLow(long low, long high) {
       return low;
     }
 
@@ -159,7 +159,7 @@ public class RandomChoices {
     }
 
     @Override
-    public long goneMs() {
+    public long exitDetectionMs() {
       return timing.lossMs();
     }
 

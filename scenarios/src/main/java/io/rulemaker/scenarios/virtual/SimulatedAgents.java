@@ -63,7 +63,7 @@ public final class SimulatedAgents implements Executor {
     }
     try {
       watcher.called(machine, request);
-    } catch (Violation violation) {
+    } catch (InvariantViolation violation) {
       // Rethrow asynchronously; the executor would otherwise report it as a failed operation.
       power.after(
           0,

@@ -26,7 +26,7 @@ public final class SimulatedDisk {
   private ConfigurationStore store;
   private MemberDocument durable;
   private boolean full;
-  private long slowByMs;
+  private long extraLatencyMs;
   private boolean busy;
 
   /** A write in progress; {@code whenDone} receives null on success, otherwise the error. */
@@ -55,7 +55,7 @@ public final class SimulatedDisk {
     try {
       return store.load().orElse(null);
     } catch (StoreException e) {
-      throw new Violation("a service cannot read its own files: " + e.getMessage(), e);
+      throw new InvariantViolation("a service cannot read its own files: " + e.getMessage(), e);
     }
   }
 
@@ -63,7 +63,7 @@ public final class SimulatedDisk {
     return new FileConfigurationStore(
         new Directory(),
         warning -> {
-          throw new Violation("a stored configuration is damaged: " + warning);
+          throw new InvariantViolation("a stored configuration is damaged: " + warning);
         });
   }
 
@@ -86,13 +86,13 @@ public final class SimulatedDisk {
   }
 
   /** Adds latency to each write, in ms. */
-  public void slowBy(long ms) {
-    this.slowByMs = ms;
+  public void setExtraLatency(long ms) {
+    this.extraLatencyMs = ms;
   }
 
   /** Returns whether writes fail or are delayed. */
   boolean isFaulty() {
-    return full || slowByMs > 0;
+    return full || extraLatencyMs > 0;
   }
 
   /**
@@ -112,7 +112,7 @@ public final class SimulatedDisk {
     busy = true;
     Write write = pending.peek();
     time.after(
-        chance.mostlyShort(1, 30) + slowByMs,
+        chance.skewedLow(1, 30) + extraLatencyMs,
         () -> {
           if (pending.peek() != write) {
             return; // the writer has crashed in the meantime

@@ -35,8 +35,8 @@ public final class SimulatedFenceDevices {
   private final RandomChoices chance;
   private final Set<String> broken = new HashSet<>();
   private final Set<String> fenced = new HashSet<>();
-  private long slowByMs;
-  private long confirmMs;
+  private long extraLatencyMs;
+  private long confirmDelayMs;
   private boolean cutsPower = true;
 
   SimulatedFenceDevices(VirtualCluster cluster, RandomChoices chance) {
@@ -50,7 +50,7 @@ public final class SimulatedFenceDevices {
    * @param process runs a callback in that process: delayed if the process is paused, never if it
    *     has exited
    */
-  AgentHost seenFrom(Consumer<Runnable> process) {
+  AgentHost agentHostFor(Consumer<Runnable> process) {
     return new AgentHost() {
       @Override
       public boolean isProgram(Path path) {
@@ -113,8 +113,8 @@ public final class SimulatedFenceDevices {
    */
   private void switchPower(
       String action, String target, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
-    long switchMs = chance.fencingMs() + slowByMs;
-    long replyMs = confirmMs;
+    long switchMs = chance.fencingMs() + extraLatencyMs;
+    long replyMs = confirmDelayMs;
     boolean timesOut = switchMs + replyMs > timeoutMs;
     if (timesOut) {
       ProcessOutcome killed = new ProcessOutcome(Ending.TIMED_OUT, -1, "", "", timeoutMs);
@@ -150,17 +150,17 @@ public final class SimulatedFenceDevices {
   }
 
   /** Delays power switching by the given time in ms. */
-  public void slowBy(long ms) {
-    slowByMs = ms;
+  public void setExtraLatency(long ms) {
+    extraLatencyMs = ms;
   }
 
   /** Delays the agent's exit after it has switched the power, by a time in ms. */
-  public void confirmAfter(long ms) {
-    confirmMs = ms;
+  public void setConfirmDelay(long ms) {
+    confirmDelayMs = ms;
   }
 
   /** Makes the devices leave their targets running, as storage fencing does. */
-  public void keepPower() {
+  public void disablePowerSwitching() {
     cutsPower = false;
   }
 
@@ -174,7 +174,7 @@ public final class SimulatedFenceDevices {
   }
 
   /** Returns and clears the nodes that have been fenced since the last call. */
-  public Set<String> takeFenced() {
+  public Set<String> drainFencedNodes() {
     Set<String> taken = Set.copyOf(fenced);
     fenced.clear();
     return taken;

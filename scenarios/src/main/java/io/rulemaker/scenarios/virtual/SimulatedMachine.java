@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.agents.StartedStore;
+import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
@@ -55,9 +55,9 @@ public final class SimulatedMachine {
   private final List<Runnable> held = new ArrayList<>();
   private boolean on;
   private boolean frozen;
-  private int boots;
+  private int bootCount;
   private boolean broken;
-  private long ownTimeoutMs = FailureTimeout.DEFAULT.ms();
+  private long localFailureTimeoutMs = FailureTimeout.DEFAULT.ms();
 
   /** Creates a member machine with the given CIB on its disk. */
   public SimulatedMachine(
@@ -144,8 +144,8 @@ public final class SimulatedMachine {
   /**
    * Sets {@code loss-detection} in this machine's node file, in ms. Takes effect at the next start.
    */
-  public void setOwnFailureTimeout(long ms) {
-    ownTimeoutMs = ms;
+  public void setLocalFailureTimeout(long ms) {
+    localFailureTimeoutMs = ms;
   }
 
   public SimulatedWatchdog watchdog() {
@@ -161,8 +161,8 @@ public final class SimulatedMachine {
   }
 
   /** Returns the store of started resources, which is held in memory and lost on power-off. */
-  public StartedStore started() {
-    return new StartedStore() {
+  public StartedResourceStore started() {
+    return new StartedResourceStore() {
       @Override
       public List<OperationRequest> load() {
         return List.copyOf(started.values());
@@ -232,16 +232,16 @@ public final class SimulatedMachine {
 
   /** Returns a timer whose tasks run only while the machine stays powered on. */
   public TaskTimer power() {
-    int boot = boots;
+    int boot = bootCount;
     return (delayMs, task) ->
         cluster
             .time()
             .after(
-                trueMs(delayMs),
+                toTrueTimeMs(delayMs),
                 () -> {
-                  if (on && boots == boot && frozen) {
+                  if (on && bootCount == boot && frozen) {
                     held.add(task);
-                  } else if (on && boots == boot) {
+                  } else if (on && bootCount == boot) {
                     task.run();
                   }
                 });
@@ -251,7 +251,7 @@ public final class SimulatedMachine {
    * Converts a delay on this machine's clock to true time, rounding up so that no timer fires
    * early.
    */
-  private long trueMs(long delayMs) {
+  private long toTrueTimeMs(long delayMs) {
     return driftPpm == 0 || delayMs == 0
         ? delayMs
         : delayMs * 1_000_000 / (1_000_000 + driftPpm) + 2;
@@ -288,7 +288,7 @@ public final class SimulatedMachine {
       return;
     }
     on = true;
-    boots++;
+    bootCount++;
     cluster.trace().tell(name, () -> "is switched on");
     agents =
         new SimulatedAgents(
@@ -349,10 +349,10 @@ public final class SimulatedMachine {
     if (!on || frozen || serves()) {
       return;
     }
-    String instance = name + "-" + cluster.nextRun(name);
+    String instance = name + "-" + cluster.nextIncarnation(name);
     cluster.trace().tell(name, () -> "the service starts as " + instance);
     MemberSettings settings =
-        new MemberSettings(name, VirtualCluster.NAME, quorum, ownTimeoutMs, instance);
+        new MemberSettings(name, VirtualCluster.NAME, quorum, localFailureTimeoutMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
     if (wallOffsetMs != 0) {
       service.clockStepped(wallOffsetMs);
@@ -360,7 +360,7 @@ public final class SimulatedMachine {
     if (votes) {
       service.policiesLoaded();
     }
-    service.lookForStarted();
+    service.probeStartedResources();
     if (votes && cluster.hasWatchdogs()) {
       service.startWatchdog();
     }

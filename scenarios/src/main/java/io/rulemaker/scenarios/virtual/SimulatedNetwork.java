@@ -32,8 +32,8 @@ public final class SimulatedNetwork {
   private final Map<Way, Deque<Runnable>> held = new HashMap<>();
   private final Map<Way, Long> lastArrivalMs = new HashMap<>();
   private final Deque<Message> sent = new ArrayDeque<>();
-  private final Map<String, Long> slowByMs = new HashMap<>();
-  private final Set<String> unaware = new HashSet<>();
+  private final Map<String, Long> extraLatencyMs = new HashMap<>();
+  private final Set<String> setViewFrozen = new HashSet<>();
 
   /** The isolated machines. A machine appears several times if its faults overlap. */
   private final List<String> isolated = new ArrayList<>();
@@ -42,8 +42,8 @@ public final class SimulatedNetwork {
   private boolean brokers;
   private End transactionOwner;
   private int duplicatesPermille;
-  private boolean hearsStrangers = true;
-  private int losesPermille;
+  private boolean setAcceptsUnknownSenders = true;
+  private int dropPermille;
   private long slowestMs = 3;
   private long numbers;
 
@@ -80,8 +80,8 @@ public final class SimulatedNetwork {
     private final Set<End> sees = new LinkedHashSet<>();
     private final Map<End, Boolean> expected = new HashMap<>();
     private boolean attached = true;
-    private boolean viewDue;
-    private boolean lostBrokers;
+    private boolean viewUpdatePending;
+    private boolean brokersDisconnected;
     private boolean leads;
     private long views;
 
@@ -135,7 +135,7 @@ public final class SimulatedNetwork {
       ends.remove(this);
       held.keySet().removeIf(way -> way.from == this || way.to == this);
       for (End other : ends) {
-        other.notice(this, orderly ? chance.between(1, 20) : chance.goneMs());
+        other.notice(this, orderly ? chance.between(1, 20) : chance.exitDetectionMs());
       }
     }
 
@@ -150,8 +150,8 @@ public final class SimulatedNetwork {
      */
     private void notice(End other, long delayMs) {
       boolean heard = hears(other);
-      if (unaware.contains(machine)
-          || isWithoutBrokers()
+      if (setViewFrozen.contains(machine)
+          || isDisconnectedFromBrokers()
           || heard == expected.getOrDefault(other, sees.contains(other))) {
         return;
       }
@@ -170,22 +170,22 @@ public final class SimulatedNetwork {
      * Returns whether this endpoint is disconnected from the brokers and so cannot track the
      * presence of others.
      */
-    private boolean isWithoutBrokers() {
-      return brokers && (lostBrokers || isolated.contains(machine));
+    private boolean isDisconnectedFromBrokers() {
+      return brokers && (brokersDisconnected || isolated.contains(machine));
     }
 
     /** Rebuilds the view if the connection to the brokers has been lost or restored. */
     private void checkBrokers() {
       boolean lost = isolated.contains(machine);
-      if (attached && sees.contains(this) && lost != lostBrokers) {
-        lostBrokers = lost;
+      if (attached && sees.contains(this) && lost != brokersDisconnected) {
+        brokersDisconnected = lost;
         expected.clear();
         sees.clear();
         ends.stream()
             .filter(e -> hears(e) && (e == this || e.sees.contains(e)))
             .toList()
             .forEach(sees::add);
-        viewSoon();
+        scheduleViewUpdate();
       }
     }
 
@@ -200,20 +200,21 @@ public final class SimulatedNetwork {
           held.remove(new Way(this, other));
         }
       }
-      viewSoon();
+      scheduleViewUpdate();
     }
 
     /** Schedules a view update, coalescing changes that occur close together. */
-    private void viewSoon() {
-      if (!viewDue) {
-        viewDue = true;
+    private void scheduleViewUpdate() {
+      if (!viewUpdatePending) {
+        viewUpdatePending = true;
         time.after(
             chance.between(0, 20),
             () -> {
-              viewDue = false;
+              viewUpdatePending = false;
               if (attached) {
                 receiver.viewed(
-                    new ClusterView(++views, members(), lostBrokers || cutOff.contains(machine)));
+                    new ClusterView(
+                        ++views, members(), brokersDisconnected || cutOff.contains(machine)));
               }
             });
       }
@@ -238,8 +239,8 @@ public final class SimulatedNetwork {
             if (brokers) {
               end.checkBrokers();
             }
-            end.viewSoon();
-            lookAround();
+            end.scheduleViewUpdate();
+            scheduleReachabilityChecks();
           }
         });
     return end;
@@ -251,7 +252,7 @@ public final class SimulatedNetwork {
   }
 
   /** Returns the longest time that a message and its response take, in ms. */
-  long slowestRoundTripMs() {
+  long maxRoundTripMs() {
     return 2 * slowestMs;
   }
 
@@ -259,17 +260,17 @@ public final class SimulatedNetwork {
    * Sets whether a service receives messages from senders that are not yet in its view. The default
    * is true.
    */
-  public void hearsStrangers(boolean hears) {
-    hearsStrangers = hears;
+  public void setAcceptsUnknownSenders(boolean hears) {
+    setAcceptsUnknownSenders = hears;
   }
 
   /** Sets how many of 1000 messages are lost even though both endpoints are connected. */
   public void loses(int permille) {
-    losesPermille = permille;
+    dropPermille = permille;
   }
 
   /** Sets how many of 1000 messages are delivered a second time, up to two seconds later. */
-  public void duplicates(int permille) {
+  public void setDuplicateRate(int permille) {
     duplicatesPermille = permille;
   }
 
@@ -291,7 +292,7 @@ public final class SimulatedNetwork {
   public void cut(String from, String to) {
     if (!brokers) {
       cut.add(new Line(from, to));
-      lookAround();
+      scheduleReachabilityChecks();
     }
   }
 
@@ -304,7 +305,7 @@ public final class SimulatedNetwork {
         time.after(end.receiver.failureTimeoutMs(), end::checkBrokers);
       }
     }
-    lookAround();
+    scheduleReachabilityChecks();
   }
 
   /** Ends one isolation of a machine. */
@@ -319,11 +320,11 @@ public final class SimulatedNetwork {
         time.after(chance.between(50, 900), end::checkBrokers);
       }
     }
-    lookAround();
+    scheduleReachabilityChecks();
   }
 
   /** Returns whether two machines can exchange messages in both directions. */
-  public boolean connects(String one, String other) {
+  public boolean areConnected(String one, String other) {
     return one.equals(other) || !(isCut(one, other) || isCut(other, one));
   }
 
@@ -343,20 +344,21 @@ public final class SimulatedNetwork {
   /** Returns whether every endpoint has joined and no view change is pending. */
   public boolean isSettled() {
     return ends.stream()
-        .allMatch(end -> end.sees.contains(end) && end.expected.isEmpty() && !end.viewDue);
+        .allMatch(
+            end -> end.sees.contains(end) && end.expected.isEmpty() && !end.viewUpdatePending);
   }
 
   /** Adds latency, in ms, to messages from and to a machine. */
   public void slow(String machine, long byMs) {
-    slowByMs.put(machine, byMs);
+    extraLatencyMs.put(machine, byMs);
   }
 
   /** Suspends or resumes updates of a machine's view. */
-  public void unaware(String machine, boolean isUnaware) {
+  public void setViewFrozen(String machine, boolean isUnaware) {
     if (isUnaware) {
-      unaware.add(machine);
-    } else if (unaware.remove(machine)) {
-      lookAround();
+      setViewFrozen.add(machine);
+    } else if (setViewFrozen.remove(machine)) {
+      scheduleReachabilityChecks();
     }
   }
 
@@ -367,7 +369,7 @@ public final class SimulatedNetwork {
   public void cutOff(Set<String> machines) {
     cutOff = Set.copyOf(machines);
     for (End end : ends) {
-      if (!unaware.contains(end.machine)) {
+      if (!setViewFrozen.contains(end.machine)) {
         List.copyOf(end.sees).stream().filter(e -> !end.hears(e)).forEach(e -> end.apply(e, false));
         ends.stream().filter(end::hears).forEach(e -> end.apply(e, true));
       }
@@ -376,7 +378,7 @@ public final class SimulatedNetwork {
 
   /** Restores all cut links of a machine and removes its added latency. */
   public void heal(String machine) {
-    slowByMs.remove(machine);
+    extraLatencyMs.remove(machine);
     for (Line line : List.copyOf(cut)) {
       if (line.from.equals(machine) || line.to.equals(machine)) {
         heal(line.from, line.to);
@@ -390,7 +392,7 @@ public final class SimulatedNetwork {
     List<Line> healed = List.copyOf(cut);
     cut.clear();
     healed.stream().sorted(Comparator.comparing(Line::toString)).forEach(this::deliverHeld);
-    lookAround();
+    scheduleReachabilityChecks();
   }
 
   /** Restores the link from one machine to another. */
@@ -398,7 +400,7 @@ public final class SimulatedNetwork {
     Line line = new Line(from, to);
     if (cut.remove(line)) {
       deliverHeld(line);
-      lookAround();
+      scheduleReachabilityChecks();
     }
   }
 
@@ -408,11 +410,11 @@ public final class SimulatedNetwork {
             .filter(way -> way.from.machine.equals(line.from) && way.to.machine.equals(line.to))
             .sorted(Comparator.comparingLong(way -> way.from.born * 100_000 + way.to.born))
             .toList();
-    ways.forEach(way -> held.remove(way).forEach(delivery -> travel(way, delivery)));
+    ways.forEach(way -> held.remove(way).forEach(delivery -> scheduleDelivery(way, delivery)));
   }
 
   /** Schedules each service to detect, after a delay, which other services are reachable. */
-  public void lookAround() {
+  public void scheduleReachabilityChecks() {
     for (End end : ends) {
       if (!end.sees.contains(end)) {
         continue; // the endpoint has not joined yet
@@ -436,7 +438,7 @@ public final class SimulatedNetwork {
   }
 
   /** Returns the most recent retained message of the given type. */
-  public Optional<Message> lastOf(Class<? extends Message> kind) {
+  public Optional<Message> lastMessageOfType(Class<? extends Message> kind) {
     return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
   }
 
@@ -444,7 +446,7 @@ public final class SimulatedNetwork {
    * Returns the most recent retained message of a random type. The type is chosen first because
    * some types are far more frequent than others.
    */
-  public Optional<Message> someOf(RandomChoices luck) {
+  public Optional<Message> randomRetainedMessage(RandomChoices luck) {
     List<Class<?>> kinds =
         new ArrayList<>(new LinkedHashSet<Class<?>>(sent.stream().map(Object::getClass).toList()));
     if (kinds.isEmpty()) {
@@ -460,11 +462,11 @@ public final class SimulatedNetwork {
       sent.remove();
     }
     Way way = new Way(from, to);
-    travel(
+    scheduleDelivery(
         way,
         () -> {
-          boolean heard = hearsStrangers || to.sees.contains(from);
-          boolean lost = losesPermille > 0 && from != to && chance.permille(losesPermille);
+          boolean heard = setAcceptsUnknownSenders || to.sees.contains(from);
+          boolean lost = dropPermille > 0 && from != to && chance.permille(dropPermille);
           if (to.attached && heard && !lost) {
             to.receiver.received(from.machine, message);
             duplicate(from, to, message);
@@ -477,7 +479,7 @@ public final class SimulatedNetwork {
   private void duplicate(End from, End to, Message message) {
     if (duplicatesPermille > 0 && from != to && chance.permille(duplicatesPermille)) {
       time.after(
-          chance.mostlyShort(0, 2_000),
+          chance.skewedLow(0, 2_000),
           () -> {
             if (to.attached && !isCut(from.machine, to.machine)) {
               to.receiver.received(from.machine, message);
@@ -486,19 +488,19 @@ public final class SimulatedNetwork {
     }
   }
 
-  private void travel(Way way, Runnable delivery) {
+  private void scheduleDelivery(Way way, Runnable delivery) {
     long delayMs =
         way.from == way.to
             ? 0
-            : chance.messageMs(slowestMs)
-                + slowByMs.getOrDefault(way.from.machine, 0L)
-                + slowByMs.getOrDefault(way.to.machine, 0L);
+            : chance.messageLatencyMs(slowestMs)
+                + extraLatencyMs.getOrDefault(way.from.machine, 0L)
+                + extraLatencyMs.getOrDefault(way.to.machine, 0L);
     long arrivalMs = Math.max(time.nowMs() + delayMs, lastArrivalMs.getOrDefault(way, 0L));
     lastArrivalMs.put(way, arrivalMs);
-    time.after(arrivalMs - time.nowMs(), () -> arrive(way, delivery));
+    time.after(arrivalMs - time.nowMs(), () -> completeDelivery(way, delivery));
   }
 
-  private void arrive(Way way, Runnable delivery) {
+  private void completeDelivery(Way way, Runnable delivery) {
     if (way.from != way.to && isCut(way.from.machine, way.to.machine)) {
       if (way.from.attached && (brokers || way.from.sees.contains(way.to))) {
         held.computeIfAbsent(way, w -> new ArrayDeque<>()).add(delivery);

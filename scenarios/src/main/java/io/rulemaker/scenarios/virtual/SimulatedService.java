@@ -54,7 +54,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private static final long DECISION_TIMEOUT_MS = 10_000;
 
   /** The delay after which the service manager restarts a service that has exited, in ms. */
-  private static final long RESTART_MS = 1_000;
+  private static final long RESTART_DELAY_MS = 1_000;
 
   private final SimulatedMachine machine;
   private final String instance;
@@ -97,7 +97,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             (request, whenDone) -> {
               Executor agents =
                   ConnectionAgent.isFor(request.agent()) ? connections : machine.agents();
-              agents.perform(request, result -> soon(() -> whenDone.accept(result)));
+              agents.perform(request, result -> runWhenIdle(() -> whenDone.accept(result)));
             },
             machine.started(),
             Effect.PerformOperation::request,
@@ -114,18 +114,18 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Starts feeding the machine's watchdog, which is armed when the first view arrives. */
   void startWatchdog() {
     feeder = machine.watchdog().newFeeder(executor::isIdle);
-    soon(this::tickWatchdogRepeatedly);
+    runWhenIdle(this::tickWatchdogRepeatedly);
   }
 
   private void tickWatchdogRepeatedly() {
     tickWatchdog();
-    later().after(FailureTimeout.WATCHDOG_FEED_MS, this::tickWatchdogRepeatedly);
+    later().after(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, this::tickWatchdogRepeatedly);
   }
 
   private void tickWatchdog() {
     feeder.tick(member.selfFencing(machine.nowMs()));
-    if (feeder.confirmedMs() != watchdogMs) {
-      watchdogMs = feeder.confirmedMs();
+    if (feeder.confirmedTimeoutMs() != watchdogMs) {
+      watchdogMs = feeder.confirmedTimeoutMs();
       step(new MemberInput.WatchdogArmed(watchdogMs));
     }
   }
@@ -144,8 +144,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   /** Probes the resources that a previous incarnation started on this machine. */
-  public void lookForStarted() {
-    executor.lookForStarted(instance);
+  public void probeStartedResources() {
+    executor.probeStartedResources(instance);
   }
 
   void clockStepped(long offsetMs) {
@@ -197,7 +197,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   @Override
   public void viewed(ClusterView view) {
-    soon(
+    runWhenIdle(
         () -> {
           tell(() -> "sees " + view.members());
           if (feeder != null && seen.isEmpty()) {
@@ -237,7 +237,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     if (alive && paused != stopped) {
       tell(() -> stopped ? "is stopped (SIGSTOP)" : "goes on (SIGCONT)");
       paused = stopped;
-      machine.cluster().network().lookAround();
+      machine.cluster().network().scheduleReachabilityChecks();
       work();
     }
   }
@@ -264,13 +264,13 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   private TaskTimer later() {
     return (delayMs, task) -> {
-      Timer timer = machine.power().after(delayMs, () -> soon(task));
+      Timer timer = machine.power().after(delayMs, () -> runWhenIdle(task));
       return timer;
     };
   }
 
   /** Queues a task to run as soon as the process is unpaused and idle. */
-  private void soon(Runnable task) {
+  private void runWhenIdle(Runnable task) {
     if (alive) {
       inbox.add(task);
       work();
@@ -279,7 +279,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Queues an input for the member, preserving order. */
   public void take(MemberInput input) {
-    soon(() -> step(input));
+    runWhenIdle(() -> step(input));
   }
 
   private void work() {
@@ -298,9 +298,9 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     watcher.stepped(machine.name(), input);
     machine.cluster().stepped();
     if (input instanceof MemberInput.Heard heard) {
-      tell(() -> "hears from " + heard.sender() + ": " + TraceText.of(heard.message()));
+      tell(() -> "hears from " + heard.sender() + ": " + TraceFormatter.of(heard.message()));
     } else {
-      tell(() -> "takes " + TraceText.of(input));
+      tell(() -> "takes " + TraceFormatter.of(input));
     }
     relays = input instanceof MemberInput.Heard heard && !heard.sender().equals(machine.name());
     carryOut(member.step(input, machine.nowMs()));
@@ -309,7 +309,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Notifies the member that the policies on this machine have changed. */
   public void policiesLoaded() {
-    OperatorPolicies policies = machine.cluster().operatorPolicies();
+    SimulatedPolicies policies = machine.cluster().simulatedPolicies();
     take(new MemberInput.PoliciesLoaded(policies.sets(), 1, policies.problemOn(machine.name())));
   }
 
@@ -318,15 +318,16 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
    * modify the input.
    */
   private void decide(MemberOutput.Decide wish) {
-    switch (machine.cluster().operatorPolicies().next(wish.policies())) {
-      case DECIDES -> afterDeciding(machine.cluster().decisionMs(), wish, () -> decided(wish));
+    switch (machine.cluster().simulatedPolicies().next(wish.policies())) {
+      case DECIDES ->
+          scheduleDecisionResult(machine.cluster().decisionMs(), wish, () -> decided(wish));
       case FAILS ->
-          afterDeciding(
+          scheduleDecisionResult(
               machine.cluster().decisionMs(),
               wish,
               () -> new MemberInput.Undecided(wish.question(), "a rule failed"));
       case HANGS ->
-          afterDeciding(
+          scheduleDecisionResult(
               DECISION_TIMEOUT_MS,
               wish,
               () -> new MemberInput.Undecided(wish.question(), "no decision in time"));
@@ -334,12 +335,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
           machine
               .power()
               .after(
-                  machine.cluster().fatalMs(),
+                  machine.cluster().crashDelayMs(),
                   () -> {
                     if (alive) {
                       tell(() -> "does not survive the decision");
                       kill();
-                      machine.power().after(RESTART_MS, machine::start);
+                      machine.power().after(RESTART_DELAY_MS, machine::start);
                     }
                   });
     }
@@ -347,7 +348,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
 
   /** Computes the decision, or returns a failure if the user rules fail on this input. */
   private MemberInput decided(MemberOutput.Decide wish) {
-    PolicySet rules = machine.cluster().operatorPolicies().written(wish.policies());
+    PolicySet rules = machine.cluster().simulatedPolicies().written(wish.policies());
     try {
       return new MemberInput.Decided(
           wish.question(),
@@ -359,7 +360,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  private void afterDeciding(long ms, MemberOutput.Decide wish, Supplier<MemberInput> answer) {
+  private void scheduleDecisionResult(
+      long ms, MemberOutput.Decide wish, Supplier<MemberInput> answer) {
     int revision = wish.snapshot().cib().revision();
     machine
         .power()
@@ -370,7 +372,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
                 return;
               }
               if (revision != wish.snapshot().cib().revision()) {
-                throw new Violation(instance + " changed the status while it was decided from");
+                throw new InvariantViolation(
+                    instance + " changed the status while it was decided from");
               }
               take(answer.get());
             });
@@ -386,7 +389,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void carryOut(MemberOutput output) {
-    tell(() -> "  wants " + TraceText.of(output));
+    tell(() -> "  wants " + TraceFormatter.of(output));
     Watcher watcher = machine.cluster().watcher();
     watcher.wanted(machine.name(), output);
     if (output instanceof MemberOutput.Send send) {
@@ -420,7 +423,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Fence fence) {
       fence(fence);
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
-      fencer.endWatchdogWait(wait.node());
+      fencer.cancelWatchdogWait(wait.node());
     } else if (output instanceof MemberOutput.Answer answer) {
       Consumer<Reply> client = clients.remove(answer.request());
       if (client != null) {
@@ -445,7 +448,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Tell tell) {
       watcher.told(this, tell.effect());
     } else if (output instanceof MemberOutput.LookForStarted wish) {
-      executor.lookForStarted(wish.instance());
+      executor.probeStartedResources(wish.instance());
     } else if (output instanceof MemberOutput.KnowMembers news) {
       machine.know(news.members());
     } else if (output instanceof MemberOutput.CheckPolicies wish) {
@@ -456,8 +459,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void check(MemberOutput.CheckPolicies wish) {
-    OperatorPolicies policies = machine.cluster().operatorPolicies();
-    if (policies.areCheckedOn(machine.name())) {
+    SimulatedPolicies policies = machine.cluster().simulatedPolicies();
+    if (policies.supportsPolicyCheck(machine.name())) {
       String problem =
           ConfiguredPolicies.problem(wish.policies(), List.of())
               .orElse(policies.problemOn(machine.name()));
@@ -475,7 +478,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Returns the production fencer, with simulated agent processes. */
   private DeviceFencer deviceFencer() {
     FenceAgents agents =
-        new FenceAgents(Path.of("/usr/sbin"), machine.cluster().fencer().seenFrom(this::soon));
+        new FenceAgents(
+            Path.of("/usr/sbin"), machine.cluster().fencer().agentHostFor(this::runWhenIdle));
     DeviceActions actions = new DeviceActions(agents, machine::nowMs);
     return new DeviceFencer(
         () -> FencingConfiguration.of(configuration, machine.wallMs() / 1000, node(), text -> {}),
@@ -495,7 +499,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   private void fenced(Event.FencingFinished report) {
-    if (report.makesDown() && report.result().byWatchdog()) {
+    if (report.confirmsTargetDown() && report.result().byWatchdog()) {
       machine.cluster().watcher().fenced(report.request().target());
     }
     happened(report);
@@ -510,7 +514,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             .after(
                 wish.delayMs(),
                 () ->
-                    soon(
+                    runWhenIdle(
                         () -> {
                           // The timer may have been cancelled or rescheduled in the meantime.
                           if (timers.remove(wish.timer(), self[0])) {

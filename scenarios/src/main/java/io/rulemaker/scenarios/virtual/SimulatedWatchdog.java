@@ -14,14 +14,14 @@ import java.util.function.LongUnaryOperator;
  */
 public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.Store {
   /** The {@code watchdog-timeout} of all simulated nodes, in ms. */
-  private static final long REQUESTED_MS = 5_000;
+  private static final long REQUESTED_TIMEOUT_MS = 5_000;
 
   /** The timeout after a boot, in ms. */
-  private static final long DRIVER_DEFAULT_MS = 60_000;
+  private static final long DRIVER_DEFAULT_TIMEOUT_MS = 60_000;
 
   private final SimulatedMachine machine;
   private LongUnaryOperator driver;
-  private long timeoutMs = DRIVER_DEFAULT_MS;
+  private long timeoutMs = DRIVER_DEFAULT_TIMEOUT_MS;
   private boolean open;
   private TaskTimer.Timer countdown;
   private WatchdogState state;
@@ -33,13 +33,13 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
   }
 
   /** Makes the device ignore the requested timeout and use this one, in ms. */
-  public void fixTimeout(long ms) {
+  public void forceTimeout(long ms) {
     driver = requestedMs -> ms;
   }
 
   /** Returns the device's effective timeout once the service has armed it, in ms. */
   public long armedTimeoutMs() {
-    return driver.applyAsLong(REQUESTED_MS);
+    return driver.applyAsLong(REQUESTED_TIMEOUT_MS);
   }
 
   /** Creates the production watchdog feeder for a new service process. */
@@ -47,7 +47,7 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
     VirtualCluster cluster = machine.cluster();
     return new WatchdogFeeder(
         this,
-        REQUESTED_MS,
+        REQUESTED_TIMEOUT_MS,
         this,
         cluster.time()::nowMs,
         idle,
@@ -86,7 +86,7 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
   void losePower() {
     disarm();
     clear();
-    timeoutMs = DRIVER_DEFAULT_MS;
+    timeoutMs = DRIVER_DEFAULT_TIMEOUT_MS;
   }
 
   private void stopCountdown() {

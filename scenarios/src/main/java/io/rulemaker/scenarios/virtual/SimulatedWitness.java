@@ -4,7 +4,7 @@ import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.member.WitnessMessage.AskVote;
 import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
 import io.rulemaker.engine.member.voter.Witness;
-import io.rulemaker.engine.member.voter.Witness.Ballot;
+import io.rulemaker.engine.member.voter.Witness.WitnessState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,8 +19,8 @@ public final class SimulatedWitness {
   private final VirtualTime time;
   private final RandomChoices chance;
   private final Trace trace;
-  private final Set<String> unheard = new HashSet<>();
-  private final Set<String> deaf = new HashSet<>();
+  private final Set<String> inboundBlocked = new HashSet<>();
+  private final Set<String> outboundBlocked = new HashSet<>();
 
   /**
    * The last holder of the vote, keyed by witness identity: a vote under a new identity does not
@@ -28,16 +28,16 @@ public final class SimulatedWitness {
    */
   private final Map<String, String> holders = new HashMap<>();
 
-  private Ballot disk;
+  private WitnessState disk;
   private Witness witness;
-  private int memories;
+  private int diskGeneration;
   private long slowestMs = 20;
 
   SimulatedWitness(VirtualTime time, RandomChoices chance, Trace trace) {
     this.time = time;
     this.chance = chance;
     this.trace = trace;
-    loseDisk();
+    wipeDisk();
     start();
   }
 
@@ -45,7 +45,7 @@ public final class SimulatedWitness {
   void ask(String node, AskVote question, Consumer<VoteAnswer> whenAnswered) {
     after(
         () -> {
-          if (witness == null || unheard.contains(node)) {
+          if (witness == null || inboundBlocked.contains(node)) {
             return;
           }
           VoteAnswer answer = witness.answer(question, time.nowMs(), ballot -> disk = ballot);
@@ -54,10 +54,14 @@ public final class SimulatedWitness {
           }
           trace.tell(
               "witness",
-              () -> "is asked " + TraceText.of(question) + " and says " + TraceText.of(answer));
+              () ->
+                  "is asked "
+                      + TraceFormatter.of(question)
+                      + " and says "
+                      + TraceFormatter.of(answer));
           after(
               () -> {
-                if (!deaf.contains(node)) {
+                if (!outboundBlocked.contains(node)) {
                   whenAnswered.accept(answer);
                 }
               });
@@ -65,7 +69,7 @@ public final class SimulatedWitness {
   }
 
   private void after(Runnable arrival) {
-    time.after(chance.messageMs(slowestMs), arrival);
+    time.after(chance.messageLatencyMs(slowestMs), arrival);
   }
 
   /**
@@ -92,8 +96,8 @@ public final class SimulatedWitness {
   }
 
   /** Erases the witness's disk, so that it has a new identity from its next start. */
-  public void loseDisk() {
-    disk = Ballot.blank("w" + ++memories);
+  public void wipeDisk() {
+    disk = WitnessState.blank("w" + ++diskGeneration);
   }
 
   /** Sets the maximum latency of a request or response, in ms. */
@@ -107,16 +111,16 @@ public final class SimulatedWitness {
    */
   public void cut(String node, boolean hears, boolean answers) {
     if (!hears) {
-      unheard.add(node);
+      inboundBlocked.add(node);
     }
     if (!answers) {
-      deaf.add(node);
+      outboundBlocked.add(node);
     }
   }
 
   /** Restores the connection between a member and the witness. */
   public void heal(String node) {
-    unheard.remove(node);
-    deaf.remove(node);
+    inboundBlocked.remove(node);
+    outboundBlocked.remove(node);
   }
 }

@@ -25,19 +25,19 @@ public final class VirtualCluster {
   public static final String NAME = "simulated";
 
   /** The fault-free time after which a cluster is considered unpartitioned, in ms. */
-  private static final long CALM_MS = 20_000;
+  private static final long FAULT_FREE_PERIOD_MS = 20_000;
 
   /**
    * The number of steps at one instant beyond which the members are assumed to be in a livelock.
    */
-  private static final int MOST_STEPS_AT_ONCE = 5_000;
+  private static final int MAX_STEPS_PER_INSTANT = 5_000;
 
   private final PolicySet policies;
   private final Scheduler scheduler;
   private final VirtualTime time;
   private final Trace trace;
   private final ActualState world = new ActualState();
-  private final OperatorPolicies operatorPolicies = new OperatorPolicies();
+  private final SimulatedPolicies simulatedPolicies = new SimulatedPolicies();
   private final SimulatedAgents.Trouble trouble = new SimulatedAgents.Trouble();
   private final QuorumCounter.Settings quorum;
   private final SimulatedNetwork network;
@@ -50,14 +50,15 @@ public final class VirtualCluster {
   private final List<SimulatedMachine> executors = new ArrayList<>();
   private final List<SimulatedMachine> retired = new ArrayList<>();
   private final Map<String, Integer> runs = new HashMap<>();
-  private final Watchers watcher = new Watchers();
-  private Supplier<Controller.Decider> deciders = () -> new SchedulerSession(scheduler())::decide;
+  private final CompositeSimulationListener watcher = new CompositeSimulationListener();
+  private Supplier<Controller.Decider> deciderFactory =
+      () -> new SchedulerSession(scheduler())::decide;
 
   private long decisionMs;
   private long patienceMs;
-  private long dividedAtMs;
-  private long stepMs;
-  private int stepsAtOnce;
+  private long lastPartitionedMs;
+  private long lastStepMs;
+  private int stepsAtInstant;
 
   /**
    * Creates a cluster whose machines are powered off.
@@ -79,16 +80,16 @@ public final class VirtualCluster {
     this.scheduler = new Scheduler(policies);
     this.time = new VirtualTime(startMs);
     this.trace = new Trace(time, lines);
-    this.dividedAtMs = startMs;
+    this.lastPartitionedMs = startMs;
     this.quorum = quorum;
     this.network = new SimulatedNetwork(time, chance.split(), trace);
     this.fencer = new SimulatedFenceDevices(this, chance);
-    this.fences = Configurations.fencingEnabled(cib);
+    this.fences = CibQueries.fencingEnabled(cib);
     this.watchdogs =
-        (!quorum.twoNode() || Configurations.property(cib, "witness") != null)
-            && Configurations.property(cib, "stonith-watchdog-timeout") != null;
+        (!quorum.twoNode() || CibQueries.property(cib, "witness") != null)
+            && CibQueries.property(cib, "stonith-watchdog-timeout") != null;
     this.witness =
-        Configurations.property(cib, "witness") == null
+        CibQueries.property(cib, "witness") == null
             ? null
             : new SimulatedWitness(time, chance.split(), trace);
     for (String name : new TreeSet<>(quorum.members())) {
@@ -110,8 +111,8 @@ public final class VirtualCluster {
    * Sets the factory of deciders for members that start from now on. Each member gets its own
    * decider.
    */
-  public void decideBy(Supplier<Controller.Decider> others) {
-    deciders = others;
+  public void setDeciderFactory(Supplier<Controller.Decider> others) {
+    deciderFactory = others;
   }
 
   /**
@@ -165,7 +166,7 @@ public final class VirtualCluster {
   }
 
   /** Returns the next incarnation number of the service on a machine. */
-  int nextRun(String name) {
+  int nextIncarnation(String name) {
     return runs.merge(name, 1, Integer::sum);
   }
 
@@ -236,33 +237,33 @@ public final class VirtualCluster {
     return policies;
   }
 
-  public OperatorPolicies operatorPolicies() {
-    return operatorPolicies;
+  public SimulatedPolicies simulatedPolicies() {
+    return simulatedPolicies;
   }
 
   /** Installs a new policy set on all machines and notifies them. */
-  public void install(OperatorPolicies.Fate fate) {
-    operatorPolicies.install(fate);
-    tellOfPolicies();
+  public void install(SimulatedPolicies.Fate fate) {
+    simulatedPolicies.install(fate);
+    notifyPoliciesChanged();
   }
 
   /** Notifies all running members that their policies have changed. */
-  public void tellOfPolicies() {
+  public void notifyPoliciesChanged() {
     machines.stream()
         .filter(SimulatedMachine::serves)
         .forEach(machine -> machine.service().policiesLoaded());
   }
 
   /** Returns the time after which a fatal decision crashes the service, in ms. */
-  public long fatalMs() {
-    return chance.mostlyShort(200, 8_000);
+  public long crashDelayMs() {
+    return chance.skewedLow(200, 8_000);
   }
 
   /**
    * Returns a new decider for one member. Like the real service, it keeps state between decisions.
    */
   public Controller.Decider decider() {
-    return deciders.get();
+    return deciderFactory.get();
   }
 
   /** Returns the machines of members. */
@@ -314,7 +315,7 @@ public final class VirtualCluster {
   }
 
   /** Sets how long a decision takes, in ms. */
-  public void decisionsTake(long ms) {
+  public void setDecisionDuration(long ms) {
     decisionMs = ms;
   }
 
@@ -346,13 +347,14 @@ public final class VirtualCluster {
   /**
    * Counts a step of a member.
    *
-   * @throws Violation if members exchange messages endlessly without time advancing
+   * @throws InvariantViolation if members exchange messages endlessly without time advancing
    */
   public void stepped() {
-    stepsAtOnce = time.nowMs() == stepMs ? stepsAtOnce + 1 : 1;
-    stepMs = time.nowMs();
-    if (stepsAtOnce > MOST_STEPS_AT_ONCE) {
-      throw new Violation("the cluster took " + stepsAtOnce + " steps at one moment and goes on");
+    stepsAtInstant = time.nowMs() == lastStepMs ? stepsAtInstant + 1 : 1;
+    lastStepMs = time.nowMs();
+    if (stepsAtInstant > MAX_STEPS_PER_INSTANT) {
+      throw new InvariantViolation(
+          "the cluster took " + stepsAtInstant + " steps at one moment and goes on");
     }
   }
 
@@ -361,14 +363,14 @@ public final class VirtualCluster {
    */
   public boolean next(long untilMs) {
     boolean more = time.next(untilMs);
-    if (network.isCut() || !allServe() || isTooSlow()) {
-      dividedAtMs = time.nowMs();
+    if (network.isCut() || !areAllServicesRunning() || isTooSlow()) {
+      lastPartitionedMs = time.nowMs();
     }
     watcher.check();
     return more;
   }
 
-  private boolean allServe() {
+  private boolean areAllServicesRunning() {
     for (SimulatedMachine machine : all()) {
       // A member that cannot persist its vote in time is excluded like a disconnected one.
       if (!machine.serves() || !machine.service().responds() || machine.disk().isFaulty()) {
@@ -380,13 +382,15 @@ public final class VirtualCluster {
 
   /** A node that responds too late is indistinguishable from one that is disconnected. */
   private boolean isTooSlow() {
-    long roundTripMs = network.slowestRoundTripMs();
+    long roundTripMs = network.maxRoundTripMs();
     return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
   }
 
-  /** Returns whether all nodes have been up and connected for at least {@code CALM_MS}. */
-  public boolean undivided() {
-    return time.nowMs() - dividedAtMs > CALM_MS;
+  /**
+   * Returns whether all nodes have been up and connected for at least {@code FAULT_FREE_PERIOD_MS}.
+   */
+  public boolean isFullyConnected() {
+    return time.nowMs() - lastPartitionedMs > FAULT_FREE_PERIOD_MS;
   }
 
   /** Advances virtual time. */

@@ -21,7 +21,7 @@ public interface Watcher {
 
   /** Called when a step of a member fails. By default this is a violation. */
   default void failed(String node, MemberOutput.Failed failure) {
-    throw new Violation(
+    throw new InvariantViolation(
         node + " failed during " + failure.during() + ": " + failure.cause(), failure.cause());
   }
 

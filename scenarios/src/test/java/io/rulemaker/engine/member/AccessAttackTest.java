@@ -95,7 +95,7 @@ class AccessAttackTest {
           };
       case "adds a constraint" ->
           all ->
-              all.childOrNew("constraints")
+              all.getOrCreateChild("constraints")
                   .add(xml("<rsc_location id='l' rsc='db' node='a' score='INFINITY'/>"));
       case "adds a node" -> all -> all.child("nodes").add(xml("<node id='z' uname='z'/>"));
       case "writes over the password" ->

@@ -23,10 +23,11 @@ class ConfigurationTest {
   }
 
   /** Returns a change that adds a tag with the given id and has no other effect. */
-  private static Command change(ScriptedCluster.Machine machine, String expected, String id) {
+  private static Command change(
+      ScriptedCluster.LocalCommandRunner machine, String expected, String id) {
     Element configuration = machine.state().cib().child("configuration").copy();
     configuration
-        .childOrNew("tags")
+        .getOrCreateChild("tags")
         .add(new Element("tag").set("id", id))
         .add(new Element("obj_ref").set("id", "db"));
     return new Command.ChangeConfiguration(expected, configuration, id + " was added", "the test");
@@ -39,7 +40,7 @@ class ConfigurationTest {
   @Test
   void acknowledgesChangeOnceQuorumHasPersistedIt() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.Machine asked = cluster.machine("b");
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
     String before = version(asked.state().cib());
     long request = asked.ask(change(asked, before, "mine"));
     cluster.until(
@@ -51,7 +52,7 @@ class ConfigurationTest {
         });
     assertInstanceOf(Reply.Done.class, asked.reply(request));
     cluster.settle();
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "mine"));
       assertTrue(ScriptedCluster.text(machine.state().cib()).contains("\"mine\""));
       assertEquals(version(cluster.machine("a").state().cib()), version(machine.disk().cib()));
@@ -61,8 +62,8 @@ class ConfigurationTest {
   @Test
   void rejectsOneOfTwoConcurrentChangesAsConflict() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.Machine one = cluster.machine("b");
-    ScriptedCluster.Machine other = cluster.machine("c");
+    ScriptedCluster.LocalCommandRunner one = cluster.machine("b");
+    ScriptedCluster.LocalCommandRunner other = cluster.machine("c");
     String before = version(one.state().cib());
     long first = one.ask(change(one, before, "first"));
     long second = other.ask(change(other, before, "second"));
@@ -81,7 +82,7 @@ class ConfigurationTest {
     cluster.machine("b").kill();
     cluster.machine("c").kill();
     cluster.settle();
-    ScriptedCluster.Machine alone = cluster.machine("a");
+    ScriptedCluster.LocalCommandRunner alone = cluster.machine("a");
     Reply reply = alone.answer(change(alone, null, "mine"));
     assertEquals(Reply.Kind.NO_QUORUM, ((Reply.Refused) reply).kind());
     assertFalse(has(alone.disk(), "mine"));
@@ -92,7 +93,7 @@ class ConfigurationTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").powerOff();
     cluster.settle();
-    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
     assertInstanceOf(Reply.Done.class, leader.answer(change(leader, null, "mine")));
     leader.powerOff();
     cluster.machine("c").start();
@@ -104,7 +105,7 @@ class ConfigurationTest {
   @Test
   void keepsUnconfirmedChangeAcrossFailover() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
     String before = version(leader.state().cib());
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trial =
@@ -113,7 +114,7 @@ class ConfigurationTest {
     assertInstanceOf(Reply.Refused.class, leader.answer(trial), "one at a time");
     leader.powerOff();
     cluster.settle();
-    ScriptedCluster.Machine next = cluster.machine("b");
+    ScriptedCluster.LocalCommandRunner next = cluster.machine("b");
     UnconfirmedChange known = UnconfirmedChange.of(next.state().cib()).orElseThrow();
     assertEquals(before, known.before());
     assertTrue(has(next.disk(), "mine"));
@@ -125,16 +126,16 @@ class ConfigurationTest {
   @Test
   void neverAcknowledgesChangeStoredOnlyByMinority() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
     cluster.part(List.of("a"), List.of("b", "c"));
     long request = leader.ask(change(leader, null, "lonely"));
     cluster.run(5_000);
     assertInstanceOf(Reply.Refused.class, leader.reply(request));
-    ScriptedCluster.Machine other = cluster.machine("b");
+    ScriptedCluster.LocalCommandRunner other = cluster.machine("b");
     assertInstanceOf(Reply.Done.class, other.answer(change(other, null, "quorate")));
     cluster.heal();
     cluster.settle();
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "quorate"), machine.name);
       assertFalse(has(machine.disk(), "lonely"), machine.name);
     }
@@ -145,11 +146,14 @@ class ConfigurationTest {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
     Element newer = TestDocuments.parse(ScriptedCluster.cib(false)).set("epoch", "9");
-    newer.child("configuration").childOrNew("tags").add(new Element("tag").set("id", "newer"));
+    newer
+        .child("configuration")
+        .getOrCreateChild("tags")
+        .add(new Element("tag").set("id", "newer"));
     cluster.machine("c").disk(new MemberDocument(0, 0, newer));
     cluster.startAll();
     cluster.settle();
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "newer"), machine.name);
     }
   }
@@ -159,14 +163,17 @@ class ConfigurationTest {
     ScriptedCluster cluster =
         new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a", "b", "c");
     Element newer = TestDocuments.parse(ScriptedCluster.cib(false)).set("admin_epoch", "1");
-    newer.child("configuration").childOrNew("tags").add(new Element("tag").set("id", "newer"));
+    newer
+        .child("configuration")
+        .getOrCreateChild("tags")
+        .add(new Element("tag").set("id", "newer"));
     cluster.machine("c").disk(new MemberDocument(0, 0, newer));
     cluster.machine("a").start();
     cluster.machine("b").start();
     cluster.settle();
     cluster.machine("c").start();
     cluster.settle();
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "newer"), machine.name);
     }
   }
@@ -175,7 +182,7 @@ class ConfigurationTest {
   void commitsChangeDespiteFullDiskOnOneMember() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").diskWorks(false);
-    ScriptedCluster.Machine asked = cluster.machine("c");
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine("c");
     assertInstanceOf(Reply.Done.class, asked.answer(change(asked, null, "mine")));
     assertFalse(has(asked.disk(), "mine"));
     assertTrue(has(cluster.machine("b").disk(), "mine"));
@@ -195,7 +202,7 @@ class ConfigurationTest {
   @Test
   void shutsDownFollowerGracefullyWithoutFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    ScriptedCluster.Machine leaver = cluster.machine("c");
+    ScriptedCluster.LocalCommandRunner leaver = cluster.machine("c");
     leaver.answer(new Command.Happen(new Event.ShutdownRequested("c")));
     cluster.until(() -> leaver.left != null);
     assertTrue(leaver.left.startsWith("clean"), leaver.left);
@@ -207,7 +214,7 @@ class ConfigurationTest {
   @Test
   void stopsLeaderResourcesAndHandsOverOnShutdown() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
     assertTrue(leader.running().contains("db") || leader.running().contains("power"));
     leader.ask(new Command.Happen(new Event.ShutdownRequested("a")));
     cluster.until(() -> leader.left != null);
@@ -222,10 +229,11 @@ class ConfigurationTest {
   @Test
   void shutsDownAllMembersGracefully() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       machine.ask(new Command.Happen(new Event.ShutdownRequested(machine.name)));
     }
-    cluster.until(() -> cluster.machines.values().stream().noneMatch(ScriptedCluster.Machine::up));
+    cluster.until(
+        () -> cluster.machines.values().stream().noneMatch(ScriptedCluster.LocalCommandRunner::up));
     assertEquals(List.of(), cluster.fenced);
     cluster.machines.values().forEach(m -> assertEquals(Set.of(), m.running(), m.name + m.left));
   }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.PolicyRecord;
-import io.rulemaker.engine.member.leader.PolicyChoice;
-import io.rulemaker.scenarios.virtual.OperatorPolicies.Fate;
+import io.rulemaker.engine.member.leader.PolicySetSelector;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -57,8 +57,8 @@ class DecisionFailureTest {
     ScriptedCluster cluster = three();
     cluster.install("good", Fate.DECIDES);
     cluster.settle();
-    cluster.virtual.operatorPolicies().remove();
-    cluster.virtual.tellOfPolicies();
+    cluster.virtual.simulatedPolicies().remove();
+    cluster.virtual.notifyPoliciesChanged();
     cluster.settle();
     assertEquals("a with null", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
     assertNull(known(cluster, "b").good());
@@ -73,7 +73,7 @@ class DecisionFailureTest {
     cluster.machine("a").kill();
     cluster.settle();
     assertFalse(cluster.decidedWith.isEmpty());
-    cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
+    cluster.machines.values().forEach(ScriptedCluster.LocalCommandRunner::powerOff);
     cluster.startAll();
     cluster.settle();
     assertFalse(cluster.decidedWith.toString().contains("bad"), cluster.decidedWith.toString());
@@ -87,11 +87,11 @@ class DecisionFailureTest {
     ScriptedCluster cluster = three();
     cluster.install("slow", Fate.FAILS);
     cluster.settle();
-    cluster.virtual.operatorPolicies().install("slow", Fate.DECIDES);
+    cluster.virtual.simulatedPolicies().install("slow", Fate.DECIDES);
     happens(cluster, "a");
     cluster.settle();
     assertEquals("a with null", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
-    cluster.run(PolicyChoice.PAUSE_MS);
+    cluster.run(PolicySetSelector.PAUSE_MS);
     happens(cluster, "a");
     cluster.settle();
     assertTrue(cluster.decidedWith.contains("a with slow"));
@@ -104,7 +104,7 @@ class DecisionFailureTest {
     cluster.install("usable", Fate.FAILS);
     cluster.settle();
     assertEquals(WHY, known(cluster, "b").setAside("usable").why());
-    cluster.virtual.operatorPolicies().install("usable", Fate.DECIDES);
+    cluster.virtual.simulatedPolicies().install("usable", Fate.DECIDES);
     cluster.machine("c").ask(new Command.Happen(new Event.HistoryCleared(null, null, true)));
     cluster.settle();
     assertEquals("usable", known(cluster, "b").good());
@@ -114,7 +114,7 @@ class DecisionFailureTest {
   @Test
   void quarantinesPoliciesThatCrashLeader() {
     ScriptedCluster cluster = three();
-    cluster.virtual.decisionsTake(100);
+    cluster.virtual.setDecisionDuration(100);
     cluster.install("fatal", Fate.KILLS);
     cluster.until(() -> !cluster.machine("a").up());
     cluster.settle();
@@ -123,7 +123,7 @@ class DecisionFailureTest {
     happens(cluster, "b");
     cluster.settle();
     assertEquals(1, cluster.decidedWith.stream().filter("a with fatal"::equals).count());
-    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
+    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.LocalCommandRunner::up));
     assertTrue(known(cluster, "c").setAside("fatal").why().contains("lost"));
   }
 
@@ -135,7 +135,7 @@ class DecisionFailureTest {
     ScriptedCluster cluster = three();
     cluster.install("good", Fate.DECIDES);
     cluster.settle();
-    cluster.virtual.decisionsTake(3 * ScriptedCluster.LEASE_MS);
+    cluster.virtual.setDecisionDuration(3 * ScriptedCluster.LEASE_MS);
     happens(cluster, "a");
     cluster.until(() -> "good".equals(known(cluster, "b").tried()));
     cluster.settle();
@@ -146,13 +146,13 @@ class DecisionFailureTest {
   void keepsResourcesInPlaceAndRetriesWhenNoDecisionSucceeds() {
     ScriptedCluster cluster = three();
     Set<String> places = cluster.placesOf("db");
-    cluster.virtual.operatorPolicies().builtIn(Fate.FAILS);
+    cluster.virtual.simulatedPolicies().builtIn(Fate.FAILS);
     happens(cluster, "a");
     cluster.until(() -> WHY.equals(known(cluster, "c").undecided()));
     cluster.run(20_000);
     assertEquals(places, cluster.placesOf("db"));
     assertFalse(cluster.machine("c").state().settled());
-    cluster.virtual.operatorPolicies().recover();
+    cluster.virtual.simulatedPolicies().recover();
     cluster.settle();
     assertNull(known(cluster, "c").undecided());
   }
@@ -161,7 +161,7 @@ class DecisionFailureTest {
   void keepsLeadershipAndDefersStatusChangesDuringLongDecision() {
     ScriptedCluster cluster = three();
     long epoch = cluster.machine("b").state().epoch();
-    cluster.virtual.decisionsTake(20 * ScriptedCluster.LEASE_MS);
+    cluster.virtual.setDecisionDuration(20 * ScriptedCluster.LEASE_MS);
     happens(cluster, "a");
     cluster.run(10 * ScriptedCluster.LEASE_MS);
     for (String node : List.of("a", "b")) {
@@ -180,7 +180,7 @@ class DecisionFailureTest {
   void handlesNodeLossAndRejoinDuringLongDecision() {
     ScriptedCluster cluster = three();
     String place = cluster.placesOf("db").iterator().next();
-    cluster.virtual.decisionsTake(5 * ScriptedCluster.LEASE_MS);
+    cluster.virtual.setDecisionDuration(5 * ScriptedCluster.LEASE_MS);
     happens(cluster, "a");
     cluster.run(ScriptedCluster.LEASE_MS);
     String lost = place.equals("c") ? "c" : "b";
@@ -195,7 +195,7 @@ class DecisionFailureTest {
   @Test
   void replacesLeaderThatFailsDuringDecision() {
     ScriptedCluster cluster = three();
-    cluster.virtual.decisionsTake(5 * ScriptedCluster.LEASE_MS);
+    cluster.virtual.setDecisionDuration(5 * ScriptedCluster.LEASE_MS);
     happens(cluster, "a");
     cluster.run(ScriptedCluster.LEASE_MS);
     cluster.machine("a").powerOff();

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.ScriptedCluster.Machine;
+import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.ActualState.Service;
 import java.util.List;
@@ -50,27 +50,27 @@ class ExecutorNodeTest {
   @Test
   void registersExecutorThatHasHigherEpochThanLeader() {
     ScriptedCluster cluster = cluster(true);
-    Machine executor = host(cluster);
+    LocalCommandRunner executor = host(cluster);
     MemberDocument kept = executor.disk();
     executor.powerOff();
     executor.disk(new MemberDocument(1_000_000, kept.writtenIn(), kept.cib()));
     executor.start();
-    cluster.run(ScriptedCluster.ALONE_MS + 5 * ScriptedCluster.LEASE_MS);
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5 * ScriptedCluster.LEASE_MS);
     assertTrue(cluster.machine("b").state().epoch() > 1_000_000, cluster.describe());
     cluster.settle();
     assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
   }
 
-  private static Machine host(ScriptedCluster cluster) {
+  private static LocalCommandRunner host(ScriptedCluster cluster) {
     return cluster.machine(cluster.placesOf("db").iterator().next());
   }
 
-  private static Machine other(ScriptedCluster cluster, Machine executor) {
+  private static LocalCommandRunner other(ScriptedCluster cluster, LocalCommandRunner executor) {
     return cluster.machine(executor.name.equals("x") ? "y" : "x");
   }
 
   /** Queries the cluster state through an executor, which forwards the request to the leader. */
-  private static Reply.State state(Machine executor) {
+  private static Reply.State state(LocalCommandRunner executor) {
     return (Reply.State) executor.answer(new Command.Query());
   }
 
@@ -85,7 +85,7 @@ class ExecutorNodeTest {
   @Test
   void runsResourcesButDoesNotVote() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     assertTrue(Set.of("x", "y").contains(host.name));
     Reply.State state = state(host);
     assertEquals(host.name, state.node());
@@ -100,7 +100,7 @@ class ExecutorNodeTest {
   @Test
   void fencesLostExecutorBeforeRecoveringItsResources() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     cluster.fencingWorks(false);
     host.kill();
     cluster.run(5_000);
@@ -115,7 +115,7 @@ class ExecutorNodeTest {
   @Test
   void recoversResourcesOfLostExecutorWhenFencingIsDisabled() {
     ScriptedCluster cluster = cluster(false);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     host.powerOff();
     cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
     cluster.settle();
@@ -131,7 +131,7 @@ class ExecutorNodeTest {
   @Test
   void doesNotRestartResourcesAfterLeaderFailover() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     int started = performed(cluster, "start").size();
     cluster.machine("a").powerOff();
     cluster.settle();
@@ -149,9 +149,9 @@ class ExecutorNodeTest {
   @Test
   void doesNotDuplicateStartIssuedByPreviousLeader() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     cluster.startMs = 10_000;
-    cluster.virtual.world().breakDown("db", host.name, 7);
+    cluster.virtual.world().injectServiceFailure("db", host.name, 7);
     cluster.until(() -> !performed(cluster, "stop").isEmpty());
     cluster.part(List.of("a"), List.of("b", "c"));
     cluster.until(() -> performed(cluster, "start").size() == 2);
@@ -169,7 +169,7 @@ class ExecutorNodeTest {
   @Test
   void stopsResourceDeletedWhileExecutorWasDisconnected() {
     ScriptedCluster cluster = cluster(false);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     cluster.part(List.of("a", "b", "c"), List.of(host.name));
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     Element configuration = cluster.machine("a").state().cib().child("configuration").copy();
@@ -188,7 +188,7 @@ class ExecutorNodeTest {
   @Test
   void probesRestartedExecutor() {
     ScriptedCluster cluster = cluster(false);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     cluster.performed.clear();
     host.kill();
     host.start();
@@ -202,10 +202,10 @@ class ExecutorNodeTest {
   @Test
   void keepsResourcesWithoutLeaderThenAppliesNoQuorumPolicy() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     cluster.part(List.of("a", "b", "c"), List.of("x", "y"));
     cluster.fencingWorks(false);
-    cluster.run(ScriptedCluster.ALONE_MS - 1_000);
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS - 1_000);
     assertEquals(Set.of(host.name), cluster.placesOf("db"));
     cluster.run(3_000);
     assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
@@ -218,7 +218,7 @@ class ExecutorNodeTest {
   @Test
   void shutsDownGracefullyAfterResourcesAreStopped() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     Reply reply = host.answer(new Command.Happen(new Event.ShutdownRequested(host.name)));
     assertInstanceOf(Reply.Done.class, reply);
     cluster.until(() -> host.left != null);
@@ -231,16 +231,16 @@ class ExecutorNodeTest {
   @Test
   void shutsDownGracefullyWithoutLeader() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     host.kill(); // after the restart, a probe finds the running resource
     host.start();
     cluster.settle();
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
-    cluster.run(ScriptedCluster.ALONE_MS / 2);
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS / 2);
     Command leave = new Command.Happen(new Event.ShutdownRequested(host.name));
     assertInstanceOf(Reply.Refused.class, host.answer(leave), "a leader may come back");
     assertEquals(Set.of(host.name), cluster.placesOf("db"));
-    cluster.run(ScriptedCluster.ALONE_MS);
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS);
     assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
     assertInstanceOf(Reply.Done.class, host.answer(leave));
     cluster.until(() -> host.left != null);
@@ -259,7 +259,7 @@ class ExecutorNodeTest {
             "a",
             "b",
             "c");
-    Machine x = cluster.addExecutor("x");
+    LocalCommandRunner x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
     cluster.until(() -> x.running().contains("db"));
@@ -269,7 +269,7 @@ class ExecutorNodeTest {
     cluster.performed.clear();
     cluster.until(() -> performedOn(cluster, "x").size() == 1);
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
-    cluster.run(2 * ScriptedCluster.ALONE_MS);
+    cluster.run(2 * ScriptedCluster.ISOLATION_TIMEOUT_MS);
     x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null);
     assertEquals(1, x.running().size(), performedOn(cluster, "x").toString());
@@ -296,12 +296,12 @@ class ExecutorNodeTest {
   void stopsResourcesBeforeLeavingWithoutLeader() {
     String cib = with("no-quorum-policy", "ignore");
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
-    Machine x = cluster.addExecutor("x");
+    LocalCommandRunner x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
     cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
-    cluster.run(ScriptedCluster.ALONE_MS + 5_000);
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5_000);
     assertEquals(Set.of("x"), cluster.placesOf("db"), "no-quorum-policy is ignore");
     x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null);
@@ -315,7 +315,7 @@ class ExecutorNodeTest {
   @Test
   void stopsFollowingLeaderOfMinorityPartition() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
+    LocalCommandRunner host = host(cluster);
     cluster.part(List.of("a"), List.of("b", "c"));
     cluster.until(() -> "b".equals(leader(host)));
     cluster.until(() -> cluster.placesOf("db").size() == 1);
@@ -327,7 +327,7 @@ class ExecutorNodeTest {
     assertEquals(epoch, last.epoch());
   }
 
-  private static String leader(Machine executor) {
+  private static String leader(LocalCommandRunner executor) {
     return executor.answer(new Command.Query()) instanceof Reply.State state
         ? state.leader()
         : null;
@@ -336,8 +336,8 @@ class ExecutorNodeTest {
   @Test
   void listsExecutorsInNodesUpUntilTheyLeaveOrAreFenced() {
     ScriptedCluster cluster = cluster(true);
-    Machine host = host(cluster);
-    Machine other = other(cluster, host);
+    LocalCommandRunner host = host(cluster);
+    LocalCommandRunner other = other(cluster, host);
     assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
     other.answer(new Command.Happen(new Event.ShutdownRequested(other.name)));
     cluster.until(() -> other.left != null);
@@ -364,7 +364,7 @@ class ExecutorNodeTest {
                     "</constraints>",
                     "<rsc_location id=\"l\" rsc=\"db\" score=\"100\" node=\"x\"/></constraints>"));
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
-    Machine x = cluster.addExecutor("x");
+    LocalCommandRunner x = cluster.addExecutor("x");
     cluster.addExecutor("y");
     cluster.startAll();
     cluster.settle();

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.admin.ConfigurationEdit;
 import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.scenarios.virtual.Configurations;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,19 +22,18 @@ class FailureTimeoutTest {
 
   @Test
   void usesLeaderTimeoutWhenNodeFilesDiffer() {
-    cluster.virtual.machine("a").setOwnFailureTimeout(5_000);
+    cluster.virtual.machine("a").setLocalFailureTimeout(5_000);
     start();
     cluster.run(60_000);
 
     assertEquals(List.of(), cluster.fenced);
     assertEquals(List.of(5_000L, 5_000L, 5_000L), timeouts());
-    assertEquals(
-        "5s", Configurations.property(cluster.machine("b").disk().cib(), "loss-detection"));
+    assertEquals("5s", CibQueries.property(cluster.machine("b").disk().cib(), "loss-detection"));
   }
 
   @Test
   void prefersClusterPropertyOverNodeFileOnMembersAndExecutors() throws EditException {
-    cluster.virtual.machine("a").setOwnFailureTimeout(5_000);
+    cluster.virtual.machine("a").setLocalFailureTimeout(5_000);
     cluster.addExecutor("x");
     start();
 
@@ -55,7 +54,7 @@ class FailureTimeoutTest {
     assertInstanceOf(Reply.Done.class, set("loss-detection", "1s"));
     cluster.run(120_000);
 
-    assertEquals(List.of(), cluster.virtual.world().takeViolations());
+    assertEquals(List.of(), cluster.virtual.world().drainViolations());
     assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
   }
 
@@ -71,7 +70,7 @@ class FailureTimeoutTest {
     Reply.Refused refusal = assertInstanceOf(Reply.Refused.class, set(name, value));
 
     assertTrue(refusal.text().contains(error), refusal.text());
-    assertNull(Configurations.property(cluster.machine("a").disk().cib(), name));
+    assertNull(CibQueries.property(cluster.machine("a").disk().cib(), name));
   }
 
   @Test
@@ -83,7 +82,7 @@ class FailureTimeoutTest {
     old.part(List.of("c"), List.of("a", "b"));
     old.run(60_000);
 
-    assertEquals(List.of(), old.virtual.world().takeViolations());
+    assertEquals(List.of(), old.virtual.world().drainViolations());
     assertEquals(Set.of(), Set.copyOf(old.machine("c").running()));
   }
 

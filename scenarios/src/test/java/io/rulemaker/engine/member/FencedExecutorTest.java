@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.member.ScriptedCluster.Machine;
+import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests fencing of a connected executor at an operator's request. */
 class FencedExecutorTest {
   private static ScriptedCluster cluster;
-  private static Machine host;
-  private static Machine other;
+  private static LocalCommandRunner host;
+  private static LocalCommandRunner other;
 
   private static void begin() {
     cluster = ExecutorNodeTest.cluster(true);
@@ -48,7 +48,7 @@ class FencedExecutorTest {
   @Test
   void fencesOnceWhenLossDetectionPrecedesConfirmation() {
     begin();
-    cluster.virtual.fencer().confirmAfter(500);
+    cluster.virtual.fencer().setConfirmDelay(500);
     assertInstanceOf(
         Reply.Done.class, cluster.machine("b").answer(new Command.FenceNow(host.name, "off")));
     runsElsewhere();
@@ -65,7 +65,7 @@ class FencedExecutorTest {
     assertEquals(
         "[" + host.name + "] is in touch, so it is not down; stop it first", refused.text());
     assertEquals(Set.of(host.name), cluster.placesOf("db"));
-    cluster.virtual.fencer().confirmAfter(4_000);
+    cluster.virtual.fencer().setConfirmDelay(4_000);
     host.powerOff();
     cluster.until(() -> !cluster.fenced.isEmpty());
     assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(word));
@@ -103,7 +103,7 @@ class FencedExecutorTest {
     other.powerOff();
     cluster.settle();
     cluster.fenced.clear();
-    cluster.virtual.fencer().confirmAfter(5_000);
+    cluster.virtual.fencer().setConfirmDelay(5_000);
     long request = cluster.machine("b").ask(new Command.FenceNow(host.name, "reboot"));
     while (host.up()) {
       cluster.run(1);
@@ -138,7 +138,7 @@ class FencedExecutorTest {
   @Test
   void fencesRestartedExecutorAgainWhileFirstFencingIsPending() {
     begin();
-    cluster.virtual.fencer().confirmAfter(5_000);
+    cluster.virtual.fencer().setConfirmDelay(5_000);
     host.kill();
     cluster.until(() -> host.running().isEmpty());
     assertEquals(List.of("reboot " + host.name), fencings());

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 class HealthyQuorumTest {
   private static final String DEVICE = "primitive power stonith:fence_lab\n";
-  private static final String WATCHDOGS = "property stonith-watchdog-timeout=10s\n";
+  private static final String WATCHDOG_SEED_MASK = "property stonith-watchdog-timeout=10s\n";
   private static final String DB_ON_N2 = "primitive db Dummy\nlocation home db 100: n2\n";
 
   private static final Timing TIMING = new Timing(1_000, 100, 3_000, 500, -1);
@@ -49,20 +49,20 @@ class HealthyQuorumTest {
     cut("n1", "n3");
     cluster.pass(30_000);
 
-    assertEquals(Set.of("n1"), cluster.fencer().takeFenced());
+    assertEquals(Set.of("n1"), cluster.fencer().drainFencedNodes());
     assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
   }
 
   @Test
   void doesNotFenceFollowerThatDetectsLeaderFailureLate() throws Exception {
     start(5, DEVICE + DB_ON_N2);
-    cluster.network().unaware("n2", true); // its lease expires before its view changes
+    cluster.network().setViewFrozen("n2", true); // its lease expires before its view changes
     List.of("n2", "n3", "n4").forEach(follower -> cut("n1", follower));
     cluster.pass(700);
     cut("n1", "n5");
     cluster.pass(30_000);
 
-    assertEquals(Set.of("n1"), cluster.fencer().takeFenced());
+    assertEquals(Set.of("n1"), cluster.fencer().drainFencedNodes());
   }
 
   @Test
@@ -80,7 +80,7 @@ class HealthyQuorumTest {
 
   @Test
   void completesWatchdogWaitDespiteCrashLoopOfAnotherNode() throws Exception {
-    start(5, WATCHDOGS + DB_ON_N2);
+    start(5, WATCHDOG_SEED_MASK + DB_ON_N2);
     SimulatedMachine crashing = cluster.machine("n5");
     cluster.machine("n2").powerOff("power loss");
     for (int i = 0; i < 12; i++) {
@@ -91,7 +91,7 @@ class HealthyQuorumTest {
     }
 
     assertEquals(1, cluster.world().nodesOf("db").size());
-    assertEquals(List.of(), cluster.world().takeViolations());
+    assertEquals(List.of(), cluster.world().drainViolations());
   }
 
   @Test
@@ -109,7 +109,8 @@ class HealthyQuorumTest {
   void delayedCopyDoesNotRollBackAnAcknowledgedChange() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     setBatchLimit("6");
-    Message earlier = cluster.network().lastOf(MemberMessage.Replicate.class).orElseThrow();
+    Message earlier =
+        cluster.network().lastMessageOfType(MemberMessage.Replicate.class).orElseThrow();
     setBatchLimit("7");
 
     cluster.machine("n2").service().received("n1", earlier);
@@ -123,7 +124,7 @@ class HealthyQuorumTest {
   @Test
   void flappingMemberDoesNotTakeTheKafkaTransactionalIdFromTheLeader() throws Exception {
     brokers = true;
-    start(5, WATCHDOGS + DB_ON_N2);
+    start(5, WATCHDOG_SEED_MASK + DB_ON_N2);
     cluster.machine("n5").powerOff("power loss");
     for (int i = 0; i < 2; i++) {
       cluster.network().isolate("n4");
@@ -152,7 +153,7 @@ class HealthyQuorumTest {
 
   @Test
   void restartedServiceDoesNotBlockTheClusterForTheWatchdogWait() throws Exception {
-    start(3, WATCHDOGS + DB_ON_N2);
+    start(3, WATCHDOG_SEED_MASK + DB_ON_N2);
     cluster.machine("n3").kill();
     cluster.pass(1_500);
     cluster.machine("n3").start();
@@ -164,7 +165,7 @@ class HealthyQuorumTest {
 
   @Test
   void watchdogFencingOnRequestSucceedsIfTheHostRebootsQuickly() throws Exception {
-    start(3, WATCHDOGS + DB_ON_N2);
+    start(3, WATCHDOG_SEED_MASK + DB_ON_N2);
     List<Reply> replies = new ArrayList<>();
     cluster.leader().service().ask(new Command.FenceNow("n3", "reboot"), replies::add);
     cluster.pass(3_000);
@@ -184,7 +185,8 @@ class HealthyQuorumTest {
     SimulatedMachine follower = cluster.machine("n3");
     follower.service().ask(new Command.Happen(new Event.HistoryCleared(null, null, true)), r -> {});
     cluster.pass(100);
-    Message response = cluster.network().lastOf(MemberMessage.Answered.class).orElseThrow();
+    Message response =
+        cluster.network().lastMessageOfType(MemberMessage.Answered.class).orElseThrow();
     follower.kill();
     follower.start();
     cluster.pass(10_000);
@@ -202,19 +204,20 @@ class HealthyQuorumTest {
     start(3, DEVICE + DB_ON_N2);
     cluster.machine("n2").service().ask(new Command.FenceNow("n3", "reboot"), reply -> {});
     cluster.pass(100);
-    Message command = cluster.network().lastOf(MemberMessage.Forward.class).orElseThrow();
+    Message command =
+        cluster.network().lastMessageOfType(MemberMessage.Forward.class).orElseThrow();
     cluster.pass(60_000);
-    assertEquals(Set.of("n3"), cluster.fencer().takeFenced());
+    assertEquals(Set.of("n3"), cluster.fencer().drainFencedNodes());
 
     cluster.machine("n1").service().received("n2", command);
     cluster.pass(10_000);
 
-    assertEquals(Set.of(), cluster.fencer().takeFenced());
+    assertEquals(Set.of(), cluster.fencer().drainFencedNodes());
   }
 
   @Test
   void idleMemberThatLearnsOfItsFencingIsReset() throws Exception {
-    start(3, WATCHDOGS + DB_ON_N2);
+    start(3, WATCHDOG_SEED_MASK + DB_ON_N2);
     SimulatedService idle = cluster.machine("n3").service();
     long epoch = cluster.leader().state().epoch();
 
@@ -244,18 +247,18 @@ class HealthyQuorumTest {
   void lateConfirmationDoesNotCountForARebootedExecutor() throws Exception {
     executors = List.of("x1");
     start(3, DEVICE + DB_ON_N2 + "primitive app Dummy\nlocation edge app 100: x1\n");
-    cluster.fencer().confirmAfter(20_000);
+    cluster.fencer().setConfirmDelay(20_000);
     cluster.machine("x1").kill();
     cluster.pass(10_000);
     cluster.boot(cluster.machine("x1"));
     cluster.pass(40_000);
     assertEquals(Set.of("x1"), cluster.world().nodesOf("app"));
 
-    cluster.fencer().confirmAfter(0);
+    cluster.fencer().setConfirmDelay(0);
     cluster.network().isolate("x1");
     cluster.pass(20_000);
 
-    assertEquals(List.of(), cluster.world().takeViolations());
+    assertEquals(List.of(), cluster.world().drainViolations());
   }
 
   @Test

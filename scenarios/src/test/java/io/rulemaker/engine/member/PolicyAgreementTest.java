@@ -8,7 +8,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.PolicyRecord;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scenarios.virtual.OperatorPolicies.Fate;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,33 +30,34 @@ class PolicyAgreementTest {
 
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
 
-  private static Command load(ScriptedCluster.Machine machine, String text) {
+  private static Command load(ScriptedCluster.LocalCommandRunner machine, String text) {
     return load(machine, "site.drl", text);
   }
 
-  private static Command load(ScriptedCluster.Machine machine, String name, String text) {
+  private static Command load(
+      ScriptedCluster.LocalCommandRunner machine, String name, String text) {
     Element configuration = machine.state().cib().child("configuration").copy();
     ConfiguredPolicies.put(configuration, new PolicySource(name, text));
     return new Command.ChangeConfiguration(null, configuration, "policies", "the test");
   }
 
   private String refusal(String node, String text) {
-    ScriptedCluster.Machine asked = cluster.machine(node);
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine(node);
     Reply.Refused refused =
         assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, text)), "it is refused");
     assertEquals(Reply.Kind.INVALID, refused.kind());
     cluster.settle();
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       assertEquals(List.of(), ConfiguredPolicies.of(machine.disk().cib()), "no disk has them");
     }
     return refused.text();
   }
 
   private void loads(String node) {
-    ScriptedCluster.Machine asked = cluster.machine(node);
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine(node);
     assertInstanceOf(Reply.Done.class, asked.answer(load(asked, TEXT)));
     cluster.settle();
-    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
       if (machine.up()) {
         assertEquals(1, ConfiguredPolicies.of(machine.disk().cib()).size(), machine.name);
       }
@@ -70,10 +71,10 @@ class PolicyAgreementTest {
 
   @Test
   void rejectsPoliciesUnusableOnOneMemberWithNameAndReason() {
-    cluster.virtual.operatorPolicies().unusableOn("c", UNKNOWN);
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
     assertEquals(
         "nothing was changed: c cannot use these policies: " + UNKNOWN, refusal("b", TEXT));
-    cluster.virtual.operatorPolicies().unusableOn("c", null);
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", null);
     loads("b");
   }
 
@@ -86,7 +87,7 @@ class PolicyAgreementTest {
   /** Each member writes a file with the policy's name. */
   @Test
   void rejectsUnsafePolicyFileName() {
-    ScriptedCluster.Machine asked = cluster.machine("b");
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
     for (String name : List.of("", "/", "../../etc/passwd", "a\nb", "x".repeat(300))) {
       Reply.Refused refused =
           assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, name, TEXT)), name);
@@ -96,18 +97,18 @@ class PolicyAgreementTest {
 
   @Test
   void rejectsPoliciesWhenOlderMemberDoesNotRespond() {
-    cluster.virtual.operatorPolicies().olderOn("c");
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
     String text = refusal("a", TEXT);
     assertTrue(text.startsWith("nothing was changed: c did not say within 10 s"), text);
   }
 
   @Test
   void acceptsOtherChangesWhilePolicyCheckIsPending() {
-    cluster.virtual.operatorPolicies().olderOn("c");
-    ScriptedCluster.Machine asked = cluster.machine("b");
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     Element configuration = asked.state().cib().child("configuration").copy();
-    configuration.childOrNew("tags").add(new Element("tag").set("id", "t"));
+    configuration.getOrCreateChild("tags").add(new Element("tag").set("id", "t"));
     Reply other =
         asked.answer(new Command.ChangeConfiguration(null, configuration, "a tag", "the test"));
     assertInstanceOf(Reply.Done.class, other);
@@ -116,8 +117,8 @@ class PolicyAgreementTest {
 
   @Test
   void stopsWaitingForMemberLostDuringPolicyCheck() {
-    cluster.virtual.operatorPolicies().olderOn("c");
-    ScriptedCluster.Machine asked = cluster.machine("b");
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     cluster.run(50);
     cluster.machine("c").kill();
@@ -127,8 +128,8 @@ class PolicyAgreementTest {
 
   @Test
   void failsPendingPolicyChangeWhenLeaderIsLost() {
-    cluster.virtual.operatorPolicies().olderOn("c");
-    ScriptedCluster.Machine asked = cluster.machine("b");
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     cluster.run(50);
     cluster.machine("a").kill();
@@ -141,14 +142,14 @@ class PolicyAgreementTest {
     cluster.machine("c").kill();
     cluster.settle();
     loads("b");
-    cluster.virtual.operatorPolicies().unusableOn("c", UNKNOWN);
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
     cluster.machine("c").start();
     cluster.settle();
     assertEquals(Map.of("c", UNKNOWN), unusable("b"));
     cluster.machine("a").kill();
     cluster.settle();
     assertEquals(Map.of("c", UNKNOWN), unusable("b"), "the next leader says so too");
-    cluster.virtual.operatorPolicies().unusableOn("c", null);
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", null);
     cluster.install("site", Fate.DECIDES);
     cluster.settle();
     assertEquals(Map.of(), unusable("c"));
@@ -156,7 +157,7 @@ class PolicyAgreementTest {
 
   @Test
   void prefersLeaderThatCanUsePolicies() {
-    cluster.virtual.operatorPolicies().unusableOn("b", UNKNOWN);
+    cluster.virtual.simulatedPolicies().markUnusableOn("b", UNKNOWN);
     cluster.install("site", Fate.DECIDES);
     cluster.machine("a").kill();
     cluster.settle();

@@ -9,9 +9,9 @@ import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.virtual.OperatorPolicies.Fate;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
 import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
  */
 final class ScriptedCluster implements Watcher {
   static final long LEASE_MS = FailureTimeout.DEFAULT.ms();
-  static final long ALONE_MS = 30_000;
+  static final long ISOLATION_TIMEOUT_MS = 30_000;
   private static final long START_MS = 1_767_225_600_000L;
   private static final PolicySet POLICIES = PolicySet.builtIn();
 
@@ -55,7 +55,7 @@ final class ScriptedCluster implements Watcher {
       </cib>
       """;
 
-  final Map<String, Machine> machines = new TreeMap<>();
+  final Map<String, LocalCommandRunner> machines = new TreeMap<>();
 
   /** The actions dispatched to agents, on any node. */
   final List<PerformOperation> performed = new ArrayList<>();
@@ -80,7 +80,7 @@ final class ScriptedCluster implements Watcher {
   long startMs = 10;
 
   /** The time that members take to detect that another member's process has exited, in ms. */
-  long goneMs = 20;
+  long exitDetectionMs = 20;
 
   final VirtualCluster virtual;
 
@@ -96,18 +96,18 @@ final class ScriptedCluster implements Watcher {
     }
 
     @Override
-    public long goneMs() {
-      return goneMs;
+    public long exitDetectionMs() {
+      return exitDetectionMs;
     }
 
     @Override
-    public long messageMs(long slowestMs) {
+    public long messageLatencyMs(long slowestMs) {
       return slowestMs;
     }
   }
 
   /** A machine, whose disk and resources outlive its service. */
-  final class Machine {
+  final class LocalCommandRunner {
     final String name;
 
     /** The reason why its service exited, or null if it has not. */
@@ -120,7 +120,7 @@ final class ScriptedCluster implements Watcher {
     private final Map<Long, Reply> replies = new LinkedHashMap<>();
     private long requests;
 
-    private Machine(SimulatedMachine simulated) {
+    private LocalCommandRunner(SimulatedMachine simulated) {
       this.simulated = simulated;
       this.name = simulated.name();
     }
@@ -173,7 +173,7 @@ final class ScriptedCluster implements Watcher {
 
     /** Suspends or resumes updates of its membership view. */
     void blind(boolean isBlind) {
-      virtual.network().unaware(name, isBlind);
+      virtual.network().setViewFrozen(name, isBlind);
     }
 
     void step(MemberInput input) {
@@ -227,8 +227,8 @@ final class ScriptedCluster implements Watcher {
     virtual.machines().forEach(this::add);
   }
 
-  private Machine add(SimulatedMachine simulated) {
-    Machine machine = new Machine(simulated);
+  private LocalCommandRunner add(SimulatedMachine simulated) {
+    LocalCommandRunner machine = new LocalCommandRunner(simulated);
     machines.put(machine.name, machine);
     return machine;
   }
@@ -262,17 +262,17 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Adds an executor. */
-  Machine addExecutor(String name) {
-    virtual.addExecutors(List.of(name), ALONE_MS, new Script());
+  LocalCommandRunner addExecutor(String name) {
+    virtual.addExecutors(List.of(name), ISOLATION_TIMEOUT_MS, new Script());
     return add(virtual.machine(name));
   }
 
-  Machine machine(String name) {
+  LocalCommandRunner machine(String name) {
     return machines.get(name);
   }
 
   void startAll() {
-    machines.values().forEach(Machine::start);
+    machines.values().forEach(LocalCommandRunner::start);
   }
 
   /** Makes all fence devices work or fail. */
@@ -290,13 +290,13 @@ final class ScriptedCluster implements Watcher {
 
   /** Sets how long each disk takes to write, in ms. */
   void disksTake(long ms) {
-    machines.values().forEach(machine -> machine.simulated.disk().slowBy(ms - 1));
+    machines.values().forEach(machine -> machine.simulated.disk().setExtraLatency(ms - 1));
   }
 
   /** Installs policies on all machines. */
   void install(String name, Fate fate) {
-    virtual.operatorPolicies().install(name, fate);
-    virtual.tellOfPolicies();
+    virtual.simulatedPolicies().install(name, fate);
+    virtual.notifyPoliciesChanged();
   }
 
   /** Partitions two groups of machines from each other in both directions. */
@@ -349,7 +349,7 @@ final class ScriptedCluster implements Watcher {
   }
 
   private boolean settled() {
-    for (Machine machine : machines.values()) {
+    for (LocalCommandRunner machine : machines.values()) {
       if (machine.isAskable()) {
         Reply.State state = machine.state();
         if (state.leader() == null || !state.settled()) {
@@ -362,7 +362,7 @@ final class ScriptedCluster implements Watcher {
 
   String describe() {
     StringBuilder text = new StringBuilder();
-    for (Machine machine : machines.values()) {
+    for (LocalCommandRunner machine : machines.values()) {
       if (machine.isAskable()) {
         Reply.State state = machine.state();
         text.append(

@@ -51,7 +51,7 @@ class UnfencingTest {
 
   @Test
   void doesNotUnfenceStillRunningFencedNodeWhenLinkReturns() {
-    cluster.virtual.fencer().keepPower();
+    cluster.virtual.fencer().disablePowerSwitching();
     cluster.part(List.of("c"), List.of("a", "b"));
     cluster.until(() -> history("c").contains("reboot done"));
     cluster.heal();

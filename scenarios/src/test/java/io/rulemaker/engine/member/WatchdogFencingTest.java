@@ -21,7 +21,7 @@ class WatchdogFencingTest {
 
   @Test
   void delaysFailoverByTimeoutConfirmedByDevice() {
-    c.watchdog().fixTimeout(60_000);
+    c.watchdog().forceTimeout(60_000);
     start();
 
     cluster.machine("c").pause(true);
@@ -57,7 +57,7 @@ class WatchdogFencingTest {
     cluster.run(60_000);
 
     assertTrue(c.isOn());
-    assertEquals(List.of(), cluster.virtual.world().takeViolations());
+    assertEquals(List.of(), cluster.virtual.world().drainViolations());
   }
 
   @Test
@@ -84,7 +84,7 @@ class WatchdogFencingTest {
   }
 
   private void assertFailedOverSafely() {
-    assertEquals(List.of(), cluster.virtual.world().takeViolations());
+    assertEquals(List.of(), cluster.virtual.world().drainViolations());
     assertFalse(c.isOn());
     assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
   }

@@ -131,7 +131,7 @@ class WitnessTest {
     cluster.part(List.of("a"), List.of("b"));
     cluster.run(3_000);
     cluster.virtual.witness().stop();
-    cluster.virtual.witness().loseDisk();
+    cluster.virtual.witness().wipeDisk();
     cluster.virtual.witness().start();
     cluster.run(10_000);
     assertFalse(isQuorate(cluster, "a"), "w2 could not know that it is not to vote for b");

@@ -8,13 +8,13 @@ import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.history.Timeline;
-import io.rulemaker.engine.history.Timeline.Act;
-import io.rulemaker.engine.history.Timeline.Stay;
+import io.rulemaker.engine.history.Timeline.ExecutedAction;
+import io.rulemaker.engine.history.Timeline.RunPeriod;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.simulate.StatusDocument;
+import io.rulemaker.engine.survive.FailureForecast;
 import io.rulemaker.engine.survive.FailureReport;
-import io.rulemaker.engine.survive.Forecast;
 import io.rulemaker.engine.survive.RuntimeFacts;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.engine.text.ClusterReader.Status;
@@ -66,7 +66,7 @@ class ClaimsTest {
               + "|(?<target>a ping target of (\\S+) is reached from no node)");
 
   /** The separator between two simultaneous failures. */
-  private static final String AT_ONCE = ", and (?!its )";
+  private static final String MAX_CONCURRENT_AGENTS = ", and (?!its )";
 
   private static final Pattern TWICE = Pattern.compile("(\\S+) was started on .* while .*");
 
@@ -116,7 +116,7 @@ class ClaimsTest {
   @ValueSource(strings = {"apache-vip/cluster.xml", "webip-nginx/cluster-monitored.xml"})
   void matchesSimulationForPairsOfFailures(String cluster) throws Exception {
     begin(Path.of("../scenarios", cluster));
-    for (Forecast forecast : report().pairs()) {
+    for (FailureForecast forecast : report().pairs()) {
       if (!forecast.loss().matches("node \\S+ loses power, and node \\S+ loses power")) {
         check(forecast);
       }
@@ -130,7 +130,7 @@ class ClaimsTest {
 
   private void playAll(String cluster) throws Exception {
     begin(Path.of("../scenarios", cluster));
-    for (Forecast forecast : report().singles()) {
+    for (FailureForecast forecast : report().singles()) {
       check(forecast);
     }
     assertEquals("", String.join("\n", wrong));
@@ -167,10 +167,10 @@ class ClaimsTest {
     places = new View(cluster.virtual().scheduler(), cib, START_MS / 1000).services();
   }
 
-  private void check(Forecast forecast) throws Exception {
+  private void check(FailureForecast forecast) throws Exception {
     List<StepAction> actions = new ArrayList<>();
     Set<String> mayNotRun = new TreeSet<>();
-    for (String loss : forecast.loss().split(AT_ONCE)) {
+    for (String loss : forecast.loss().split(MAX_CONCURRENT_AGENTS)) {
       actions.addAll(actions(loss));
       Matcher broken = LOSS.matcher(loss);
       if (broken.matches() && broken.group("broken") != null) {
@@ -180,11 +180,11 @@ class ClaimsTest {
     }
     // Power off nodes last: a service cannot be broken twice, or on a node that is already off.
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
-    Played played = play(begin(forecast), actions.stream().distinct().toList());
+    Played simulatedFailures = play(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();
     Map<String, Long> awayMs = new TreeMap<>();
-    for (String service : played.before.keySet()) {
-      long ms = played.awayMs(service);
+    for (String service : simulatedFailures.before.keySet()) {
+      long ms = simulatedFailures.awayMs(service);
       if (ms < 0) {
         stopped.add(service);
       } else if (ms > 0) {
@@ -215,13 +215,13 @@ class ClaimsTest {
     }
   }
 
-  private void expect(Forecast forecast, String what, Set<String> said, Set<String> is) {
+  private void expect(FailureForecast forecast, String what, Set<String> said, Set<String> is) {
     if (!said.equals(is)) {
       wrong.add(forecast.loss() + ": " + what + " " + said + ", really " + is);
     }
   }
 
-  private static List<String> lost(Forecast forecast) {
+  private static List<String> lost(FailureForecast forecast) {
     Matcher loss = LOSS.matcher(forecast.loss());
     return loss.matches() ? List.of(loss.group(2)) : List.of();
   }
@@ -265,7 +265,7 @@ class ClaimsTest {
    * Returns the initial CIB for a forecast. If a ping target fails, its attribute is set to 0 on
    * all nodes at once.
    */
-  private Element begin(Forecast forecast) {
+  private Element begin(FailureForecast forecast) {
     Element begin = cib.copy();
     if (forecast.loss().startsWith("a ping target")) {
       StatusDocument status = new StatusDocument(begin);
@@ -276,7 +276,7 @@ class ClaimsTest {
   }
 
   private Played play(Element begin, List<StepAction> actions) throws Exception {
-    Played played = new Played();
+    Played simulatedFailures = new Played();
     Replay.run(
         new Scenario(
             "claims",
@@ -288,8 +288,8 @@ class ClaimsTest {
             new Scenario.Quorum(votes.twoNode(), votes.waitForAll(), false, null),
             new Scenario.Times(-1, -1, -1, -1, -1),
             List.of(new Step(1, null, actions, List.of()))),
-        played);
-    return played;
+        simulatedFailures);
+    return simulatedFailures;
   }
 
   /** Records the effects of a failure. */
@@ -328,26 +328,26 @@ class ClaimsTest {
       Timeline timeline = builder.build();
       long untilMs = 0;
       long awayMs = 0;
-      for (Stay stay :
+      for (RunPeriod stay :
           timeline.stays().stream()
               .filter(each -> each.service().equals(service))
-              .sorted(Comparator.comparing(Stay::fromMs))
+              .sorted(Comparator.comparing(RunPeriod::fromMs))
               .toList()) {
         awayMs += Math.max(0, stay.fromMs() - untilMs);
         untilMs = Math.max(untilMs, powerOffMs(timeline, stay));
       }
-      return untilMs == Timeline.LASTS ? awayMs : -1;
+      return untilMs == Timeline.ONGOING ? awayMs : -1;
     }
 
     /**
      * Returns when the service's run on a node ended. A live node that is fenced may lose power as
      * soon as fencing begins.
      */
-    private long powerOffMs(Timeline timeline, Stay stay) {
+    private long powerOffMs(Timeline timeline, RunPeriod stay) {
       return timeline.acts().stream()
           .filter(act -> act.task().equals("fence") && act.node().equals(stay.node()))
           .filter(act -> act.fromMs() >= stay.fromMs() && act.toMs() == stay.toMs())
-          .mapToLong(Act::fromMs)
+          .mapToLong(ExecutedAction::fromMs)
           .findFirst()
           .orElse(stay.toMs());
     }

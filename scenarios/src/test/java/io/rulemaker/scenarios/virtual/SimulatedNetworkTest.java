@@ -106,11 +106,11 @@ class SimulatedNetworkTest {
   @Test
   void removesPausedNodeFromViewUntilItResumes() {
     b.responds = false;
-    network.lookAround();
+    network.scheduleReachabilityChecks();
     pass(5_000);
     assertEquals(List.of("a", "c"), a.view.members());
     b.responds = true;
-    network.lookAround();
+    network.scheduleReachabilityChecks();
     pass(5_000);
     assertEquals(List.of("a", "b", "c"), a.view.members());
   }

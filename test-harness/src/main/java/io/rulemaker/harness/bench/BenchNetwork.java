@@ -51,14 +51,14 @@ import java.util.function.Function;
  * They are connected either directly or each through its own channel.
  */
 final class BenchNetwork implements AutoCloseable {
-  private static final int OPENED_AT_ONCE = 4;
-  private static final int KEPT_NOTES = 20;
+  private static final int MAX_CONCURRENT_OPENS = 4;
+  private static final int MAX_RETAINED_NOTES = 20;
 
   private final WireFormat wire = new WireFormat();
   private final ExecutorService memberThread = Executors.newSingleThreadExecutor();
   private final ExecutorService executorThread = Executors.newSingleThreadExecutor();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-  private final Map<String, Station> stations = new ConcurrentSkipListMap<>();
+  private final Map<String, BenchNode> benchNodes = new ConcurrentSkipListMap<>();
   private final AtomicLong messages = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong decisions = new AtomicLong();
@@ -82,7 +82,7 @@ final class BenchNetwork implements AutoCloseable {
 
   /** Adds a participant, which sees the others after the next {@link #show}. */
   void attach(String name, Participant participant) {
-    stations.put(name, new Station(name, participant));
+    benchNodes.put(name, new BenchNode(name, participant));
   }
 
   /**
@@ -91,11 +91,11 @@ final class BenchNetwork implements AutoCloseable {
    * @throws LinkException if a channel cannot be opened
    */
   void open() throws InterruptedException, LinkException {
-    ExecutorService opening = Executors.newFixedThreadPool(OPENED_AT_ONCE);
+    ExecutorService opening = Executors.newFixedThreadPool(MAX_CONCURRENT_OPENS);
     try {
       List<Future<Object>> all =
           opening.invokeAll(
-              stations.values().stream()
+              benchNodes.values().stream()
                   .map(station -> (Callable<Object>) station::openChannel)
                   .toList());
       for (Future<Object> each : all) {
@@ -110,23 +110,23 @@ final class BenchNetwork implements AutoCloseable {
 
   /** Sends the new view to all participants. Members are the most senior in it. */
   void show() {
-    ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(stations.keySet()));
-    stations.values().forEach(station -> station.see(view));
+    ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(benchNodes.keySet()));
+    benchNodes.values().forEach(station -> station.see(view));
   }
 
   /** Removes participants and their resources abruptly, and sends the new view to the others. */
-  void vanish(Collection<String> names) {
-    names.forEach(name -> stations.remove(name).gone = true);
+  void removeAbruptly(Collection<String> names) {
+    names.forEach(name -> benchNodes.remove(name).gone = true);
     show();
   }
 
   /** Returns the number of running resources. */
   int running() {
-    return stations.values().stream().mapToInt(station -> station.running.size()).sum();
+    return benchNodes.values().stream().mapToInt(station -> station.running.size()).sum();
   }
 
   void ask(String name, Command command, Consumer<Reply> answer) {
-    Station station = stations.get(name);
+    BenchNode station = benchNodes.get(name);
     station.thread.execute(
         () -> {
           station.questions.put(++station.asked, answer);
@@ -139,7 +139,7 @@ final class BenchNetwork implements AutoCloseable {
   }
 
   private synchronized void keep(String note) {
-    if (notes.size() == KEPT_NOTES) {
+    if (notes.size() == MAX_RETAINED_NOTES) {
       notes.remove();
     }
     notes.add(note);
@@ -152,7 +152,7 @@ final class BenchNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    for (Station station : stations.values()) {
+    for (BenchNode station : benchNodes.values()) {
       station.gone = true;
       if (station.channel != null) {
         station.channel.close();
@@ -164,16 +164,16 @@ final class BenchNetwork implements AutoCloseable {
   }
 
   private void send(String from, String to, byte[] body) {
-    Station target = stations.get(to);
+    BenchNode target = benchNodes.get(to);
     if (target != null && !target.thread.isShutdown()) {
       messages.incrementAndGet();
       bytes.addAndGet(body.length);
-      target.thread.execute(() -> target.hear(from, body));
+      target.thread.execute(() -> target.handleIncoming(from, body));
     }
   }
 
   /** One participant with its agents and timers. Confined to its thread. */
-  private final class Station {
+  private final class BenchNode {
     final String name;
     final Participant participant;
     final ExecutorService thread;
@@ -190,7 +190,7 @@ final class BenchNetwork implements AutoCloseable {
     long asked;
     private List<String> seen = List.of();
 
-    Station(String name, Participant participant) {
+    BenchNode(String name, Participant participant) {
       this.name = name;
       this.participant = participant;
       this.thread = participant instanceof ExecutorNode ? executorThread : memberThread;
@@ -216,7 +216,7 @@ final class BenchNetwork implements AutoCloseable {
             if (arrival instanceof Arrival.Bytes bytes) {
               messages.incrementAndGet();
               BenchNetwork.this.bytes.addAndGet(bytes.body().length);
-              thread.execute(() -> hear(bytes.sender(), bytes.body()));
+              thread.execute(() -> handleIncoming(bytes.sender(), bytes.body()));
             } else if (arrival instanceof Arrival.View view) {
               see(view.view());
             } else if (arrival instanceof Arrival.Outranked outranked) {
@@ -266,7 +266,7 @@ final class BenchNetwork implements AutoCloseable {
           });
     }
 
-    void hear(String from, byte[] body) {
+    void handleIncoming(String from, byte[] body) {
       try {
         Message message = wire.read(body).orElseThrow().message();
         step(new MemberInput.Heard(from, message));
@@ -278,12 +278,12 @@ final class BenchNetwork implements AutoCloseable {
     void step(MemberInput input) {
       if (!gone) {
         List<MemberOutput> wanted = participant.step(input, System.currentTimeMillis());
-        tellWhetherItLeads();
+        reportLeadership();
         wanted.forEach(this::carryOut);
       }
     }
 
-    private void tellWhetherItLeads() {
+    private void reportLeadership() {
       if (channel != null && leads != participant.supersedesOtherLeaders()) {
         leads = participant.supersedesOtherLeaders();
         channel.lead(leads);

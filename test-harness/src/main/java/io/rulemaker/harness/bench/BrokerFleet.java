@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * broker. The executors that are to fail share one process, which is killed.
  */
 final class BrokerFleet implements ExecutorFleet {
-  private static final int END_S = 10;
+  private static final int EXIT_TIMEOUT_S = 10;
 
   private final int count;
   private final int lost;
@@ -48,7 +48,14 @@ final class BrokerFleet implements ExecutorFleet {
   static MemberChannel channel(String name, String broker, Path key, boolean executor) {
     return new KafkaChannel(
         new KafkaSettings(
-            name, "bench", broker, Map.of(), 1, key, KafkaSettings.LOSS_DETECTION_MS, executor));
+            name,
+            "bench",
+            broker,
+            Map.of(),
+            1,
+            key,
+            KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS,
+            executor));
   }
 
   private Path key() {
@@ -62,7 +69,7 @@ final class BrokerFleet implements ExecutorFleet {
 
   @Override
   public long leaseMs() {
-    return KafkaSettings.LOSS_DETECTION_MS;
+    return KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
   }
 
   @Override
@@ -92,7 +99,7 @@ final class BrokerFleet implements ExecutorFleet {
   public void lose() throws InterruptedException {
     Process first = hosts.values().iterator().next();
     first.destroyForcibly();
-    first.waitFor(END_S, TimeUnit.SECONDS);
+    first.waitFor(EXIT_TIMEOUT_S, TimeUnit.SECONDS);
   }
 
   @Override

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 public final class BusBench {
   private static final List<String> OTHERS = List.of("leader", "second");
   private static final String SELF = "third";
-  private static final long PATIENCE_S = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final long LOOK_MS = 100;
 
   private final int events;
@@ -89,7 +89,7 @@ public final class BusBench {
       }
       BenchNetwork here = BusMember.open(bus, key, SELF, members);
       running.add(here);
-      awaitSettled(here);
+      awaitConverged(here);
       once(here, events / 10, 1); // JIT warm-up
       row(title, 1, once(here, events, 1));
       row(title, atOnce, once(here, events, atOnce));
@@ -137,17 +137,17 @@ public final class BusBench {
             .start();
     return () -> {
       process.destroyForcibly();
-      process.waitFor(PATIENCE_S, TimeUnit.SECONDS);
+      process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     };
   }
 
-  private static void awaitSettled(BenchNetwork here) throws InterruptedException, IOException {
+  private static void awaitConverged(BenchNetwork here) throws InterruptedException, IOException {
     String seen = "nothing";
-    for (int i = 0; i < PATIENCE_S * 1000 / LOOK_MS; i++) {
+    for (int i = 0; i < TIMEOUT_SECONDS * 1000 / LOOK_MS; i++) {
       CompletableFuture<Reply> answer = new CompletableFuture<>();
       here.ask(SELF, new Command.Query(), answer::complete);
       try {
-        if (answer.get(PATIENCE_S, TimeUnit.SECONDS) instanceof Reply.State state) {
+        if (answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS) instanceof Reply.State state) {
           if (state.leader() != null
               && OTHERS.contains(state.leader())
               && state.members().size() == 3
@@ -178,9 +178,9 @@ public final class BusBench {
     long[] took = new long[count + 1];
     Semaphore places = new Semaphore(atOnce);
     AtomicInteger refused = new AtomicInteger();
-    long began = System.nanoTime();
+    long recordStepStart = System.nanoTime();
     for (int i = 0; i < count; i++) {
-      if (!places.tryAcquire(PATIENCE_S, TimeUnit.SECONDS)) {
+      if (!places.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("an event was not answered");
       }
       int number = i;
@@ -195,10 +195,10 @@ public final class BusBench {
             places.release();
           });
     }
-    if (!places.tryAcquire(atOnce, PATIENCE_S, TimeUnit.SECONDS)) {
+    if (!places.tryAcquire(atOnce, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IOException("an event was not answered");
     }
-    took[count] = System.nanoTime() - began;
+    took[count] = System.nanoTime() - recordStepStart;
     if (refused.get() > 0) {
       throw new IOException(refused.get() + " events were refused");
     }

@@ -48,7 +48,9 @@ final class BusMember {
       throws InterruptedException, LinkException {
     BenchNetwork network = new BenchNetwork(each -> channel(bus, key, each, members));
     int leaseMs =
-        bus.equals("jgroups") ? LinkSettings.LOSS_DETECTION_MS : KafkaSettings.LOSS_DETECTION_MS;
+        bus.equals("jgroups")
+            ? LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS
+            : KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(members.keySet()), false, false, false, null);
     network.attach(
@@ -66,7 +68,12 @@ final class BusMember {
     return bus.equals("jgroups")
         ? new JGroupsChannel(
             new LinkSettings(
-                name, "bench", members.get(name), members, key, LinkSettings.LOSS_DETECTION_MS))
+                name,
+                "bench",
+                members.get(name),
+                members,
+                key,
+                LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS))
         : BrokerFleet.channel(name, bus, key, false);
   }
 }

@@ -39,7 +39,7 @@ public final class ExecutorBench {
   private final ExecutorFleet fleet;
   private final Consumer<String> out;
   private final long patienceMs;
-  private final long restMs;
+  private final long idlePeriodMs;
 
   /**
    * The benchmark size: the number of executors, how many of them fail, and on how many each
@@ -48,12 +48,12 @@ public final class ExecutorBench {
   public record Size(int executors, int lost, int places) {}
 
   private ExecutorBench(
-      Size size, ExecutorFleet fleet, long patienceMs, long restMs, Consumer<String> out) {
+      Size size, ExecutorFleet fleet, long patienceMs, long idlePeriodMs, Consumer<String> out) {
     this.cluster = new ExecutorCluster(size.executors(), size.places());
     this.lost = size.lost();
     this.fleet = fleet;
     this.patienceMs = patienceMs;
-    this.restMs = restMs;
+    this.idlePeriodMs = idlePeriodMs;
     this.out = out;
   }
 
@@ -62,14 +62,14 @@ public final class ExecutorBench {
    * a network.
    *
    * @param patienceMs the timeout of each phase, in ms
-   * @param restMs how long to measure the idle cluster, in ms
+   * @param idlePeriodMs how long to measure the idle cluster, in ms
    * @param out receives the result lines
    */
   public static ExecutorBench inProcess(
-      Size size, long patienceMs, long restMs, Consumer<String> out) {
+      Size size, long patienceMs, long idlePeriodMs, Consumer<String> out) {
     ExecutorFleet fleet =
         new ExecutorFleet.InProcess(new BenchNetwork(), size.executors(), size.lost());
-    return new ExecutorBench(size, fleet, patienceMs, restMs, out);
+    return new ExecutorBench(size, fleet, patienceMs, idlePeriodMs, out);
   }
 
   /**
@@ -79,10 +79,10 @@ public final class ExecutorBench {
    * @param classPath the class path of Kafka's server jars
    */
   public static ExecutorBench onBroker(
-      Size size, String classPath, long patienceMs, long restMs, Consumer<String> out)
+      Size size, String classPath, long patienceMs, long idlePeriodMs, Consumer<String> out)
       throws IOException, InterruptedException, LinkException {
     ExecutorFleet fleet = new BrokerFleet(size.executors(), size.lost(), classPath);
-    return new ExecutorBench(size, fleet, patienceMs, restMs, out);
+    return new ExecutorBench(size, fleet, patienceMs, idlePeriodMs, out);
   }
 
   /**
@@ -93,7 +93,7 @@ public final class ExecutorBench {
   public boolean run() throws IOException, InterruptedException, LinkException {
     int executors = cluster.executors();
     try (fleet) {
-      Figures figures = new Figures();
+      ResourceUsage figures = new ResourceUsage();
       fleet.network().attach(LEADER, leader());
       fleet.start();
       boolean started =
@@ -102,10 +102,10 @@ public final class ExecutorBench {
         return false;
       }
       figures.report("cluster of " + executors + " executors started, all monitors reported");
-      Figures idle = new Figures();
-      Thread.sleep(restMs);
-      idle.report(restMs / 1000 + " s at rest");
-      Figures loss = new Figures();
+      ResourceUsage idle = new ResourceUsage();
+      Thread.sleep(idlePeriodMs);
+      idle.report(idlePeriodMs / 1000 + " s at rest");
+      ResourceUsage loss = new ResourceUsage();
       fleet.lose();
       List<String> gone = ExecutorFleet.names(0, lost);
       boolean recovered =
@@ -145,7 +145,7 @@ public final class ExecutorBench {
     return 0;
   }
 
-  private boolean await(String what, Figures since, BooleanSupplier condition)
+  private boolean await(String what, ResourceUsage since, BooleanSupplier condition)
       throws InterruptedException {
     while (!condition.getAsBoolean()) {
       if (since.elapsedMs() > patienceMs) {
@@ -159,14 +159,14 @@ public final class ExecutorBench {
   }
 
   /** Measures elapsed time, CPU and memory usage since its creation. */
-  private final class Figures {
+  private final class ResourceUsage {
     private final long startedNanos = System.nanoTime();
     private final long cpuMs = cpuMs(ProcessHandle.current());
     private final Map<String, Long> before = fleet.network().counts();
-    private final Map<String, Long> othersBefore = new HashMap<>();
+    private final Map<String, Long> initialCpuMsByProcess = new HashMap<>();
 
-    Figures() {
-      fleet.processes().forEach((what, process) -> othersBefore.put(what, cpuMs(process)));
+    ResourceUsage() {
+      fleet.processes().forEach((what, process) -> initialCpuMsByProcess.put(what, cpuMs(process)));
     }
 
     private static long cpuMs(ProcessHandle process) {
@@ -197,7 +197,7 @@ public final class ExecutorBench {
           .processes()
           .forEach(
               (name, process) -> {
-                long spentMs = cpuMs(process) - othersBefore.getOrDefault(name, 0L);
+                long spentMs = cpuMs(process) - initialCpuMsByProcess.getOrDefault(name, 0L);
                 out.accept("  " + name + ": CPU " + share(spentMs, elapsedMs) + memory(process));
               });
     }

@@ -17,7 +17,7 @@ import java.util.Set;
  * @param places the number of executors on which each resource may run and is probed; 0 for all
  */
 record ExecutorCluster(int executors, int places) {
-  private static final String MONITOR_MS = "10000";
+  private static final String MONITOR_INTERVAL_MS = "10000";
 
   /** Returns the name of the executor with the given 0-based index. */
   static String name(int number) {
@@ -111,13 +111,13 @@ record ExecutorCluster(int executors, int places) {
    */
   private static boolean isMonitored(Element history) {
     boolean started = false;
-    boolean repeats = false;
+    boolean isRepeatRun = false;
     for (Element entry : history.children("lrm_rsc_op")) {
       boolean well = "0".equals(entry.get("rc-code"));
       started |= well && "start".equals(entry.get("operation"));
-      repeats |= well && MONITOR_MS.equals(entry.get("interval"));
+      isRepeatRun |= well && MONITOR_INTERVAL_MS.equals(entry.get("interval"));
     }
     // Also require a start, because the history of a stopped resource keeps its last monitor.
-    return started && repeats && history.id().startsWith("r");
+    return started && isRepeatRun && history.id().startsWith("r");
   }
 }

@@ -56,7 +56,7 @@ interface ExecutorFleet extends AutoCloseable {
 
     @Override
     public void lose() {
-      network.vanish(names(0, lost));
+      network.removeAbruptly(names(0, lost));
     }
 
     @Override

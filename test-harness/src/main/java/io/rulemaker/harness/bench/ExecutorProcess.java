@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * address, the cluster key file, the first executor index, and the exclusive end index.
  */
 final class ExecutorProcess {
-  private static final long ALONE_MS = 600_000;
+  private static final long ISOLATION_TIMEOUT_MS = 600_000;
 
   private ExecutorProcess() {}
 
@@ -22,7 +22,9 @@ final class ExecutorProcess {
       network.attach(
           name,
           new ExecutorNode(
-              ExecutorBench.settings(name, KafkaSettings.LOSS_DETECTION_MS), ALONE_MS, null));
+              ExecutorBench.settings(name, KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS),
+              ISOLATION_TIMEOUT_MS,
+              null));
     }
     network.open();
     while (System.in.read() >= 0) {

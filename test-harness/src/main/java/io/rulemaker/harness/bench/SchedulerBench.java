@@ -36,13 +36,13 @@ public final class SchedulerBench {
   /**
    * The number of elements and probes above which the graph is streamed instead of kept in memory.
    */
-  private static final long HUGE = 1_000_000;
+  private static final long STREAMING_THRESHOLD = 1_000_000;
 
   /** The CPU time allowed for JIT warm-up, in seconds. */
   private static final double WARM_UP_SECONDS = 10;
 
   /** The stride that spreads the failures of successive runs over the nodes. */
-  private static final int SPREAD = 37;
+  private static final int FAILURE_STRIDE = 37;
 
   private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
 
@@ -101,7 +101,7 @@ public final class SchedulerBench {
   }
 
   /** Returns ten typical user rules for the generated clusters. */
-  public static PolicySource tenRules() {
+  public static PolicySource sampleUserRules() {
     String name = "ten-rules.drl";
     try (InputStream in = SchedulerBench.class.getResourceAsStream(name)) {
       return new PolicySource(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
@@ -172,12 +172,12 @@ public final class SchedulerBench {
       Element cib = size.cluster();
       SchemaUpgrade.upgrade(cib, notice -> {});
       ClusterSnapshot snapshot = new ClusterSnapshot(cib, NOW);
-      if (size.elements() + (long) size.nodes() * size.resources() < HUGE) {
-        warmRow(size, "from scratch", run -> {}, () -> scheduler.schedule(snapshot));
+      if (size.elements() + (long) size.nodes() * size.resources() < STREAMING_THRESHOLD) {
+        printWarmRow(size, "from scratch", run -> {}, () -> scheduler.schedule(snapshot));
       } else {
         // The graph of a cluster start has an action for every resource and node, which is too
         // large to keep.
-        warmRow(
+        printWarmRow(
             size,
             "graph not kept",
             run -> {},
@@ -186,7 +186,7 @@ public final class SchedulerBench {
       if (size.running()) {
         SchedulerSession session = new SchedulerSession(scheduler);
         session.decide(snapshot);
-        warmRow(
+        printWarmRow(
             size,
             "one failed monitor",
             run -> {
@@ -200,7 +200,7 @@ public final class SchedulerBench {
   }
 
   private static int failed(int run, Size size) {
-    return Math.floorMod(run * SPREAD, size.resources());
+    return Math.floorMod(run * FAILURE_STRIDE, size.resources());
   }
 
   /**
@@ -208,7 +208,7 @@ public final class SchedulerBench {
    *
    * @param before the untimed setup before each run, given the run number
    */
-  private void warmRow(Size size, String name, IntConsumer before, Runnable decision) {
+  private void printWarmRow(Size size, String name, IntConsumer before, Runnable decision) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long enough = threads.getCurrentThreadCpuTime() + (long) (1e9 * WARM_UP_SECONDS);
     int run = 0;

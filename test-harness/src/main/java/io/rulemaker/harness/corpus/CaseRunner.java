@@ -5,10 +5,10 @@ import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.place.ScoreListener;
-import io.rulemaker.engine.report.ScoreLines;
+import io.rulemaker.engine.report.ScoreFormatter;
 import io.rulemaker.engine.simulate.Simulation;
+import io.rulemaker.engine.simulate.SimulationPrinter;
 import io.rulemaker.engine.simulate.SimulationRequest;
-import io.rulemaker.engine.simulate.SimulationText;
 import io.rulemaker.engine.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,12 +41,13 @@ record CaseRunner(Corpus corpus, Scheduler scheduler, long clockSeconds) {
       throws Exception {
     SimulationRequest request =
         new SimulationRequest(SimulationRequest.Stage.SIMULATE, corpusCase.time());
-    SimulationText.Options options = new SimulationText.Options(false, false, false, Set.of());
-    SimulationText text =
-        new SimulationText(summary::add, summary::add, options) {
+    SimulationPrinter.Options options =
+        new SimulationPrinter.Options(false, false, false, Set.of());
+    SimulationPrinter text =
+        new SimulationPrinter(summary::add, summary::add, options) {
           @Override
           public ScoreListener scheduling() {
-            return new ScoreLines(true, false, scores::add);
+            return new ScoreFormatter(true, false, scores::add);
           }
 
           @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs cases in parallel in one JVM. A case that hangs or fails does not affect the others. */
 public final class CorpusRun {
-  private static final long CASE_LIMIT_MS = 60_000;
+  private static final long CASE_TIMEOUT_MS = 60_000;
 
   private final Corpus corpus;
   private final CaseRunner runner;
@@ -56,7 +56,7 @@ public final class CorpusRun {
       List<IOException> failures) {
     try {
       for (int i = next.getAndIncrement(); i < cases.size(); i = next.getAndIncrement()) {
-        results[i] = runAndJudge(cases.get(i));
+        results[i] = runAndCompare(cases.get(i));
       }
     } catch (IOException e) {
       synchronized (failures) {
@@ -66,24 +66,24 @@ public final class CorpusRun {
     }
   }
 
-  private CaseResult runAndJudge(CorpusCase corpusCase) throws IOException {
+  private CaseResult runAndCompare(CorpusCase corpusCase) throws IOException {
     long start = System.nanoTime();
-    CaseOutput output = runGuarded(corpusCase);
+    CaseOutput output = runWithTimeout(corpusCase);
     long milliseconds = (System.nanoTime() - start) / 1_000_000;
     OutputComparison verdict = OutputComparison.of(corpus.expected(corpusCase), output);
     return new CaseResult(corpusCase, output, verdict, milliseconds);
   }
 
   /** Runs a case in its own thread, which is abandoned if it times out. */
-  private CaseOutput runGuarded(CorpusCase corpusCase) {
+  private CaseOutput runWithTimeout(CorpusCase corpusCase) {
     CaseOutput[] output = new CaseOutput[1];
     DaemonThread thread =
         DaemonThread.begin(() -> output[0] = runner.run(corpusCase), corpusCase.name());
-    thread.await(CASE_LIMIT_MS);
+    thread.await(CASE_TIMEOUT_MS);
     if (output[0] != null) {
       return output[0];
     }
-    TimeoutException timeout = new TimeoutException("no end after " + CASE_LIMIT_MS + " ms");
+    TimeoutException timeout = new TimeoutException("no end after " + CASE_TIMEOUT_MS + " ms");
     timeout.setStackTrace(thread.getStackTrace());
     return new CaseOutput("", "", "", timeout);
   }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
  * Formats the differences between expected and actual lines. The result is empty if there are none.
  */
 public final class Difference {
-  private static final int SHOWN = 40;
+  private static final int MAX_SHOWN = 40;
 
   private Difference() {}
 
   /** Returns the missing and extra lines, ignoring order. */
-  public static List<String> ofBags(Collection<String> expected, Collection<String> actual) {
+  public static List<String> diffUnordered(Collection<String> expected, Collection<String> actual) {
     TreeMap<String, Integer> surplus = new TreeMap<>();
     expected.forEach(line -> surplus.merge(line, -1, Integer::sum));
     actual.forEach(line -> surplus.merge(line, 1, Integer::sum));
@@ -32,11 +32,11 @@ public final class Difference {
   }
 
   /** Returns the missing and extra lines or, if only the order differs, the first mismatch. */
-  static List<String> ofLists(List<String> expected, List<String> actual) {
+  static List<String> diffOrdered(List<String> expected, List<String> actual) {
     if (expected.equals(actual)) {
       return List.of();
     }
-    List<String> bags = ofBags(expected, actual);
+    List<String> bags = diffUnordered(expected, actual);
     if (!bags.isEmpty()) {
       return bags;
     }
@@ -49,11 +49,11 @@ public final class Difference {
   }
 
   private static List<String> cut(List<String> lines) {
-    if (lines.size() <= SHOWN) {
+    if (lines.size() <= MAX_SHOWN) {
       return lines;
     }
-    List<String> head = new ArrayList<>(lines.subList(0, SHOWN));
-    head.add("... " + (lines.size() - SHOWN) + " more");
+    List<String> head = new ArrayList<>(lines.subList(0, MAX_SHOWN));
+    head.add("... " + (lines.size() - MAX_SHOWN) + " more");
     return head;
   }
 }

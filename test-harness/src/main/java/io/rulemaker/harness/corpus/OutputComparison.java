@@ -27,7 +27,8 @@ public record OutputComparison(Map<Level, List<String>> differences) {
     Map<Level, List<String>> differences = new EnumMap<>(Level.class);
     compareSummaries(expected.summary(), actual.summary(), differences);
     compareGraphs(expected.graph(), actual.graph(), differences);
-    differences.put(Level.L5, Difference.ofBags(lines(expected.scores()), lines(actual.scores())));
+    differences.put(
+        Level.L5, Difference.diffUnordered(lines(expected.scores()), lines(actual.scores())));
     differences.put(Level.LX, compareTexts(expected, actual));
     return new OutputComparison(differences);
   }
@@ -50,9 +51,9 @@ public record OutputComparison(Map<Level, List<String>> differences) {
       return expected == actual ? List.of() : List.of("section " + section + " on one side only");
     }
     return switch (level) {
-      case L1 -> Difference.ofBags(new TreeSet<>(expected), new TreeSet<>(actual));
-      case L2 -> Difference.ofBags(expected, actual);
-      default -> Difference.ofLists(expected, actual);
+      case L1 -> Difference.diffUnordered(new TreeSet<>(expected), new TreeSet<>(actual));
+      case L2 -> Difference.diffUnordered(expected, actual);
+      default -> Difference.diffOrdered(expected, actual);
     };
   }
 
@@ -65,8 +66,8 @@ public record OutputComparison(Map<Level, List<String>> differences) {
     try {
       GraphContent wanted = GraphContent.of(expected);
       GraphContent given = GraphContent.of(actual);
-      into.put(Level.L4A, Difference.ofBags(wanted.actions(), given.actions()));
-      into.put(Level.L4B, Difference.ofBags(wanted.edges(), given.edges()));
+      into.put(Level.L4A, Difference.diffUnordered(wanted.actions(), given.actions()));
+      into.put(Level.L4B, Difference.diffUnordered(wanted.edges(), given.edges()));
       into.put(Level.L4X, compareInFull(wanted, given));
     } catch (CibException e) {
       levels.forEach(level -> into.put(level, List.of("unreadable graph: " + e.getMessage())));
@@ -79,7 +80,7 @@ public record OutputComparison(Map<Level, List<String>> differences) {
       differences.add("- header " + wanted.header());
       differences.add("+ header " + given.header());
     }
-    differences.addAll(Difference.ofBags(wanted.contents(), given.contents()));
+    differences.addAll(Difference.diffUnordered(wanted.contents(), given.contents()));
     if (differences.isEmpty() && !wanted.edges().equals(given.edges())) {
       differences.add("only inputs differ");
     }
@@ -88,16 +89,19 @@ public record OutputComparison(Map<Level, List<String>> differences) {
 
   private static List<String> compareTexts(CaseOutput expected, CaseOutput actual) {
     List<String> differences = new ArrayList<>();
-    if (!squash(expected.summary()).equals(squash(actual.summary()))) {
-      differences.add("summary: " + first(squash(expected.summary()), squash(actual.summary())));
+    if (!normalizeWhitespace(expected.summary()).equals(normalizeWhitespace(actual.summary()))) {
+      differences.add(
+          "summary: "
+              + first(
+                  normalizeWhitespace(expected.summary()), normalizeWhitespace(actual.summary())));
     }
-    List<String> wanted = squash(GraphContent.withoutIgnored(expected.graph()));
-    List<String> given = squash(GraphContent.withoutIgnored(actual.graph()));
+    List<String> wanted = normalizeWhitespace(GraphContent.withoutIgnored(expected.graph()));
+    List<String> given = normalizeWhitespace(GraphContent.withoutIgnored(actual.graph()));
     if (!wanted.equals(given)) {
       differences.add("exp: " + first(wanted, given));
     }
-    List<String> wantedScores = squash(expected.scores());
-    List<String> givenScores = squash(actual.scores());
+    List<String> wantedScores = normalizeWhitespace(expected.scores());
+    List<String> givenScores = normalizeWhitespace(actual.scores());
     Collections.sort(wantedScores);
     Collections.sort(givenScores);
     if (!wantedScores.equals(givenScores)) {
@@ -125,7 +129,7 @@ public record OutputComparison(Map<Level, List<String>> differences) {
             .toList());
   }
 
-  private static List<String> squash(String text) {
+  private static List<String> normalizeWhitespace(String text) {
     return new ArrayList<>(
         Arrays.stream(text.split("\n"))
             .map(line -> line.replaceAll("\\s+", ""))

@@ -15,7 +15,7 @@ final class SummarySections {
           "[=\\s]*(current cluster status|transition summary|executing cluster transition|"
               + "revised cluster status)\\s*:?\\s*=*",
           Pattern.CASE_INSENSITIVE);
-  private static final Pattern BLANKS = Pattern.compile("\\s+");
+  private static final Pattern WHITESPACE_RUN = Pattern.compile("\\s+");
 
   /** A section, named after the first word of its title. */
   enum Section {
@@ -56,6 +56,6 @@ final class SummarySections {
 
   /** Trims a line and collapses each run of whitespace to a single space. */
   static String collapse(String line) {
-    return BLANKS.matcher(line.strip()).replaceAll(" ");
+    return WHITESPACE_RUN.matcher(line.strip()).replaceAll(" ");
   }
 }

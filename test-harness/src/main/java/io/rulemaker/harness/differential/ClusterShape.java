@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * The properties of a cluster that are needed to explain known differences between the schedulers.
  */
 final class ClusterShape {
-  private final OwnView own;
+  private final LocalDecisionFacts own;
   private boolean inquorate;
   private boolean remoteNodes;
   private final Map<String, Element> resources = new HashMap<>();
@@ -29,12 +29,12 @@ final class ClusterShape {
   private final Set<String> active = new HashSet<>();
   private final Set<String> maintained = new HashSet<>();
   private final Set<String> recordedInMaintenance = new HashSet<>();
-  private final Set<String> byForce = new HashSet<>();
+  private final Set<String> mandatorilyColocated = new HashSet<>();
   private final Map<String, Map<String, Integer>> capacities = new HashMap<>();
 
   /** Extracts the properties of a cluster from its CIB. */
   ClusterShape(Element cib) {
-    this.own = new OwnView(cib);
+    this.own = new LocalDecisionFacts(cib);
     cib.walk(this::read);
   }
 
@@ -55,7 +55,7 @@ final class ClusterShape {
       }
       case "lrm_resource" -> {
         remoteNodes |= "remote".equals(element.get("type"));
-        if (element.children().stream().anyMatch(ClusterShape::tellsActive)) {
+        if (element.children().stream().anyMatch(ClusterShape::indicatesActive)) {
           active.add(activity(nodeOf(element), element.id()));
         }
         if (maintained.contains(nodeOf(element))) {
@@ -80,8 +80,8 @@ final class ClusterShape {
         colocations.add(element);
         primaries.addAll(Colocations.primaries(element));
         if (Math.abs(Score.parse(element.get("score", "0")).orElse(0)) >= Score.INFINITY) {
-          byForce.addAll(Colocations.primaries(element));
-          byForce.addAll(Colocations.dependents(element));
+          mandatorilyColocated.addAll(Colocations.primaries(element));
+          mandatorilyColocated.addAll(Colocations.dependents(element));
         }
       }
       default -> {}
@@ -122,8 +122,8 @@ final class ClusterShape {
   }
 
   /** Returns whether a resource is part of a mandatory colocation. */
-  boolean isColocatedByForce(String id) {
-    return byForce.contains(id);
+  boolean hasMandatoryColocation(String id) {
+    return mandatorilyColocated.contains(id);
   }
 
   boolean hasCapacities() {
@@ -131,7 +131,7 @@ final class ClusterShape {
   }
 
   /** Returns whether two nodes have different capacities that compare as a tie. */
-  boolean hasTieOfCapacities() {
+  boolean hasCapacityTie() {
     List<Map<String, Integer>> all = new ArrayList<>(capacities.values());
     return all.stream()
         .anyMatch(a -> all.stream().anyMatch(b -> !a.equals(b) && compareCapacities(a, b) == 0));
@@ -201,7 +201,7 @@ final class ClusterShape {
     return false;
   }
 
-  private static boolean tellsActive(Element operation) {
+  private static boolean indicatesActive(Element operation) {
     return !"7".equals(operation.get("rc-code")) && !"stop".equals(operation.get("operation"));
   }
 
@@ -220,10 +220,10 @@ final class ClusterShape {
     return isMember(id)
         && active.stream()
             .filter(entry -> entry.endsWith(activity("", id)))
-            .anyMatch(entry -> missesPredecessor(id, entry.substring(0, entry.indexOf(' '))));
+            .anyMatch(entry -> lacksActivePredecessor(id, entry.substring(0, entry.indexOf(' '))));
   }
 
-  private boolean missesPredecessor(String id, String node) {
+  private boolean lacksActivePredecessor(String id, String node) {
     for (Element member : resources.get(id).parent().children("primitive")) {
       if (member.id().equals(id)) {
         return false;
@@ -300,7 +300,7 @@ final class ClusterShape {
   }
 
   /** Returns whether a resource is a clone that does not set {@code globally-unique}. */
-  boolean leavesUniquenessOpen(String id) {
+  boolean isUniquenessUnspecified(String id) {
     return isClone(id) && meta(resources.get(id), "globally-unique") == null;
   }
 
@@ -349,16 +349,16 @@ final class ClusterShape {
     for (Element at = resources.get(id); at != null; at = at.parent()) {
       if (at.is("clone")) {
         String max = meta(at, "clone-max");
-        return max == null || !max.matches("\\d+") || isEnough(max);
+        return max == null || !max.matches("\\d+") || coversAllNodes(max);
       }
       if (at.is("bundle")) {
-        return at.children().stream().anyMatch(part -> isEnough(part.get("replicas", "1")));
+        return at.children().stream().anyMatch(part -> coversAllNodes(part.get("replicas", "1")));
       }
     }
     return false;
   }
 
-  private boolean isEnough(String instances) {
+  private boolean coversAllNodes(String instances) {
     return Integer.parseInt(instances) >= own.availableNodes();
   }
 
@@ -381,7 +381,7 @@ final class ClusterShape {
    * colocations, may run on only one node and has a negative score on another.
    */
   boolean mayRunOnOneNodeOnly(String id) {
-    return withWhatFollows(id).stream()
+    return withTransitiveDependents(id).stream()
         .anyMatch(part -> own.bound().contains(part) || resources.get(part).is("bundle"));
   }
 
@@ -389,7 +389,7 @@ final class ClusterShape {
    * Returns a resource and, transitively, its children, its parent and the resources colocated with
    * any of them.
    */
-  private Set<String> withWhatFollows(String id) {
+  private Set<String> withTransitiveDependents(String id) {
     Set<String> found = new LinkedHashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(id));
     while (!open.isEmpty()) {

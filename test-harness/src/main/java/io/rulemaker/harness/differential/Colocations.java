@@ -29,11 +29,11 @@ final class Colocations {
     for (Element set : colocation.children("resource_set")) {
       set.children("resource_ref").forEach(reference -> ids.add(reference.id()));
     }
-    return ids.stream().flatMap(id -> tagged(colocation, id).stream()).toList();
+    return ids.stream().flatMap(id -> expandTag(colocation, id).stream()).toList();
   }
 
   /** Expands a tag id to its resources. Any other id is returned unchanged. */
-  private static List<String> tagged(Element colocation, String id) {
+  private static List<String> expandTag(Element colocation, String id) {
     Element constraints = colocation.parent();
     Element configuration = constraints == null ? null : constraints.parent();
     Element tags = configuration == null ? null : configuration.child("tags");

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /** Compares the decisions of both schedulers for a cluster. */
 final class Comparison {
-  private final OwnDecisions own = new OwnDecisions();
-  private final Peer peer;
+  private final LocalSchedulerRunner own = new LocalSchedulerRunner();
+  private final PeerScheduler peer;
   private final long now;
 
   /**
@@ -19,7 +19,7 @@ final class Comparison {
    * @param now the decision time for clusters that do not record one, in seconds since the Unix
    *     epoch
    */
-  Comparison(Peer peer, long now) {
+  Comparison(PeerScheduler peer, long now) {
     this.peer = peer;
     this.now = now;
   }

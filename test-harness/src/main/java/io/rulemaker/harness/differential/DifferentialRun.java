@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 
 /** Runs this scheduler and the peer scheduler on the same clusters and reports every difference. */
 public final class DifferentialRun {
-  private static final int SHOWN_LINES = 12;
+  private static final int MAX_SHOWN_LINES = 12;
 
   private final Path folder;
   private final PrintWriter out;
@@ -57,15 +57,16 @@ public final class DifferentialRun {
     this.folder = Files.createDirectories(folder);
     Files.deleteIfExists(folder.resolve("reasons.txt"));
     this.comparison =
-        new Comparison(new Peer(Files.createDirectories(folder.resolve("peer"))), now);
-    this.knownDifferences = new KnownDifferences(Release215.differences(), comparison::of);
+        new Comparison(new PeerScheduler(Files.createDirectories(folder.resolve("peer"))), now);
+    this.knownDifferences =
+        new KnownDifferences(Release215Differences.differences(), comparison::of);
     this.out = out;
     this.minimising = minimising;
   }
 
   /** Returns whether the peer scheduler is installed. */
   public static boolean possible() {
-    return Peer.installed();
+    return PeerScheduler.installed();
   }
 
   /**
@@ -86,7 +87,7 @@ public final class DifferentialRun {
   public Result run(List<Path> files) throws IOException, CibException {
     for (Path file : files) {
       Element cib = CibReader.read(file);
-      compare(nameOf(file), cib, () -> Recorded.confirms(file, cib));
+      compare(nameOf(file), cib, () -> Recorded.matchesRecordedDecision(file, cib));
     }
     return result();
   }
@@ -100,7 +101,7 @@ public final class DifferentialRun {
    *
    * @param changed the number of mutations to generate from each cluster
    */
-  public Result runChanged(List<Path> files, int changed) throws IOException, CibException {
+  public Result runMutated(List<Path> files, int changed) throws IOException, CibException {
     for (Path file : files) {
       String name = nameOf(file);
       Element recorded = CibReader.read(file);
@@ -146,7 +147,7 @@ public final class DifferentialRun {
     }
     unexplained++;
     if (!minimising) {
-      show(name, knownDifferences.withoutReason(cib, differences));
+      show(name, knownDifferences.findUnexplained(cib, differences));
       return;
     }
     Element small =
@@ -169,13 +170,13 @@ public final class DifferentialRun {
 
   private void show(String title, List<String> differences) {
     out.println(title);
-    differences.stream().limit(SHOWN_LINES).forEach(line -> out.println("  " + line));
-    if (differences.size() > SHOWN_LINES) {
-      out.println("  ... " + (differences.size() - SHOWN_LINES) + " more");
+    differences.stream().limit(MAX_SHOWN_LINES).forEach(line -> out.println("  " + line));
+    if (differences.size() > MAX_SHOWN_LINES) {
+      out.println("  ... " + (differences.size() - MAX_SHOWN_LINES) + " more");
     }
   }
 
   private List<String> unexplained(Element cib) {
-    return knownDifferences.withoutReason(cib, comparison.of(cib).orElse(List.of()));
+    return knownDifferences.findUnexplained(cib, comparison.of(cib).orElse(List.of()));
   }
 }

@@ -15,11 +15,11 @@ final class InstanceDifferences {
     return List.of(
         new KnownLines(
             "instances are tried once (corpus: 594, clone-fail-block-colocation)",
-            InstanceDifferences::isFurtherTrial),
+            InstanceDifferences::isRepeatedPlacementAttempt),
         new KnownCause(
             "instances are tried once, so others than needed move (corpus:"
                 + " clone-recover-no-shuffle-7, bug-5143-ms-shuffle)",
-            InstanceDifferences::isPreferenceOfClone),
+            InstanceDifferences::isClonePreference),
         new KnownCause(
             "instances of clones that run everywhere take the preferences of their dependents"
                 + " otherwise (corpus: unrunnable-2, probe-2, novell-239087)",
@@ -47,11 +47,11 @@ final class InstanceDifferences {
         new KnownCause(
             "colocations of a role of a bundle count otherwise (BR-15, BR-16; corpus:"
                 + " bundle-promoted-colocation-1 to -4)",
-            InstanceDifferences::isColocationWithRoleOfBundle),
+            InstanceDifferences::isColocationWithBundleRole),
         new KnownLines(
             "a member that found no room in a trial counts as stopped (PL-41, CL-30, no corpus"
                 + " case)",
-            InstanceDifferences::isPromotionWithoutRoom),
+            InstanceDifferences::isPromotionWithoutCapacity),
         new KnownCause(
             "containers do not take the preferences of what is placed with their bundle (BR-15;"
                 + " corpus: bundle-order-partial-start-2, route-remote-notify)",
@@ -63,10 +63,10 @@ final class InstanceDifferences {
         new KnownLines(
             "a bundle is assigned again for everything that is placed with it (BR-24; corpus:"
                 + " bundle-order-fencing, bundle-order-stop)",
-            InstanceDifferences::isRepeatOfBundle),
+            InstanceDifferences::isRepeatedBundleScore),
         new KnownLines(
             "containers are tried once (corpus: clone-recover-no-shuffle-3)",
-            InstanceDifferences::isTrialOfContainer));
+            InstanceDifferences::isRepeatedContainerScore));
   }
 
   /**
@@ -75,7 +75,7 @@ final class InstanceDifferences {
    * unconfigured monitor, because members of a cloned group keep state from an earlier attempt. No
    * other kind of difference may be present.
    */
-  private static boolean isFurtherTrial(
+  private static boolean isRepeatedPlacementAttempt(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     if (all.stream().anyMatch(l -> !l.startsWith("score") && !l.contains("cancel["))) {
       return false;
@@ -101,7 +101,7 @@ final class InstanceDifferences {
    * Returns whether an element gives a clone or bundle a location score, or is a node health
    * attribute, which scores every resource.
    */
-  private static boolean isPreferenceOfClone(ClusterShape cluster, Element element) {
+  private static boolean isClonePreference(ClusterShape cluster, Element element) {
     return element.is("rsc_location")
             && (!element.has("rsc")
                 || cluster.isClone(element.get("rsc"))
@@ -133,7 +133,7 @@ final class InstanceDifferences {
         && cluster.isRetried(ClusterShape.withoutInstance(element.id()));
   }
 
-  private static boolean isColocationWithRoleOfBundle(ClusterShape cluster, Element element) {
+  private static boolean isColocationWithBundleRole(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && (element.has("rsc-role") || element.has("with-rsc-role"))
         && Stream.concat(
@@ -141,7 +141,7 @@ final class InstanceDifferences {
             .anyMatch(cluster::isBundle);
   }
 
-  private static boolean isPromotionWithoutRoom(
+  private static boolean isPromotionWithoutCapacity(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher score =
         Pattern.compile("score ([+-]) ((\\S+):\\d+ promotion score on \\S+:) (\\S+)").matcher(line);
@@ -164,7 +164,7 @@ final class InstanceDifferences {
    * Returns whether a line is a score line that only the peer prints, for a bundle that is the
    * primary of a colocation.
    */
-  private static boolean isRepeatOfBundle(
+  private static boolean isRepeatedBundleScore(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher score =
         Pattern.compile("score - pcmk__bundle_assign: (\\S+) allocation score on \\S+: \\S+")
@@ -177,7 +177,7 @@ final class InstanceDifferences {
    * Returns whether a line is a container's score line that one scheduler merely prints fewer times
    * than the other.
    */
-  private static boolean isTrialOfContainer(
+  private static boolean isRepeatedContainerScore(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     if (all.stream().anyMatch(l -> !l.startsWith("score"))) {
       return false;
@@ -189,8 +189,8 @@ final class InstanceDifferences {
     if (!score.matches() || !cluster.isContainer(score.group(3))) {
       return false;
     }
-    String opposite = "score " + (score.group(1).equals("+") ? "-" : "+") + " " + score.group(2);
-    return all.stream().noneMatch(l -> l.startsWith(opposite));
+    String undoCommand = "score " + (score.group(1).equals("+") ? "-" : "+") + " " + score.group(2);
+    return all.stream().noneMatch(l -> l.startsWith(undoCommand));
   }
 
   /**

@@ -44,14 +44,14 @@ final class KnownDifferences {
         causes.add(explanation);
       }
     }
-    if (causes.isEmpty() || !vanishesWithout(cib, causes, reasons)) {
+    if (causes.isEmpty() || !isResolvedByRemoving(cib, causes, reasons)) {
       return Optional.empty();
     }
     // Keeps only the causes that are needed.
     for (KnownDifference cause : List.copyOf(causes)) {
       List<KnownDifference> fewer = new ArrayList<>(causes);
       fewer.remove(cause);
-      if (!fewer.isEmpty() && vanishesWithout(cib, fewer, reasons)) {
+      if (!fewer.isEmpty() && isResolvedByRemoving(cib, fewer, reasons)) {
         causes = fewer;
       }
     }
@@ -60,7 +60,7 @@ final class KnownDifferences {
   }
 
   /** Returns the difference lines that match no known reason. */
-  List<String> withoutReason(Element cib, List<String> differences) {
+  List<String> findUnexplained(Element cib, List<String> differences) {
     return unexplained(cib, differences, new TreeSet<>());
   }
 
@@ -71,7 +71,8 @@ final class KnownDifferences {
     return cured;
   }
 
-  private boolean vanishesWithout(Element cib, List<KnownDifference> causes, Set<String> reasons) {
+  private boolean isResolvedByRemoving(
+      Element cib, List<KnownDifference> causes, Set<String> reasons) {
     Element cured = cib.copy();
     causes.forEach(cause -> cause.removeCause(cured));
     Optional<List<String>> left = compare.apply(cured);

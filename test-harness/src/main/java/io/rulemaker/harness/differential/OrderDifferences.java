@@ -40,11 +40,11 @@ final class OrderDifferences {
         new KnownCause(
             "a probe that cannot run on a joining node does not hold up the instances elsewhere"
                 + " (OG-20; corpus: leftover-pending-monitor)",
-            OrderDifferences::isJoiningNodeBesideClones),
+            OrderDifferences::isJoiningNodeWithClones),
         new KnownCause(
             "an ordering after one that serialises the same resources is lost (OG-3, OG-6, no"
                 + " corpus case)",
-            OrderDifferences::isSerialBeforeOther),
+            OrderDifferences::isOverlappingSerializeOrder),
         new KnownCause(
             "what is placed with a group starts although the group cannot (OG-19; corpus:"
                 + " primitive-with-unrunnable-group)",
@@ -131,7 +131,7 @@ final class OrderDifferences {
         && line.matches("(?:action|edge) - .*crm_event:stonith-\\S+-on@\\S+.*");
   }
 
-  private static boolean isJoiningNodeBesideClones(ClusterShape cluster, Element element) {
+  private static boolean isJoiningNodeWithClones(ClusterShape cluster, Element element) {
     return element.is("node_state")
         && cluster.isJoining(element.get("uname", ""))
         && cluster.hasClones();
@@ -141,7 +141,7 @@ final class OrderDifferences {
    * Returns whether an element is a {@code Serialize} ordering constraint that shares at least two
    * resources with a later ordering constraint.
    */
-  private static boolean isSerialBeforeOther(ClusterShape cluster, Element element) {
+  private static boolean isOverlappingSerializeOrder(ClusterShape cluster, Element element) {
     if (!element.is("rsc_order") || !"Serialize".equals(element.get("kind"))) {
       return false;
     }

@@ -19,11 +19,11 @@ final class PlacementDifferences {
         new KnownCause(
             "capacities that tie though they differ: the order of nodes in tables decides (PL-48,"
                 + " PL-49)",
-            PlacementDifferences::isTieOfCapacities),
+            PlacementDifferences::isCapacityTie),
         new KnownCause(
             "colocations count in their order, not the mandatory ones first (PL-30; corpus:"
                 + " group-anticolocation-2)",
-            PlacementDifferences::isOptionalBesideMandatory),
+            PlacementDifferences::isOptionalWithMandatoryColocation),
         new KnownCause(
             "chained colocations, of groups too, count otherwise (corpus:"
                 + " coloc-dependee-should-stay, group-dependents)",
@@ -34,7 +34,7 @@ final class PlacementDifferences {
             PlacementDifferences::isColocationOfMember),
         new KnownCause(
             "a dislike weighs also where the dependent may run on one node only (PL-38.1)",
-            PlacementDifferences::isDislikeOfBoundResource));
+            PlacementDifferences::isAntiColocationOfPinnedResource));
   }
 
   /** Returns whether a line is a -INFINITY score that only the peer lists in an opt-in cluster. */
@@ -47,23 +47,23 @@ final class PlacementDifferences {
         && all.stream().noneMatch(l -> l.startsWith("score + " + score.group(1)));
   }
 
-  private static boolean isTieOfCapacities(ClusterShape cluster, Element element) {
+  private static boolean isCapacityTie(ClusterShape cluster, Element element) {
     return element.is("nvpair")
         && "placement-strategy".equals(element.get("name"))
         && !"default".equals(element.get("value"))
-        && cluster.hasTieOfCapacities();
+        && cluster.hasCapacityTie();
   }
 
   /**
    * Returns whether an element is a finite colocation involving a resource that is also part of a
    * mandatory colocation.
    */
-  private static boolean isOptionalBesideMandatory(ClusterShape cluster, Element element) {
+  private static boolean isOptionalWithMandatoryColocation(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && Math.abs(Colocations.score(element)) < Score.INFINITY
         && Stream.concat(
                 Colocations.dependents(element).stream(), Colocations.primaries(element).stream())
-            .anyMatch(cluster::isColocatedByForce);
+            .anyMatch(cluster::hasMandatoryColocation);
   }
 
   /**
@@ -92,7 +92,7 @@ final class PlacementDifferences {
    * Returns whether an element is a negative colocation whose dependent can run on only one node
    * before colocations are applied.
    */
-  private static boolean isDislikeOfBoundResource(ClusterShape cluster, Element element) {
+  private static boolean isAntiColocationOfPinnedResource(ClusterShape cluster, Element element) {
     return element.is("rsc_colocation")
         && Colocations.lowestScore(element) < 0
         && Colocations.anyDependent(element, cluster::mayRunOnOneNodeOnly);

@@ -21,9 +21,9 @@ final class Recorded {
   /**
    * Returns whether the CIB file has a recorded decision and this scheduler's decision matches it.
    */
-  static boolean confirms(Path file, Element cib) {
+  static boolean matchesRecordedDecision(Path file, Element cib) {
     try {
-      return confirmsReadably(file, cib);
+      return compareWithRecorded(file, cib);
     } catch (CibException e) {
       return false;
     } catch (IOException e) {
@@ -31,7 +31,8 @@ final class Recorded {
     }
   }
 
-  private static boolean confirmsReadably(Path file, Element cib) throws IOException, CibException {
+  private static boolean compareWithRecorded(Path file, Element cib)
+      throws IOException, CibException {
     String name = file.getFileName().toString().replaceFirst("\\.xml$", "");
     Path graph = file.resolveSibling("../exp/" + name + ".exp");
     Path scores = file.resolveSibling("../scores/" + name + ".scores");
@@ -41,6 +42,6 @@ final class Recorded {
     List<String> lines =
         Files.readAllLines(scores).stream().filter(line -> line.contains(" score ")).toList();
     ComparableDecision recorded = ComparableDecision.of(Files.readString(graph), lines);
-    return new OwnDecisions().decide(cib).differencesFrom(recorded).isEmpty();
+    return new LocalSchedulerRunner().decide(cib).differencesFrom(recorded).isEmpty();
   }
 }

@@ -18,10 +18,10 @@ final class StatusDifferences {
         new KnownLines(
             "node in maintenance: only unmanages what runs there, so that it stays watched on other"
                 + " nodes (ST-58, AC-28, no corpus case)",
-            StatusDifferences::isMonitorBesideMaintenance),
+            StatusDifferences::isMonitorWithMaintenance),
         new KnownCause(
             "rule with boolean-op=or adds the own score of an offline node (PL-8, no corpus case)",
-            StatusDifferences::isRuleOfAlternatives),
+            StatusDifferences::isOrRule),
         new KnownCause(
             "score-attribute without a value bans the node (CF-24, no corpus case)",
             StatusDifferences::isScoreAttribute),
@@ -35,7 +35,7 @@ final class StatusDifferences {
         new KnownCause(
             "an expired failure of a stop still blocks, and an expired one as promoted still has"
                 + " that role (ST-27, ST-47; corpus: expired-stop-1)",
-            StatusDifferences::isFailureThatExpires),
+            StatusDifferences::isExpiringFailure),
         new KnownCause(
             "operations whose key has another name find no configuration (ST-25, no corpus case)",
             StatusDifferences::isOperationWithForeignKey),
@@ -65,7 +65,7 @@ final class StatusDifferences {
             StatusDifferences::isActiveBeforePredecessor));
   }
 
-  private static boolean isMonitorBesideMaintenance(
+  private static boolean isMonitorWithMaintenance(
       ClusterShape cluster, Element cib, List<String> all, String line) {
     Matcher monitor =
         Pattern.compile(
@@ -78,7 +78,7 @@ final class StatusDifferences {
                 monitor.group(1) != null ? monitor.group(1) : monitor.group(2)));
   }
 
-  private static boolean isRuleOfAlternatives(ClusterShape cluster, Element element) {
+  private static boolean isOrRule(ClusterShape cluster, Element element) {
     return element.is("rsc_location")
         && element.children("rule").stream().anyMatch(rule -> "or".equals(rule.get("boolean-op")));
   }
@@ -112,7 +112,7 @@ final class StatusDifferences {
    * Returns whether an element is a failed stop, or a failure in the promoted role, of a resource
    * that has a {@code failure-timeout}.
    */
-  private static boolean isFailureThatExpires(ClusterShape cluster, Element element) {
+  private static boolean isExpiringFailure(ClusterShape cluster, Element element) {
     return element.is("lrm_rsc_op")
         && ("stop".equals(element.get("operation")) && !"0".equals(element.get("rc-code"))
             || element.get("rc-code", "").matches("8|9|191")
@@ -145,7 +145,7 @@ final class StatusDifferences {
         && "clone-node-max".equals(element.get("name"))
         && element.get("value", "").matches("[2-9]|\\d\\d+")
         && element.parent().parent() != null
-        && cluster.leavesUniquenessOpen(element.parent().parent().id());
+        && cluster.isUniquenessUnspecified(element.parent().parent().id());
   }
 
   private static boolean isAttributeTarget(ClusterShape cluster, Element element) {

@@ -12,7 +12,7 @@ import java.util.Random;
  * extreme values.
  */
 public record CibMutator(Random random) {
-  private static final List<String> EXTREMES =
+  private static final List<String> EXTREME_VALUES =
       List.of(
           "",
           "0",
@@ -80,28 +80,28 @@ public record CibMutator(Random random) {
         }
       }
       case 3 -> {
-        String attribute = anyAttribute(target);
+        String attribute = randomAttribute(target);
         if (attribute != null) {
           target.set(attribute, null);
         }
       }
       case 4 -> {
-        String attribute = anyAttribute(target);
-        String from = anyAttribute(other);
+        String attribute = randomAttribute(target);
+        String from = randomAttribute(other);
         if (attribute != null && from != null) {
           target.set(attribute, other.get(from));
         }
       }
       default -> {
-        String attribute = anyAttribute(target);
+        String attribute = randomAttribute(target);
         if (attribute != null) {
-          target.set(attribute, EXTREMES.get(random.nextInt(EXTREMES.size())));
+          target.set(attribute, EXTREME_VALUES.get(random.nextInt(EXTREME_VALUES.size())));
         }
       }
     }
   }
 
-  private String anyAttribute(Element element) {
+  private String randomAttribute(Element element) {
     List<String> names = new ArrayList<>();
     element.forEachAttribute((name, value) -> names.add(name));
     return names.isEmpty() ? null : names.get(random.nextInt(names.size()));

@@ -24,7 +24,7 @@ import java.util.Random;
  * one-line error.
  */
 public final class FuzzRun {
-  private static final long TOO_SLOW_MS = 10_000;
+  private static final long SLOW_THRESHOLD_MS = 10_000;
 
   private final Path folder;
   private final PrintWriter out;
@@ -84,7 +84,7 @@ public final class FuzzRun {
         out.flush();
       }
       long ms = (System.nanoTime() - start) / 1_000_000;
-      if (ms > TOO_SLOW_MS) {
+      if (ms > SLOW_THRESHOLD_MS) {
         tooSlow++;
         Files.write(folder.resolve("fuzz-" + seed + ".xml"), input);
         out.println("seed " + seed + ": took " + ms + " ms");

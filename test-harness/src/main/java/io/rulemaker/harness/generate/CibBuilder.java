@@ -105,7 +105,7 @@ final class CibBuilder {
   }
 
   Element operation(Element primitive, String name, String interval) {
-    return add(primitive.childOrNew("operations"), "op")
+    return add(primitive.getOrCreateChild("operations"), "op")
         .set("id", id("op"))
         .set("name", name)
         .set("interval", interval);

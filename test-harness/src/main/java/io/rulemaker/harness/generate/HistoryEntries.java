@@ -5,8 +5,8 @@ import io.rulemaker.harness.generate.RandomCluster.Runnable;
 
 /** Writes operation histories. */
 final class HistoryEntries {
-  private static final String NO_PARAMETERS = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
-  private static final String ONLY_TIMEOUT = "4811cef7f7f94e3a35a70be7916cb2fd";
+  private static final String EMPTY_PARAMETERS_DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
+  private static final String TIMEOUT_ONLY_DIGEST = "4811cef7f7f94e3a35a70be7916cb2fd";
   private static final String UUID = ":00000000-0000-0000-0000-000000000000";
 
   /** One operation of a history. */
@@ -74,9 +74,9 @@ final class HistoryEntries {
         .set("last-rc-change", "1600000000");
     if (hasKnownParameters(entry)) {
       boolean timeouts = operation.interval() > 0 && cib.opDefaults.children().isEmpty();
-      element.set("op-digest", operation.interval() > 0 ? null : NO_PARAMETERS);
+      element.set("op-digest", operation.interval() > 0 ? null : EMPTY_PARAMETERS_DIGEST);
       if (timeouts) {
-        element.set("op-digest", ONLY_TIMEOUT);
+        element.set("op-digest", TIMEOUT_ONLY_DIGEST);
       }
     }
     return element;

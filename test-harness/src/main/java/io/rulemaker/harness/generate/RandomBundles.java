@@ -3,7 +3,7 @@ package io.rulemaker.harness.generate;
 import static io.rulemaker.harness.generate.CibBuilder.add;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.harness.generate.RandomCluster.Named;
+import io.rulemaker.harness.generate.RandomCluster.ResourceReference;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -87,7 +87,7 @@ final class RandomBundles {
     if (draft.chance(6)) {
       cib.meta(bundle, "is-managed", "false");
     }
-    draft.named.add(new Named(id, id, true, promotable));
+    draft.named.add(new ResourceReference(id, id, true, promotable));
     bundles.add(
         new Bundle(
             id, technology, replicas, number, addresses, inner ? id + "p" : null, promotable));

@@ -14,7 +14,7 @@ final class RandomCluster {
    *
    * @param root the ID of its top-level resource
    */
-  record Named(String id, String root, boolean cloned, boolean promotable) {}
+  record ResourceReference(String id, String root, boolean cloned, boolean promotable) {}
 
   /** A primitive that may have a history. */
   record Runnable(
@@ -43,7 +43,7 @@ final class RandomCluster {
   final CibBuilder cib;
   final List<String> nodes = new ArrayList<>();
   final List<RemoteNode> remoteNodes = new ArrayList<>();
-  final List<Named> named = new ArrayList<>();
+  final List<ResourceReference> named = new ArrayList<>();
   final List<Runnable> runnables = new ArrayList<>();
   final List<String> templates = new ArrayList<>();
   final List<String> tags = new ArrayList<>();
@@ -75,7 +75,7 @@ final class RandomCluster {
   }
 
   /** Returns the name of a random cluster, remote or guest node. */
-  String anyNode() {
+  String randomNodeName() {
     if (!remoteNodes.isEmpty() && chance(25)) {
       return pick(remoteNodes).connection();
     }

@@ -9,10 +9,10 @@ import io.rulemaker.engine.cib.Element;
  */
 public final class RandomClusters {
   /**
-   * The first seed that uses {@code RandomRarities}. Earlier seeds do not, so that findings made
+   * The first seed that uses {@code RandomEdgeCases}. Earlier seeds do not, so that findings made
    * with them stay reproducible.
    */
-  private static final long FIRST_WITH_RARITIES = 2001;
+  private static final long FIRST_EDGE_CASE_SEED = 2001;
 
   private RandomClusters() {}
 
@@ -49,8 +49,8 @@ public final class RandomClusters {
       constraints.add();
     }
     new RandomHistory(draft, bundles.bundles).add();
-    if (seed >= FIRST_WITH_RARITIES) {
-      new RandomRarities(draft, seed).add();
+    if (seed >= FIRST_EDGE_CASE_SEED) {
+      new RandomEdgeCases(draft, seed).add();
     }
     return draft.cib.finish();
   }

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.generate;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.harness.generate.RandomCluster.Named;
+import io.rulemaker.harness.generate.RandomCluster.ResourceReference;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,7 +25,7 @@ final class RandomConstraints {
       case 15, 16 -> addSet();
       case 17 -> addTicket();
       case 18 -> addTag();
-      default -> addLocationOfMany();
+      default -> addMultiResourceLocation();
     }
   }
 
@@ -34,7 +34,7 @@ final class RandomConstraints {
   }
 
   private void addLocation() {
-    Named resource = draft.pick(draft.named);
+    ResourceReference resource = draft.pick(draft.named);
     Element location = constraint("rsc_location", "loc").set("rsc", resource.id());
     if (draft.chance(65)) {
       preferNode(location);
@@ -43,21 +43,21 @@ final class RandomConstraints {
       }
       return;
     }
-    Element rule = rules.ofLocation(location, draft.score());
+    Element rule = rules.addLocationRule(location, draft.score());
     if (resource.promotable() && draft.chance(50)) {
       rule.set("role", "Master");
     }
   }
 
   private void preferNode(Element location) {
-    location.set("score", draft.score()).set("node", draft.anyNode());
+    location.set("score", draft.score()).set("node", draft.randomNodeName());
     if (draft.chance(10)) {
       location.set("resource-discovery", draft.pick("always", "never", "exclusive"));
     }
   }
 
   /** Adds a location constraint that selects resources by pattern, template, tag or set. */
-  private void addLocationOfMany() {
+  private void addMultiResourceLocation() {
     Element location = constraint("rsc_location", "loc");
     switch (draft.upTo(3)) {
       case 0 -> {
@@ -65,7 +65,7 @@ final class RandomConstraints {
         if (draft.chance(50)) {
           preferNode(location);
         } else {
-          rules.ofLocation(location, draft.score());
+          rules.addLocationRule(location, draft.score());
         }
       }
       case 1 -> {
@@ -79,12 +79,12 @@ final class RandomConstraints {
       }
       default -> {
         Element set = CibBuilder.add(location, "resource_set", "id", cib.id("rset"));
-        for (Named resource : draft.named) {
+        for (ResourceReference resource : draft.named) {
           if (draft.chance(40) || set.children().isEmpty()) {
             CibBuilder.add(set, "resource_ref", "id", resource.id());
           }
         }
-        location.set("node", draft.anyNode()).set("score", draft.score());
+        location.set("node", draft.randomNodeName()).set("score", draft.score());
       }
     }
   }
@@ -102,7 +102,7 @@ final class RandomConstraints {
   }
 
   private void addTicket() {
-    Named resource = draft.pick(draft.named);
+    ResourceReference resource = draft.pick(draft.named);
     Element ticket =
         constraint("rsc_ticket", "tick")
             .set("rsc", resource.id())
@@ -116,8 +116,8 @@ final class RandomConstraints {
   }
 
   private void addColocation() {
-    Named dependent = draft.pick(draft.named);
-    Named primary = draft.pick(draft.named);
+    ResourceReference dependent = draft.pick(draft.named);
+    ResourceReference primary = draft.pick(draft.named);
     boolean known =
         cib.constraints.children("rsc_colocation").stream()
             .anyMatch(
@@ -150,7 +150,7 @@ final class RandomConstraints {
     // Order resources by list position to avoid cycles.
     int first = draft.upTo(draft.named.size());
     int then = draft.upTo(draft.named.size());
-    Named firstResource = draft.named.get(first);
+    ResourceReference firstResource = draft.named.get(first);
     if (first >= then || firstResource.root().equals(draft.named.get(then).root())) {
       return;
     }
@@ -173,8 +173,8 @@ final class RandomConstraints {
   }
 
   private void addSet() {
-    List<Named> members = new ArrayList<>();
-    for (Named resource : draft.named) {
+    List<ResourceReference> members = new ArrayList<>();
+    for (ResourceReference resource : draft.named) {
       boolean related = members.stream().anyMatch(m -> m.root().equals(resource.root()));
       if (!resource.promotable() && !related && draft.chance(70)) {
         members.add(resource);
@@ -198,7 +198,7 @@ final class RandomConstraints {
     addSetMembers(constraint, members.subList(split, members.size()), order);
   }
 
-  private void addSetMembers(Element constraint, List<Named> members, boolean order) {
+  private void addSetMembers(Element constraint, List<ResourceReference> members, boolean order) {
     Element set = CibBuilder.add(constraint, "resource_set", "id", cib.id("rset"));
     if (draft.chance(50)) {
       set.set("sequential", Boolean.toString(draft.chance(50)));

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 public final class RandomEdits {
   private static final List<String> SCORES =
       List.of("INFINITY", "-INFINITY", "100", "-100", "1", "0", "5000");
-  private static final Set<String> DISPENSABLE =
+  private static final Set<String> REMOVABLE_ELEMENTS =
       Set.of(
           "rsc_location",
           "rsc_colocation",
@@ -56,7 +56,7 @@ public final class RandomEdits {
         }
       }
       case 1 -> {
-        Element part = any(element -> DISPENSABLE.contains(element.name()));
+        Element part = any(element -> REMOVABLE_ELEMENTS.contains(element.name()));
         if (part != null) {
           part.detach();
         }

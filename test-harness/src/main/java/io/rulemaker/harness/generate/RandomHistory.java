@@ -11,7 +11,7 @@ import java.util.Map;
 
 /** Generates a random but plausible status section: membership, resource locations and failures. */
 final class RandomHistory {
-  private static final String LONG_AGO = "1600000000";
+  private static final String OLD_TIMESTAMP = "1600000000";
 
   private final RandomCluster draft;
   private final CibBuilder cib;
@@ -37,7 +37,7 @@ final class RandomHistory {
     }
     for (RemoteNode node : draft.remoteNodes) {
       if (style != 0 && draft.chance(80)) {
-        addBehindConnection(node.connection());
+        addRemoteNodeState(node.connection());
       }
     }
     for (Runnable resource : draft.runnables) {
@@ -64,7 +64,7 @@ final class RandomHistory {
     state.set("expected", up || lost ? "member" : "down");
     states.put(name, state);
     if (draft.chance(4)) {
-      transientAttribute(state, "shutdown", LONG_AGO);
+      transientAttribute(state, "shutdown", OLD_TIMESTAMP);
     }
     if (draft.chance(3)) {
       transientAttribute(state, draft.pick("standby", "maintenance"), "true");
@@ -77,7 +77,7 @@ final class RandomHistory {
     }
   }
 
-  private void addBehindConnection(String name) {
+  private void addRemoteNodeState(String name) {
     Element state =
         CibBuilder.add(cib.status, "node_state")
             .set("remote_node", "true")
@@ -100,7 +100,7 @@ final class RandomHistory {
 
   private void addResource(Runnable resource, int unknown) {
     boolean clusterOnly = resource.type().equals("remote") || resource.standard().equals("stonith");
-    String home = draft.chance(85) ? homeOf(resource, clusterOnly) : null;
+    String home = draft.chance(85) ? chooseHostNode(resource, clusterOnly) : null;
     int instance = 0;
     for (String node : List.copyOf(histories.keySet().stream().sorted().toList())) {
       boolean remote = !draft.nodes.contains(node);
@@ -113,7 +113,7 @@ final class RandomHistory {
     }
   }
 
-  private String homeOf(Runnable resource, boolean clusterOnly) {
+  private String chooseHostNode(Runnable resource, boolean clusterOnly) {
     for (RemoteNode node : draft.remoteNodes) {
       if (node.connection().equals(resource.id()) && node.container() != null) {
         // A guest node's connection runs on the same host as its virtual machine.
@@ -126,7 +126,7 @@ final class RandomHistory {
         return null;
       }
     }
-    return clusterOnly ? draft.pick(draft.nodes) : draft.anyNode();
+    return clusterOnly ? draft.pick(draft.nodes) : draft.randomNodeName();
   }
 
   private Element entry(String node, String resource) {
@@ -201,16 +201,19 @@ final class RandomHistory {
     }
     String target = draft.pick(others);
     int failure = draft.chance(20) ? 1 : 0;
-    migrating(entries.add(entry, node, new Operation("migrate_to", 0, failure, 0)), node, target);
+    setMigrationNodes(
+        entries.add(entry, node, new Operation("migrate_to", 0, failure, 0)), node, target);
     if (draft.chance(50)) {
-      Element arrived = entries.resource(histories.get(target), resource.id(), resource);
+      Element handleArrival = entries.resource(histories.get(target), resource.id(), resource);
       int rc = draft.chance(50) ? 0 : 1;
-      migrating(
-          entries.add(arrived, target, new Operation("migrate_from", 0, rc, 0)), node, target);
+      setMigrationNodes(
+          entries.add(handleArrival, target, new Operation("migrate_from", 0, rc, 0)),
+          node,
+          target);
     }
   }
 
-  private static void migrating(Element operation, String source, String target) {
+  private static void setMigrationNodes(Element operation, String source, String target) {
     operation.set("migrate_source", source).set("migrate_target", target);
   }
 
@@ -226,7 +229,7 @@ final class RandomHistory {
       boolean fatal = !task.equals("monitor");
       transientAttribute(
           states.get(node), "fail-count-" + counter, fatal ? "INFINITY" : "" + (1 + draft.upTo(3)));
-      transientAttribute(states.get(node), "last-failure-" + counter, LONG_AGO);
+      transientAttribute(states.get(node), "last-failure-" + counter, OLD_TIMESTAMP);
     }
   }
 
@@ -250,7 +253,7 @@ final class RandomHistory {
               new Runnable(
                   bundle.node(replica), "ocf", "pacemaker", "remote", false, false, false, false));
       entries.add(connection, host, Operation.ok("start"));
-      addBehindConnection(bundle.node(replica));
+      addRemoteNodeState(bundle.node(replica));
       String type = bundle.promotable() ? "Stateful" : "Dummy";
       addEntry(
           new Runnable(
@@ -278,14 +281,14 @@ final class RandomHistory {
     for (String id : new String[] {"ticketA", "ticketB"}) {
       if (draft.chance(70)) {
         Element ticket =
-            CibBuilder.add(cib.status.childOrNew("tickets"), "ticket_state")
+            CibBuilder.add(cib.status.getOrCreateChild("tickets"), "ticket_state")
                 .set("id", id)
                 .set("granted", Boolean.toString(draft.chance(60)));
         if (draft.chance(20)) {
           ticket.set("standby", "true");
         }
         if (draft.chance(50)) {
-          ticket.set("last-granted", LONG_AGO);
+          ticket.set("last-granted", OLD_TIMESTAMP);
         }
       }
     }

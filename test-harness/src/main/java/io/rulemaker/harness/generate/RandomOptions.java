@@ -93,9 +93,9 @@ final class RandomOptions {
     if (draft.chance(12)) {
       Element block = add(cib.rscDefaults, "meta_attributes", "id", "rsc-defaults-ruled");
       if (draft.chance(50)) {
-        rules.ofBlock(block);
+        rules.addDateRule(block);
       } else {
-        rules.ofResourceDefaults(block);
+        rules.addResourceDefaultsRule(block);
       }
       cib.nvpair(block, "resource-stickiness", draft.pick("7", "70"));
     }
@@ -103,7 +103,7 @@ final class RandomOptions {
       Element block = add(cib.opDefaults, "meta_attributes", "id", "op-defaults");
       cib.nvpair(block, "timeout", "42s");
       if (draft.chance(30)) {
-        rules.ofOperationDefaults(block);
+        rules.addOperationDefaultsRule(block);
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.rulemaker.harness.generate;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.harness.generate.RandomCluster.Named;
 import io.rulemaker.harness.generate.RandomCluster.RemoteNode;
+import io.rulemaker.harness.generate.RandomCluster.ResourceReference;
 import io.rulemaker.harness.generate.RandomCluster.Runnable;
 
 /** Adds random resources: primitives, groups, clones, templates, and remote and guest nodes. */
@@ -20,10 +20,10 @@ final class RandomResources {
   void add(int number) {
     int kind = draft.upTo(100);
     if (kind < 45) {
-      addPlain(number);
+      addPlainResource(number);
     } else if (kind < 65) {
       addGroup(cib.resources, "grp" + number, false, false);
-      draft.named.add(new Named("grp" + number, "grp" + number, false, false));
+      draft.named.add(new ResourceReference("grp" + number, "grp" + number, false, false));
     } else {
       addClone(number, kind >= 82);
     }
@@ -73,7 +73,7 @@ final class RandomResources {
     if (draft.chance(10)) {
       cib.meta(connection, "target-role", "Stopped");
     }
-    draft.named.add(new Named(id, id, false, false));
+    draft.named.add(new ResourceReference(id, id, false, false));
     draft.runnables.add(
         new Runnable(id, "ocf", "pacemaker", "remote", false, false, false, draft.chance(50)));
     draft.remoteNodes.add(new RemoteNode(id, null));
@@ -86,20 +86,20 @@ final class RandomResources {
     if (draft.chance(25)) {
       cib.meta(machine, "remote-allow-migrate", "false");
     }
-    draft.named.add(new Named("vm" + number, "vm" + number, false, false));
+    draft.named.add(new ResourceReference("vm" + number, "vm" + number, false, false));
     draft.runnables.add(
         new Runnable("guest" + number, "ocf", "pacemaker", "remote", false, false, false, false));
     draft.remoteNodes.add(new RemoteNode("guest" + number, "vm" + number));
   }
 
-  private void addPlain(int number) {
+  private void addPlainResource(int number) {
     String id = "rsc" + number;
     Element primitive = addPrimitive(cib.resources, id, "Dummy", draft.chance(15));
     metaOf(primitive);
     if (draft.chance(8)) {
       useTemplate(primitive);
     }
-    draft.named.add(new Named(id, id, false, false));
+    draft.named.add(new ResourceReference(id, id, false, false));
   }
 
   private void useTemplate(Element primitive) {
@@ -192,7 +192,7 @@ final class RandomResources {
     if (draft.chance(6)) {
       Element block = new Element("meta_attributes").set("id", cib.id("ruled"));
       resource.insert(0, block);
-      rules.ofBlock(block);
+      rules.addDateRule(block);
       cib.nvpair(block, draft.pick("priority", "resource-stickiness"), "13");
     }
   }
@@ -215,7 +215,7 @@ final class RandomResources {
       draft.runnables.add(
           new Runnable(member, "ocf", provider(type), type, cloned, promotable, false, false));
       if (!cloned && draft.chance(20)) {
-        draft.named.add(new Named(member, root, false, false));
+        draft.named.add(new ResourceReference(member, root, false, false));
       }
     }
   }
@@ -247,6 +247,6 @@ final class RandomResources {
       draft.runnables.add(
           new Runnable(id + "p", "ocf", provider(type), type, true, promotable, unique, false));
     }
-    draft.named.add(new Named(id, id, true, promotable));
+    draft.named.add(new ResourceReference(id, id, true, promotable));
   }
 }

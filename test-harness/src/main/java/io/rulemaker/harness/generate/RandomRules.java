@@ -7,7 +7,7 @@ import io.rulemaker.engine.cib.Element;
 /** Generates random rules with conditions on node attributes, dates, resources and operations. */
 record RandomRules(RandomCluster draft) {
   /** Adds a rule with a {@code score} or {@code score-attribute} to a location constraint. */
-  Element ofLocation(Element location, String score) {
+  Element addLocationRule(Element location, String score) {
     Element rule = rule(location);
     if (draft.chance(15)) {
       rule.set("score-attribute", draft.pick("preference", "site"));
@@ -19,7 +19,7 @@ record RandomRules(RandomCluster draft) {
   }
 
   /** Adds a rule that has only date conditions to an attribute block. */
-  void ofBlock(Element block) {
+  void addDateRule(Element block) {
     Element rule = rule(block);
     rule.set("score", "0");
     date(rule);
@@ -30,7 +30,7 @@ record RandomRules(RandomCluster draft) {
   }
 
   /** Adds a rule with a resource expression to a block of resource defaults. */
-  void ofResourceDefaults(Element block) {
+  void addResourceDefaultsRule(Element block) {
     Element rule = rule(block);
     Element expression = add(rule, "rsc_expression", "id", draft.cib.id("rexpr"));
     expression.set("class", "ocf").set("provider", draft.pick("heartbeat", "pacemaker"));
@@ -40,7 +40,7 @@ record RandomRules(RandomCluster draft) {
   }
 
   /** Adds a rule with an operation expression to a block of operation defaults. */
-  void ofOperationDefaults(Element block) {
+  void addOperationDefaultsRule(Element block) {
     Element rule = rule(block);
     Element expression = add(rule, "op_expression", "id", draft.cib.id("oexpr"));
     expression.set("name", draft.pick("monitor", "start", "stop"));
@@ -89,7 +89,7 @@ record RandomRules(RandomCluster draft) {
         expression.set("type", draft.pick("string", "integer", "number", "version"));
       }
     } else if (!operation.contains("defined")) {
-      expression.set("value", draft.pick("a", "b", draft.anyNode(), "remote", "cluster"));
+      expression.set("value", draft.pick("a", "b", draft.randomNodeName(), "remote", "cluster"));
     }
   }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * every fourth colocated with and ordered after its predecessor.
  */
 public final class ScaleClusters {
-  private static final String NO_PARAMETERS = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
+  private static final String EMPTY_PARAMETERS_DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
 
   private ScaleClusters() {}
 
@@ -125,10 +125,10 @@ public final class ScaleClusters {
               .set("class", "ocf")
               .set("provider", "heartbeat");
       if (home(r, nodes) == node) {
-        operation(entry, r, node, "start", 0, 0, 2, NO_PARAMETERS);
+        operation(entry, r, node, "start", 0, 0, 2, EMPTY_PARAMETERS_DIGEST);
         operation(entry, r, node, "monitor", 10_000, 0, 3, RECURRING_DIGEST);
       } else {
-        operation(entry, r, node, "monitor", 0, 7, 1, NO_PARAMETERS);
+        operation(entry, r, node, "monitor", 0, 7, 1, EMPTY_PARAMETERS_DIGEST);
       }
     }
   }

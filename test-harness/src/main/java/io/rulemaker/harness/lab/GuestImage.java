@@ -50,7 +50,7 @@ public final class GuestImage {
         Files.write(script, text.readAllBytes());
         List<String> command = new ArrayList<>(List.of("bash", script + "", CACHE + ""));
         command.addAll(debs);
-        Machine.Outcome outcome = Machine.attempt(command, TIMEOUT);
+        LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command, TIMEOUT);
         if (!outcome.succeeded()) {
           throw new LabException("cannot build the guest image: " + outcome.lastLine());
         }
@@ -73,6 +73,6 @@ public final class GuestImage {
         }
       }
     }
-    throw LabException.noSuchThing("no .deb files in [" + packages + "]: run ./package first");
+    throw LabException.objectNotFound("no .deb files in [" + packages + "]: run ./package first");
   }
 }

@@ -25,7 +25,7 @@ public final class Guests {
    * The failure detection timeout for guests. A guest has a single slow CPU and, under load, can
    * miss heartbeats for longer than the default of one second.
    */
-  public static final Duration LOSS_DETECTION = Duration.ofSeconds(4);
+  public static final Duration FAILURE_DETECTION_TIMEOUT = Duration.ofSeconds(4);
 
   private static final long DISK_BYTES = 160L << 20;
   private static final Duration BOOT_TIMEOUT = Duration.ofMinutes(3);
@@ -39,13 +39,13 @@ public final class Guests {
   /** Creates the disks and the SSH key used to run commands in guests. */
   void build() throws LabException {
     for (LabHost host : lab.plan().hosts()) {
-      createDisk(lab.hostFolder(host.name()).resolve("disk/local"));
+      createDisk(lab.hostDirectory(host.name()).resolve("disk/local"));
     }
     for (int number = 1; number <= SHARED_DISKS.size(); number++) {
       createDisk(lab.folder().resolve("shared-disk-" + number));
     }
     String key = lab.folder().resolve("guest/key").toString();
-    Machine.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key);
+    LocalCommandRunner.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key);
   }
 
   private static void createDisk(Path file) throws LabException {
@@ -68,13 +68,14 @@ public final class Guests {
   }
 
   private String consoleTail(String host) throws LabException {
-    Path console = lab.hostFolder(host).resolve("console");
-    return String.join(" | ", Machine.run("tail", "-n", "5", console + "").lines().toList());
+    Path console = lab.hostDirectory(host).resolve("console");
+    return String.join(
+        " | ", LocalCommandRunner.run("tail", "-n", "5", console + "").lines().toList());
   }
 
   /** Returns the command line that runs {@code command} in a guest. */
   List<String> inside(String host, List<String> command) {
-    String socket = lab.hostFolder(host).resolve("ssh.sock").toString();
+    String socket = lab.hostDirectory(host).resolve("ssh.sock").toString();
     String quoted = command.stream().map(LabFiles::quote).collect(Collectors.joining(" "));
     // Without ProxyCommand, ssh would try the network of this machine once the guest is off.
     return List.of(
@@ -88,7 +89,7 @@ public final class Guests {
 
   /** Returns the socket to which the local socket of a guest's cluster service is forwarded. */
   Path serviceSocket(String host) {
-    return lab.hostFolder(host).resolve("node.sock");
+    return lab.hostDirectory(host).resolve("node.sock");
   }
 
   /**
@@ -96,8 +97,9 @@ public final class Guests {
    * kernel and would handle the signal themselves.
    */
   void signalKernel(String host, String signal) throws LabException {
-    String pidFile = lab.hostFolder(host).resolve("uml/" + host + "/pid").toString();
-    String init = String.valueOf(lab.firstProcess(host));
-    Machine.run("nsenter", "-t", init, "--pid", "sh", "-c", "kill -$0 $(cat $1)", signal, pidFile);
+    String pidFile = lab.hostDirectory(host).resolve("uml/" + host + "/pid").toString();
+    String init = String.valueOf(lab.initPid(host));
+    LocalCommandRunner.run(
+        "nsenter", "-t", init, "--pid", "sh", "-c", "kill -$0 $(cat $1)", signal, pidFile);
   }
 }

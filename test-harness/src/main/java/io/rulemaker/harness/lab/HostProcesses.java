@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /** The processes of a lab host, identified by its PID namespace. */
 record HostProcesses(Path namespace) {
   /** Returns the processes of the host whose init process has the given PID. */
-  static HostProcesses of(String firstProcess) throws IOException {
-    return new HostProcesses(Files.readSymbolicLink(Path.of("/proc", firstProcess, "ns/pid")));
+  static HostProcesses of(String initPid) throws IOException {
+    return new HostProcesses(Files.readSymbolicLink(Path.of("/proc", initPid, "ns/pid")));
   }
 
   /** Freezes all processes. */
@@ -37,7 +37,7 @@ record HostProcesses(Path namespace) {
           .forEach(path -> command.add(path.getFileName().toString()));
     }
     if (command.size() > 2) {
-      Machine.attempt(command.toArray(String[]::new));
+      LocalCommandRunner.attempt(command.toArray(String[]::new));
     }
   }
 

@@ -2,7 +2,7 @@ package io.rulemaker.harness.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.harness.lab.Machine.Outcome;
+import io.rulemaker.harness.lab.LocalCommandRunner.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ public final class Lab implements AutoCloseable {
   /** The host name that selects the client when running commands. */
   public static final String CLIENT = "client";
 
-  private static final Path LABS = Path.of("/run/rulemaker-lab");
+  private static final Path LABS_DIRECTORY = Path.of("/run/rulemaker-lab");
   private static final Duration LIMIT = Duration.ofSeconds(120);
 
   private final LabPlan plan;
@@ -33,7 +33,7 @@ public final class Lab implements AutoCloseable {
 
   private Lab(LabPlan plan) {
     this.plan = plan;
-    folder = LABS.resolve(plan.name());
+    folder = LABS_DIRECTORY.resolve(plan.name());
   }
 
   /**
@@ -41,7 +41,7 @@ public final class Lab implements AutoCloseable {
    * does not exist yet.
    */
   public static Lab create(LabPlan plan) throws LabException {
-    if (Files.exists(LABS.resolve(plan.name()))) {
+    if (Files.exists(LABS_DIRECTORY.resolve(plan.name()))) {
       throw new LabException(
           "lab [" + plan.name() + "] is up already: take it down first, or choose another name");
     }
@@ -63,9 +63,9 @@ public final class Lab implements AutoCloseable {
 
   /** Opens a running lab. */
   public static Lab open(String name) throws LabException {
-    Path file = LABS.resolve(name).resolve("lab.json");
+    Path file = LABS_DIRECTORY.resolve(name).resolve("lab.json");
     if (!Files.exists(file)) {
-      throw LabException.noSuchThing(
+      throw LabException.objectNotFound(
           "there is no lab [" + name + "]: 'rulemaker lab up 3' makes one");
     }
     try {
@@ -79,13 +79,13 @@ public final class Lab implements AutoCloseable {
    * Returns the names of all labs on this machine, including those left behind by a killed process.
    */
   public static List<String> names() throws LabException {
-    if (!Files.isDirectory(LABS)) {
+    if (!Files.isDirectory(LABS_DIRECTORY)) {
       return List.of();
     }
-    try (Stream<Path> folders = Files.list(LABS)) {
+    try (Stream<Path> folders = Files.list(LABS_DIRECTORY)) {
       return folders.map(path -> path.getFileName().toString()).sorted().toList();
     } catch (IOException e) {
-      throw new LabException("cannot read [" + LABS + "]: " + e.getMessage(), e);
+      throw new LabException("cannot read [" + LABS_DIRECTORY + "]: " + e.getMessage(), e);
     }
   }
 
@@ -93,11 +93,11 @@ public final class Lab implements AutoCloseable {
   public static List<String> removeAbandoned() throws LabException {
     List<String> removed = new ArrayList<>();
     for (String name : names()) {
-      Path owner = LABS.resolve(name).resolve("owner");
+      Path owner = LABS_DIRECTORY.resolve(name).resolve("owner");
       try {
         long process = Files.exists(owner) ? Long.parseLong(Files.readString(owner).strip()) : 0;
         if (process != 0 && ProcessHandle.of(process).isEmpty()) {
-          LabRemoval.remove(LABS.resolve(name));
+          LabTeardown.remove(LABS_DIRECTORY.resolve(name));
           removed.add(name);
         }
       } catch (IOException | NumberFormatException e) {
@@ -117,18 +117,18 @@ public final class Lab implements AutoCloseable {
       throw new LabException("cannot write [" + folder + "]: " + e.getMessage(), e);
     }
     for (LabHost host : plan.hosts()) {
-      String disk = hostFolder(host.name()).resolve("disk").toString();
+      String disk = hostDirectory(host.name()).resolve("disk").toString();
       String size = "size=" + plan.diskMegabytes() + "m,mode=755";
-      Machine.run("mount", "-t", "tmpfs", "-o", size, "rmlab-" + host.name(), disk);
+      LocalCommandRunner.run("mount", "-t", "tmpfs", "-o", size, "rmlab-" + host.name(), disk);
     }
     network().build();
     if (plan.hasGuests()) {
       guests().build();
     }
     Path pipes = folder.resolve("power-switch");
-    Machine.run("mkfifo", pipes.resolve("requests").toString());
+    LocalCommandRunner.run("mkfifo", pipes.resolve("requests").toString());
     for (LabHost host : plan.hosts()) {
-      Machine.run("mkfifo", pipes.resolve("watchdog." + host.name()).toString());
+      LocalCommandRunner.run("mkfifo", pipes.resolve("watchdog." + host.name()).toString());
     }
     startPowerSwitch();
   }
@@ -225,7 +225,7 @@ public final class Lab implements AutoCloseable {
    * Disconnects or connects a cable of a powered-on host. Uses the power switch script to avoid
    * racing with a boot of the host, which changes its cables.
    */
-  void cable(String host, int link, boolean plugged) throws LabException {
+  void setCablePlugged(String host, int link, boolean plugged) throws LabException {
     power(plugged ? "plug" : "unplug", host, String.valueOf(link));
   }
 
@@ -234,12 +234,12 @@ public final class Lab implements AutoCloseable {
     List<String> command = new ArrayList<>();
     command.addAll(List.of(folder.resolve("power").toString(), folder.toString(), action, host));
     command.addAll(List.of(more));
-    return Machine.run(command.toArray(String[]::new)).strip();
+    return LocalCommandRunner.run(command.toArray(String[]::new)).strip();
   }
 
   /** Runs a command on a host or on the client and returns its outcome, even if it fails. */
   public Outcome attempt(String host, String... command) throws LabException {
-    return Machine.attempt(inside(host, List.of(command)), LIMIT);
+    return LocalCommandRunner.attempt(inside(host, List.of(command)), LIMIT);
   }
 
   /**
@@ -276,10 +276,10 @@ public final class Lab implements AutoCloseable {
     if (host.equals(CLIENT)) {
       words.addAll(List.of("ip", "netns", "exec", plan.namespace(CLIENT)));
     } else if (plan.hasGuests()) {
-      requireOn(host);
+      requirePoweredOn(host);
       return guests().inside(host, command);
     } else {
-      String init = String.valueOf(firstProcess(host));
+      String init = String.valueOf(initPid(host));
       words.addAll(
           List.of("nsenter", "-t", init, "--mount", "--uts", "--ipc", "--net", "--pid", "--"));
       words.addAll(
@@ -322,7 +322,7 @@ public final class Lab implements AutoCloseable {
                   "mkdir -p \"$(dirname \"$0\")\" && cat > \"$0\" && chmod \"$1\" \"$0\"",
                   path,
                   mode)));
-      Outcome outcome = Machine.attempt(command, LIMIT);
+      Outcome outcome = LocalCommandRunner.attempt(command, LIMIT);
       Files.delete(source);
       if (!outcome.succeeded()) {
         throw new LabException(host + ": cannot write [" + path + "]: " + outcome.lastLine());
@@ -332,7 +332,7 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  private void requireOn(String host) throws LabException {
+  private void requirePoweredOn(String host) throws LabException {
     if (!isOn(host)) {
       throw new LabException(
           "host [" + host + "] is off, or just booting: 'rulemaker lab power-on'");
@@ -340,9 +340,9 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns the PID of a host's init process, as seen from this machine. */
-  long firstProcess(String host) throws LabException {
-    requireOn(host);
-    Path file = hostFolder(host).resolve("init");
+  long initPid(String host) throws LabException {
+    requirePoweredOn(host);
+    Path file = hostDirectory(host).resolve("init");
     try {
       return Long.parseLong(Files.readString(file).split(" ")[0]);
     } catch (IOException | NumberFormatException e) {
@@ -355,7 +355,7 @@ public final class Lab implements AutoCloseable {
    * be a guest.
    */
   public Path file(String host, String path) throws LabException {
-    return Path.of("/proc/" + firstProcess(host) + "/root" + path);
+    return Path.of("/proc/" + initPid(host) + "/root" + path);
   }
 
   /** Returns the path on this machine to the local socket of a host's cluster service. */
@@ -369,13 +369,13 @@ public final class Lab implements AutoCloseable {
    * Returns the directory that holds the output of a host's init process, which helps to diagnose a
    * failed boot.
    */
-  public Path hostFolder(String host) {
+  public Path hostDirectory(String host) {
     return folder.resolve("hosts").resolve(host);
   }
 
   /** Returns the path on this machine to a file that a host wrote. The host may be powered off. */
   Path disk(String host, String path) {
-    return hostFolder(host).resolve("disk/upper" + path);
+    return hostDirectory(host).resolve("disk/upper" + path);
   }
 
   /** Returns the directory for the lab's own files. */
@@ -396,7 +396,7 @@ public final class Lab implements AutoCloseable {
   /** Tears down the lab, removing all its processes, namespaces, mounts and files. */
   @Override
   public void close() throws LabException {
-    LabRemoval.remove(folder);
+    LabTeardown.remove(folder);
   }
 
   /** Removes a lab by its name, whatever state it is in. */
@@ -404,6 +404,6 @@ public final class Lab implements AutoCloseable {
     if (!names().contains(name)) {
       throw new LabException("there is no lab [" + name + "]");
     }
-    LabRemoval.remove(LABS.resolve(name));
+    LabTeardown.remove(LABS_DIRECTORY.resolve(name));
   }
 }

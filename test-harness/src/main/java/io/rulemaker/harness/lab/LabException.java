@@ -12,7 +12,7 @@ public final class LabException extends CommandFailure {
   }
 
   public LabException(String message, Throwable cause) {
-    super(ExitCodes.NOT_IN_ORDER, message, cause);
+    super(ExitCodes.PROBLEM_FOUND, message, cause);
   }
 
   private LabException(int exitCode, String message) {
@@ -20,7 +20,7 @@ public final class LabException extends CommandFailure {
   }
 
   /** Returns an exception for a named object that does not exist. */
-  static LabException noSuchThing(String message) {
+  static LabException objectNotFound(String message) {
     return new LabException(ExitCodes.NO_SUCH_THING, message);
   }
 }

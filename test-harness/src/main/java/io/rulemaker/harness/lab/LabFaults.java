@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Injects faults into lab hosts, other than power and network failures. */
 public record LabFaults(Lab lab) {
-  private static final String FILLER = "/var/lib/lab/filler";
+  private static final String FILLER_FILE = "/var/lib/lab/filler";
   private static final String FAULTS = "/run/lab-faults";
   private static final String CALLS = "/var/log/lab-agents";
 
@@ -58,17 +58,17 @@ public record LabFaults(Lab lab) {
   }
 
   private HostProcesses processes(String host) throws LabException, IOException {
-    return HostProcesses.of(String.valueOf(lab.firstProcess(host)));
+    return HostProcesses.of(String.valueOf(lab.initPid(host)));
   }
 
   /** Fills the disk of a host. */
   public void fillDisk(String host) throws LabException {
-    lab.attempt(host, "sh", "-c", "head -c 1000G /dev/zero > " + FILLER);
+    lab.attempt(host, "sh", "-c", "head -c 1000G /dev/zero > " + FILLER_FILE);
   }
 
   /** Frees the space that {@link #fillDisk} took. */
-  public void emptyDisk(String host) throws LabException {
-    lab.run(host, "rm", "-f", FILLER);
+  public void freeDiskSpace(String host) throws LabException {
+    lab.run(host, "rm", "-f", FILLER_FILE);
   }
 
   /**
@@ -83,12 +83,12 @@ public record LabFaults(Lab lab) {
     String path = path(agent);
     String name = Path.of(path).getParent().getFileName() + "-" + Path.of(path).getFileName();
     setFault(host, name + "-" + action, how);
-    standInFront(host, path);
+    installAgentWrapper(host, path);
   }
 
   /** Records each call of an agent on a host from now on; see {@link #agentCalls}. */
-  public void watchAgent(String host, String agent) throws LabException {
-    standInFront(host, path(agent));
+  public void recordAgentCalls(String host, String agent) throws LabException {
+    installAgentWrapper(host, path(agent));
   }
 
   /**
@@ -100,7 +100,7 @@ public record LabFaults(Lab lab) {
     return lab.run(host, "sh", "-c", "cat " + CALLS + " 2> /dev/null || true").lines().toList();
   }
 
-  private void standInFront(String host, String path) throws LabException {
+  private void installAgentWrapper(String host, String path) throws LabException {
     lab.run(
         host,
         "sh",

@@ -67,7 +67,7 @@ public final class LabNetwork {
     if (link < 0 || link >= plan.links()) {
       throw new LabException("no link [" + link + "]: hosts have links 0 to " + (plan.links() - 1));
     }
-    lab.cable(host, link, plugged);
+    lab.setCablePlugged(host, link, plugged);
   }
 
   /** Drops the packets from one host to another; those in the other direction arrive. */
@@ -121,7 +121,8 @@ public final class LabNetwork {
   /** Delays the outgoing packets of a host by the given number of milliseconds. */
   public void slowDown(String host, int milliseconds) throws LabException {
     for (int link = 0; link < plan.links(); link++) {
-      Machine.Outcome outcome = delay(host, link, "replace", "netem", "delay", milliseconds + "ms");
+      LocalCommandRunner.Outcome outcome =
+          delay(host, link, "replace", "netem", "delay", milliseconds + "ms");
       if (!outcome.succeeded()) {
         throw new LabException(
             "this kernel cannot delay packets (module sch_netem): " + outcome.lastLine());
@@ -129,13 +130,13 @@ public final class LabNetwork {
     }
   }
 
-  private Machine.Outcome delay(String host, int link, String change, String... how)
+  private LocalCommandRunner.Outcome delay(String host, int link, String change, String... how)
       throws LabException {
     String namespace = plan.namespace(plan.host(host).name());
     List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
     command.addAll(List.of("tc", "qdisc", change, "dev", LabPlan.device(link), "root"));
     command.addAll(List.of(how));
-    return Machine.attempt(command.toArray(String[]::new));
+    return LocalCommandRunner.attempt(command.toArray(String[]::new));
   }
 
   /** Adds ({@code replace}) or removes ({@code delete}) the entry that drops packets to a host. */
@@ -150,7 +151,7 @@ public final class LabNetwork {
             : "ip -n %s neighbour %s %s dev %s lladdr %s nud permanent"
                 .formatted(
                     namespace, change, plan.address(target, link), LabPlan.device(link), NOBODY);
-    Machine.Outcome outcome = Machine.attempt(command.split(" "));
+    LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command.split(" "));
     // A delete fails harmlessly if the link was not cut.
     if (!outcome.succeeded() && !change.equals("delete")) {
       throw new LabException("cannot cut [" + from + "] from [" + to + "]: " + outcome.lastLine());
@@ -161,6 +162,6 @@ public final class LabNetwork {
     String[] command = new String[words.length + 1];
     command[0] = "ip";
     System.arraycopy(words, 0, command, 1, words.length);
-    Machine.run(command);
+    LocalCommandRunner.run(command);
   }
 }

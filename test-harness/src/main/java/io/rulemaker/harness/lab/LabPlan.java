@@ -131,7 +131,7 @@ public record LabPlan(
         .findFirst()
         .orElseThrow(
             () ->
-                LabException.noSuchThing(
+                LabException.objectNotFound(
                     "no host [%s] in lab [%s]: it has %s"
                         .formatted(
                             hostName,

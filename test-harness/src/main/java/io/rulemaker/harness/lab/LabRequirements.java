@@ -12,7 +12,7 @@ import java.util.Optional;
 public final class LabRequirements {
   private static final List<String> PROGRAMS =
       List.of("ip", "unshare", "nsenter", "setsid", "flock", "mount", "bash");
-  private static final List<Path> PLACES =
+  private static final List<Path> SEARCH_DIRECTORIES =
       List.of("/usr/sbin", "/usr/bin", "/sbin", "/bin").stream().map(Path::of).toList();
 
   private static final List<Path> PRIVATE = List.of("/tmp", "/run").stream().map(Path::of).toList();
@@ -39,14 +39,14 @@ public final class LabRequirements {
               + String.join(", ", missing)
               + " (packages iproute2, util-linux, bash)");
     }
-    return whyNotFromHere().or(LabRequirements::whyNoNamespaces);
+    return findClassPathProblem().or(LabRequirements::findNamespaceProblem);
   }
 
   /**
    * Returns an error if the class path includes a directory under {@code /tmp} or {@code /run},
    * which hosts cannot see because they mount their own.
    */
-  private static Optional<String> whyNotFromHere() {
+  private static Optional<String> findClassPathProblem() {
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
       Path place = Path.of(entry).toAbsolutePath().normalize();
       for (Path own : PRIVATE) {
@@ -64,7 +64,8 @@ public final class LabRequirements {
 
   /** Whether a program is installed on this machine. */
   public static boolean has(String program) {
-    return PLACES.stream().anyMatch(place -> Files.isExecutable(place.resolve(program)));
+    return SEARCH_DIRECTORIES.stream()
+        .anyMatch(place -> Files.isExecutable(place.resolve(program)));
   }
 
   private static boolean isRoot() {
@@ -80,10 +81,10 @@ public final class LabRequirements {
    * Returns an error if namespaces cannot be created. Root in a container may lack the privilege,
    * and the only way to find out is to try.
    */
-  private static Optional<String> whyNoNamespaces() {
+  private static Optional<String> findNamespaceProblem() {
     try {
-      Machine.Outcome trial =
-          Machine.attempt(
+      LocalCommandRunner.Outcome trial =
+          LocalCommandRunner.attempt(
               "unshare",
               "--mount",
               "--net",

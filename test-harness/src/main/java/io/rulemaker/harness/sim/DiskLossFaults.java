@@ -17,18 +17,22 @@ final class DiskLossFaults {
   private static final long RECOVER_AFTER_MS = 100_000;
 
   private final VirtualCluster cluster;
-  private final Operator operator;
-  private final Safety safety;
+  private final SimulatedOperator operator;
+  private final SafetyChecker safety;
   private final RandomChoices chance;
   private SimulatedMachine victim;
   private MemberDocument backup;
 
   /** When the victim last lost its disk; negative if it never has. */
-  private long lostMs = -1;
+  private long diskLostAtMs = -1;
 
   private long untilMs;
 
-  DiskLossFaults(VirtualCluster cluster, Operator operator, Safety safety, RandomChoices chance) {
+  DiskLossFaults(
+      VirtualCluster cluster,
+      SimulatedOperator operator,
+      SafetyChecker safety,
+      RandomChoices chance) {
     this.cluster = cluster;
     this.operator = operator;
     this.safety = safety;
@@ -46,25 +50,25 @@ final class DiskLossFaults {
     for (int i = chance.between(1, 2); i > 0; i--) {
       later(
           chance.between(0, (int) withinMs),
-          chance.percent(40) ? this::loseDisk : this::loseDiskAfterChange);
+          chance.percent(40) ? this::wipeDisk : this::wipeDiskAfterChange);
     }
   }
 
   /** Commits a change that one member misses. That member and the victim then restart first. */
-  private void loseDiskAfterChange() {
+  private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();
     SimulatedMachine outdated = chance.pick(others);
     outdated.powerOff("power loss");
     later(
         chance.between(0, 4_000),
         () ->
-            operator.changeNothing(
+            operator.submitMarkerChange(
                 () ->
                     later(
                         1_000,
                         () -> {
                           others.forEach(member -> member.powerOff("power loss"));
-                          loseDisk();
+                          wipeDisk();
                           cluster.boot(outdated);
                           for (SimulatedMachine member : others) {
                             later(chance.between(15_000, 45_000), () -> cluster.boot(member));
@@ -72,17 +76,17 @@ final class DiskLossFaults {
                         })));
   }
 
-  private void loseDisk() {
+  private void wipeDisk() {
     victim.powerOff("its disk fails");
     // With two members or lowered expected votes, a single disk can commit a change.
     if (others().stream().anyMatch(this::hasVictimsChanges)) {
       boolean wipe = chance.percent(50);
       cluster.trace().tell(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
       victim.disk().replace(wipe ? null : backup.restored());
-      lostMs = cluster.time().nowMs();
-      safety.diskLost(victim.name(), highestPromiseOfOthers());
+      diskLostAtMs = cluster.time().nowMs();
+      safety.handleDiskLoss(victim.name(), highestPromiseOfOthers());
     }
-    later(chance.mostlyShort(500, 20_000), () -> cluster.boot(victim));
+    later(chance.skewedLow(500, 20_000), () -> cluster.boot(victim));
   }
 
   private boolean hasVictimsChanges(SimulatedMachine other) {
@@ -108,7 +112,7 @@ final class DiskLossFaults {
         cluster.machines().size() >= 3
             && cluster.quorum().lastManStandingMs() == 0
             && !cluster.quorum().allowDownscale();
-    if (lostMs >= 0
+    if (diskLostAtMs >= 0
         && !fixedMajority
         && cluster.time().nowMs() > untilMs + RECOVER_AFTER_MS
         && cluster.machines().stream().allMatch(SimulatedMachine::serves)) {

@@ -106,7 +106,7 @@ final class HostFault {
         repairs.add(() -> machine.freeze(false, true));
       }
       case CRASH_LOOP -> {
-        crashEvery(chance.mostlyShort(1_200, 20_000));
+        crashEvery(chance.skewedLow(1_200, 20_000));
         repairs.add(machine::start);
       }
       case FULL_DISK -> {
@@ -114,8 +114,8 @@ final class HostFault {
         repairs.add(() -> machine.disk().setFull(false));
       }
       case SLOW_DISK -> {
-        machine.disk().slowBy(chance.mostlyShort(500, 60_000));
-        repairs.add(() -> machine.disk().slowBy(0));
+        machine.disk().setExtraLatency(chance.skewedLow(500, 60_000));
+        repairs.add(() -> machine.disk().setExtraLatency(0));
       }
       case ISOLATED -> isolate();
       case FLAPPING_LINK -> flap();
@@ -131,8 +131,8 @@ final class HostFault {
 
   private void crashEvery(long periodMs) {
     machine.kill();
-    unlessRepairedAfter(1_000, machine::start);
-    unlessRepairedAfter(periodMs, () -> crashEvery(periodMs));
+    scheduleUnlessRepaired(1_000, machine::start);
+    scheduleUnlessRepaired(periodMs, () -> crashEvery(periodMs));
   }
 
   private void isolate() {
@@ -149,8 +149,8 @@ final class HostFault {
     int timeoutMs = (int) cluster.failureTimeoutMs();
     long downMs = chance.between(timeoutMs / 4, 5 * timeoutMs);
     isolate();
-    unlessRepairedAfter(downMs, this::undo);
-    unlessRepairedAfter(downMs + chance.between(timeoutMs / 4, 20 * timeoutMs), this::flap);
+    scheduleUnlessRepaired(downMs, this::undo);
+    scheduleUnlessRepaired(downMs + chance.between(timeoutMs / 4, 20 * timeoutMs), this::flap);
   }
 
   private void cut(String from, String to) {
@@ -163,7 +163,7 @@ final class HostFault {
     return cluster.all().stream().filter(m -> m != machine).map(SimulatedMachine::name).toList();
   }
 
-  private void unlessRepairedAfter(long delayMs, Runnable task) {
+  private void scheduleUnlessRepaired(long delayMs, Runnable task) {
     cluster
         .time()
         .after(

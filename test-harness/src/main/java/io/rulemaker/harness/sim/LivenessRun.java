@@ -6,10 +6,10 @@ import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.harness.sim.HostFault.Kind;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.virtual.Configurations;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.Violation;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +60,7 @@ public final class LivenessRun {
     this.recovery = size > 2 && chance.percent(40);
     this.timeout = RandomTimeouts.initial(chance);
     Element cib = configuration(nodes);
-    this.resources = Configurations.services(cib);
+    this.resources = CibQueries.services(cib);
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
     this.cluster =
@@ -95,12 +95,12 @@ public final class LivenessRun {
    *
    * @param trace receives the trace, line by line; null for none
    */
-  public static Verdict run(long seed, Consumer<String> trace) {
+  public static SimulationVerdict run(long seed, Consumer<String> trace) {
     LivenessRun run = new LivenessRun(seed, trace);
     try {
       run.simulate();
       return run.verdict(null, null);
-    } catch (Violation e) {
+    } catch (InvariantViolation e) {
       return run.verdict(e.getMessage(), null);
     } catch (RuntimeException e) {
       return run.verdict("unexpected exception: " + e, e);
@@ -108,9 +108,10 @@ public final class LivenessRun {
   }
 
   private void simulate() {
-    Safety.watch(cluster);
+    SafetyChecker.watch(cluster);
     cluster.all().forEach(cluster::boot);
-    Settlement.await(cluster, new Operator(cluster, chance), "at the start", () -> {});
+    ConvergenceChecker.await(
+        cluster, new SimulatedOperator(cluster, chance), "at the start", () -> {});
     cluster.pass(5 * timeout.ms()); // watchdog promises and the witness's vote are established
     if (recovery) {
       injectTransientFaults();
@@ -118,10 +119,10 @@ public final class LivenessRun {
     boolean slowCore = chance.percent(15);
     if (slowCore) {
       long writeMs = timeout.ms() * chance.between(50, 150) / 100;
-      core.forEach(machine -> machine.disk().slowBy(writeMs));
+      core.forEach(machine -> machine.disk().setExtraLatency(writeMs));
       history.add("core writes take " + writeMs + " ms");
     }
-    Liveness liveness = new Liveness(cluster, core, resources, boundMs());
+    LivenessChecker liveness = new LivenessChecker(cluster, core, resources, maxOutageMs());
     cluster.watch(liveness);
     if (!recovery && !slowCore) {
       liveness.forbidDisruption();
@@ -134,9 +135,9 @@ public final class LivenessRun {
           .time()
           .after(
               chance.between(0, withinMs),
-              () -> liveness.injected(HostFault.inject(kind, machine, chance)));
+              () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, chance)));
     }
-    liveness.observe(withinMs + boundMs() + boundMs() / 2);
+    liveness.observe(withinMs + maxOutageMs() + maxOutageMs() / 2);
   }
 
   /** Injects faults into all members, and then repairs those of the core. */
@@ -146,7 +147,7 @@ public final class LivenessRun {
     for (int i = chance.between(2, 8); i > 0; i--) {
       SimulatedMachine machine = chance.pick(cluster.machines());
       Kind kind = chance.pick(List.of(Kind.values()));
-      long forMs = chance.mostlyShort(200, periodMs);
+      long forMs = chance.skewedLow(200, periodMs);
       cluster
           .time()
           .after(
@@ -184,7 +185,7 @@ public final class LivenessRun {
    * members after a start, and agents (60 s), for several slow elections, and for two watchdog
    * waits, because a new leader starts the wait again.
    */
-  private long boundMs() {
+  private long maxOutageMs() {
     long deviceMs =
         cluster.machines().stream()
             .mapToLong(machine -> machine.watchdog().armedTimeoutMs())
@@ -194,7 +195,7 @@ public final class LivenessRun {
     return 60_000 + 20 * timeout.ms() + 2 * watchdogMs;
   }
 
-  private Verdict verdict(String problem, Throwable defect) {
+  private SimulationVerdict verdict(String problem, Throwable defect) {
     String summary =
         "%s run, %d members%s%s, fencing %s, failure timeout %s, core %s, %s"
             .formatted(
@@ -206,7 +207,7 @@ public final class LivenessRun {
                 timeout,
                 core.stream().map(SimulatedMachine::name).toList(),
                 String.join(", ", history));
-    return new Verdict(
+    return new SimulationVerdict(
         seed, problem, cluster.trace().sinceStartMs(), defect, summary, "faults --liveness");
   }
 }

@@ -1,8 +1,8 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.scenarios.virtual.OperatorPolicies.Fate;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.SimulatedWitness;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -12,24 +12,24 @@ import java.util.List;
 /** Injects random faults for a period of time. */
 final class RandomFaults {
   /** The normal maximum latency of a message to or from the witness, in ms. */
-  private static final long USUAL_WITNESS_MS = 20;
+  private static final long NORMAL_WITNESS_LATENCY_MS = 20;
 
   private final VirtualCluster cluster;
-  private final Operator operator;
+  private final SimulatedOperator operator;
   private final RandomChoices chance;
-  private final long usualMs;
+  private final long normalLatencyMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
 
-  RandomFaults(VirtualCluster cluster, Operator operator, RandomChoices chance) {
+  RandomFaults(VirtualCluster cluster, SimulatedOperator operator, RandomChoices chance) {
     this.cluster = cluster;
     this.operator = operator;
     this.chance = chance;
-    this.usualMs =
+    this.normalLatencyMs =
         chance.percent(5)
             ? chance.between(100, 3_000)
             : 0; // Slow decisions simulate a very large cluster.
-    cluster.decisionsTake(usualMs);
+    cluster.setDecisionDuration(normalLatencyMs);
   }
 
   /** Returns the number of faults. */
@@ -40,14 +40,14 @@ final class RandomFaults {
   /** Schedules {@code number} faults at random times within {@code withinMs}. */
   void plan(int number, long withinMs) {
     if (chance.percent(60)) {
-      cluster.trouble().failures = (int) chance.mostlyShort(0, 60);
-      cluster.trouble().hangs = (int) chance.mostlyShort(0, 10);
+      cluster.trouble().failures = (int) chance.skewedLow(0, 60);
+      cluster.trouble().hangs = (int) chance.skewedLow(0, 10);
     }
     for (int i = 0; i < number; i++) {
       cluster.time().after(chance.between(0, (int) withinMs), this::something);
     }
     for (int i = chance.between(0, 8); i > 0; i--) {
-      cluster.time().after(chance.between(0, (int) withinMs), operator::actAtRandom);
+      cluster.time().after(chance.between(0, (int) withinMs), operator::issueRandomCommand);
     }
     if (chance.percent(15)) {
       cluster.time().after(chance.between(0, (int) withinMs), this::crashInLoop);
@@ -56,24 +56,24 @@ final class RandomFaults {
       cluster.time().after(chance.between(0, (int) withinMs), this::restartMembers);
     }
     if (!cluster.executors().isEmpty() && chance.percent(40)) {
-      cluster.time().after(chance.between(0, (int) withinMs), this::failAndPartLeader);
+      cluster.time().after(chance.between(0, (int) withinMs), this::failResourceAndPartitionLeader);
     }
   }
 
   /**
    * Starts the nodes at different times, with some links initially down in one or both directions.
    */
-  void startOneByOne(RandomChoices start) {
-    cluster.network().hearsStrangers(start.percent(50));
+  void startStaggered(RandomChoices start) {
+    cluster.network().setAcceptsUnknownSenders(start.percent(50));
     if (start.percent(20)) {
       cluster.network().loses(start.between(1, 50));
       later(20_000, () -> cluster.network().loses(0));
     }
     for (SimulatedMachine machine : cluster.all()) {
-      later(start.mostlyShort(0, 15_000), () -> cluster.boot(machine));
+      later(start.skewedLow(0, 15_000), () -> cluster.boot(machine));
       for (SimulatedMachine other : cluster.all()) {
         if (other != machine && start.percent(30)) {
-          cut(machine.name(), other.name(), start.mostlyShort(500, 30_000));
+          cut(machine.name(), other.name(), start.skewedLow(500, 30_000));
         }
       }
     }
@@ -82,7 +82,7 @@ final class RandomFaults {
   private void something() {
     faults++;
     if (cluster.witness() != null && chance.percent(30)) {
-      disturbWitness();
+      injectWitnessFault();
       return;
     }
     SimulatedMachine machine = chance.pick(cluster.all());
@@ -96,18 +96,18 @@ final class RandomFaults {
       case 12 -> fillDisk(machine);
       case 13 -> breakFencing(machine);
       case 14 -> breakService(machine);
-      case 15 -> thinkLong();
+      case 15 -> slowDownDecisions();
       case 16, 17 -> changeAndLosePower();
-      case 18, 19 -> joinUnseen();
-      case 20 -> restartLeaderAndCut();
-      case 21 -> leaveAndCut();
+      case 18, 19 -> joinDuringIsolation();
+      case 20 -> restartLeaderAndIsolateNode();
+      case 21 -> shutDownAndIsolate();
       case 22, 23 -> cluster.install(chance.pick(List.of(Fate.values())));
-      case 24 -> failToDecide();
+      case 24 -> injectDecisionFailures();
       case 25, 26, 27 ->
           inject(HostFault.Kind.FLAPPING_LINK, machine, chance.between(5_000, 90_000));
-      case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, chance.mostlyShort(50, 40_000));
+      case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, chance.skewedLow(50, 40_000));
       case 29 -> confirmFencingLate();
-      case 30 -> loseWholeNetwork();
+      case 30 -> injectNetworkOutage();
       case 31 -> stepClock(machine);
       default -> slowDown();
     }
@@ -117,29 +117,29 @@ final class RandomFaults {
    * Kills and restarts the witness, possibly wiping its disk; or delays its messages; or
    * disconnects a member from it.
    */
-  private void disturbWitness() {
+  private void injectWitnessFault() {
     SimulatedWitness witness = cluster.witness();
     SimulatedMachine machine = chance.pick(cluster.machines());
     switch (chance.between(0, 4)) {
       case 0, 1 -> {
         witness.stop();
         if (chance.percent(20)) {
-          witness.loseDisk();
+          witness.wipeDisk();
         }
-        later(chance.mostlyShort(50, 40_000), witness::start);
+        later(chance.skewedLow(50, 40_000), witness::start);
       }
       case 2 -> {
         witness.slowestMs(chance.between(50, 3_000));
-        later(chance.mostlyShort(500, 40_000), () -> witness.slowestMs(USUAL_WITNESS_MS));
+        later(chance.skewedLow(500, 40_000), () -> witness.slowestMs(NORMAL_WITNESS_LATENCY_MS));
       }
       case 3 -> {
         witness.cut(machine.name(), chance.percent(50), chance.percent(50));
-        later(chance.mostlyShort(200, 40_000), () -> witness.heal(machine.name()));
+        later(chance.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
       }
       default -> {
         witness.cut(machine.name(), false, false);
-        cutFromAll(machine, chance.mostlyShort(200, 40_000));
-        later(chance.mostlyShort(200, 40_000), () -> witness.heal(machine.name()));
+        isolateMachine(machine, chance.skewedLow(200, 40_000));
+        later(chance.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
       }
     }
   }
@@ -159,14 +159,14 @@ final class RandomFaults {
   /** Makes fence agents exit long after they have switched the power. */
   private void confirmFencingLate() {
     cluster.trace().tell("fencing", () -> "confirms late");
-    cluster.fencer().confirmAfter(chance.between(1_000, 30_000));
-    later(chance.between(1_000, 40_000), () -> cluster.fencer().confirmAfter(0));
+    cluster.fencer().setConfirmDelay(chance.between(1_000, 30_000));
+    later(chance.between(1_000, 40_000), () -> cluster.fencer().setConfirmDelay(0));
   }
 
   /** Simulates an outage of the switch, or of the brokers. */
-  private void loseWholeNetwork() {
-    long forMs = chance.mostlyShort(200, 40_000);
-    cluster.all().forEach(machine -> cutFromAll(machine, forMs));
+  private void injectNetworkOutage() {
+    long forMs = chance.skewedLow(200, 40_000);
+    cluster.all().forEach(machine -> isolateMachine(machine, forMs));
   }
 
   private void losePower(SimulatedMachine machine) {
@@ -179,7 +179,7 @@ final class RandomFaults {
   private void kill(SimulatedMachine machine) {
     machine.kill();
     if (chance.percent(85)) {
-      later(chance.mostlyShort(50, 20_000), machine::start);
+      later(chance.skewedLow(50, 20_000), machine::start);
     }
   }
 
@@ -189,7 +189,7 @@ final class RandomFaults {
     SimulatedMachine machine = chance.pick(cluster.all());
     long forMs = chance.between(5_000, 60_000);
     if (chance.percent(70)) {
-      cutFromAll(machine, forMs);
+      isolateMachine(machine, forMs);
     }
     inject(HostFault.Kind.CRASH_LOOP, machine, forMs);
   }
@@ -198,7 +198,7 @@ final class RandomFaults {
     SimulatedService service = machine.service();
     if (service != null) {
       service.pause(true);
-      later(chance.mostlyShort(50, 20_000), () -> service.pause(false));
+      later(chance.skewedLow(50, 20_000), () -> service.pause(false));
     }
   }
 
@@ -208,11 +208,11 @@ final class RandomFaults {
     List<String> rest = new ArrayList<>();
     cluster.all().forEach(m -> (chance.percent(50) ? some : rest).add(m.name()));
     cluster.trace().tell("network", () -> "falls into " + some + " and " + rest);
-    long forMs = chance.mostlyShort(200, 40_000);
+    long forMs = chance.skewedLow(200, 40_000);
     if (cluster.network().usesBrokers()) {
       some.forEach(
           name ->
-              cutFromAll(
+              isolateMachine(
                   cluster.machine(name), forMs)); // Only the other partition can reach the brokers.
     }
     for (String one : some) {
@@ -226,7 +226,7 @@ final class RandomFaults {
     SimulatedMachine other = chance.pick(cluster.all());
     if (other != machine) {
       cluster.trace().tell("network", () -> machine.name() + " -x- " + other.name());
-      long forMs = chance.mostlyShort(200, 30_000);
+      long forMs = chance.skewedLow(200, 30_000);
       cutBothWays(machine.name(), other.name(), forMs);
     }
   }
@@ -234,7 +234,7 @@ final class RandomFaults {
   private void cutOneWay(SimulatedMachine machine) {
     boolean speaks = chance.percent(50);
     cluster.trace().tell("network", () -> machine.name() + (speaks ? " is mute" : " is deaf"));
-    long forMs = chance.mostlyShort(200, 30_000);
+    long forMs = chance.skewedLow(200, 30_000);
     for (SimulatedMachine other : cluster.all()) {
       if (other != machine) {
         cut(speaks ? machine.name() : other.name(), speaks ? other.name() : machine.name(), forMs);
@@ -256,11 +256,11 @@ final class RandomFaults {
     if (chance.percent(50)) {
       cluster.trace().tell(machine.name(), () -> "the disk is full");
       machine.disk().setFull(true);
-      later(chance.mostlyShort(100, 20_000), () -> machine.disk().setFull(false));
+      later(chance.skewedLow(100, 20_000), () -> machine.disk().setFull(false));
     } else {
       cluster.trace().tell(machine.name(), () -> "the disk is slow");
-      machine.disk().slowBy(chance.mostlyShort(100, 3_000));
-      later(chance.mostlyShort(100, 20_000), () -> machine.disk().slowBy(0));
+      machine.disk().setExtraLatency(chance.skewedLow(100, 3_000));
+      later(chance.skewedLow(100, 20_000), () -> machine.disk().setExtraLatency(0));
     }
   }
 
@@ -271,8 +271,8 @@ final class RandomFaults {
       later(chance.between(1_000, 40_000), () -> cluster.fencer().setBroken(machine.name(), false));
     } else {
       cluster.trace().tell("fencing", () -> "is slow");
-      cluster.fencer().slowBy(chance.between(1_000, 20_000));
-      later(chance.between(1_000, 30_000), () -> cluster.fencer().slowBy(0));
+      cluster.fencer().setExtraLatency(chance.between(1_000, 20_000));
+      later(chance.between(1_000, 30_000), () -> cluster.fencer().setExtraLatency(0));
     }
   }
 
@@ -282,33 +282,33 @@ final class RandomFaults {
       String service = chance.pick(running);
       int exitCode = chance.percent(70) ? 7 : 1;
       cluster.trace().tell(machine.name(), () -> service + " fails with " + exitCode);
-      cluster.world().breakDown(service, machine.name(), exitCode);
+      cluster.world().injectServiceFailure(service, machine.name(), exitCode);
     }
   }
 
   private void slowDown() {
     cluster.trace().tell("network", () -> "is slow");
     cluster.network().slowestMs(chance.between(50, 1_500));
-    later(chance.mostlyShort(500, 20_000), () -> cluster.network().slowestMs(3));
+    later(chance.skewedLow(500, 20_000), () -> cluster.network().slowestMs(3));
   }
 
   /** Temporarily slows decisions down, to as much as three times the failure timeout. */
-  private void thinkLong() {
+  private void slowDownDecisions() {
     long ms = chance.between(500, 3 * (int) cluster.failureTimeoutMs());
     cluster.trace().tell("world", () -> "decisions take " + ms + " ms");
-    cluster.decisionsTake(ms);
-    later(chance.mostlyShort(1_000, 20_000), () -> cluster.decisionsTake(usualMs));
+    cluster.setDecisionDuration(ms);
+    later(chance.skewedLow(1_000, 20_000), () -> cluster.setDecisionDuration(normalLatencyMs));
   }
 
   /** Temporarily makes decisions fail or hang, even with only the built-in policies. */
-  private void failToDecide() {
-    cluster.operatorPolicies().builtIn(chance.percent(50) ? Fate.FAILS : Fate.HANGS);
-    later(chance.mostlyShort(500, 20_000), () -> cluster.operatorPolicies().builtIn(Fate.DECIDES));
+  private void injectDecisionFailures() {
+    cluster.simulatedPolicies().builtIn(chance.percent(50) ? Fate.FAILS : Fate.HANGS);
+    later(chance.skewedLow(500, 20_000), () -> cluster.simulatedPolicies().builtIn(Fate.DECIDES));
   }
 
   /** Powers off random members while a configuration change is being persisted. */
   private void changeAndLosePower() {
-    operator.changeNothing(
+    operator.submitMarkerChange(
         () -> {
           for (SimulatedMachine machine : cluster.machines()) {
             if (chance.percent(50)) {
@@ -323,7 +323,7 @@ final class RandomFaults {
    * is killed and restarted; the machine that joined is isolated while the other reconnects. The
    * remaining members may then have no record of the join.
    */
-  private void joinUnseen() {
+  private void joinDuringIsolation() {
     SimulatedMachine joins = chance.pick(cluster.all());
     SimulatedMachine misses = chance.pick(cluster.all());
     if (joins == misses) {
@@ -334,22 +334,22 @@ final class RandomFaults {
     } else {
       joins.kill();
     }
-    long joinsAfterMs = chance.mostlyShort(100, 15_000);
-    long killedAfterMs = joinsAfterMs + chance.mostlyShort(500, 6_000);
-    long cutAtMs = joinsAfterMs - chance.mostlyShort(-1_000, 3_000);
-    later(Math.max(0, cutAtMs), () -> cutFromAll(misses, killedAfterMs - Math.max(0, cutAtMs)));
+    long joinsAfterMs = chance.skewedLow(100, 15_000);
+    long killedAfterMs = joinsAfterMs + chance.skewedLow(500, 6_000);
+    long cutAtMs = joinsAfterMs - chance.skewedLow(-1_000, 3_000);
+    later(Math.max(0, cutAtMs), () -> isolateMachine(misses, killedAfterMs - Math.max(0, cutAtMs)));
     later(joinsAfterMs, () -> cluster.boot(joins));
     later(killedAfterMs, () -> restartLeader(misses));
     later(
         killedAfterMs + chance.between(-200, 200),
-        () -> cutFromAll(joins, chance.mostlyShort(1_000, 40_000)));
+        () -> isolateMachine(joins, chance.skewedLow(1_000, 40_000)));
   }
 
   /** Kills and restarts the leader, and isolates another node shortly afterwards. */
-  private void restartLeaderAndCut() {
+  private void restartLeaderAndIsolateNode() {
     SimulatedMachine other = chance.pick(cluster.all());
     restartLeader(other);
-    later(chance.mostlyShort(0, 3_000), () -> cutFromAll(other, chance.mostlyShort(200, 40_000)));
+    later(chance.skewedLow(0, 3_000), () -> isolateMachine(other, chance.skewedLow(200, 40_000)));
   }
 
   /**
@@ -360,17 +360,17 @@ final class RandomFaults {
     faults++;
     for (SimulatedMachine executor : cluster.executors()) {
       if (chance.percent(60)) {
-        cutFromAll(executor, chance.mostlyShort(500, 60_000));
+        isolateMachine(executor, chance.skewedLow(500, 60_000));
       }
     }
     boolean power = chance.percent(30);
     for (SimulatedMachine member : cluster.machines()) {
       if (power) {
         member.powerOff("power loss of all members");
-        later(chance.mostlyShort(200, 10_000), () -> cluster.boot(member));
+        later(chance.skewedLow(200, 10_000), () -> cluster.boot(member));
       } else {
         member.kill();
-        later(chance.mostlyShort(20, 5_000), member::start);
+        later(chance.skewedLow(20, 5_000), member::start);
       }
     }
   }
@@ -380,20 +380,20 @@ final class RandomFaults {
    * Executors either stay connected to all members or lose the leader shortly afterwards. No other
    * member learns which actions the leader dispatches to them before it detects the partition.
    */
-  private void failAndPartLeader() {
+  private void failResourceAndPartitionLeader() {
     faults++;
     breakService(chance.pick(cluster.all()));
     breakService(chance.pick(cluster.all()));
-    later(chance.mostlyShort(0, 10_000), this::partLeader);
+    later(chance.skewedLow(0, 10_000), this::partitionLeader);
   }
 
-  private void partLeader() {
+  private void partitionLeader() {
     SimulatedMachine leader = cluster.leader();
     if (leader == null) {
       return;
     }
     cluster.trace().tell("network", () -> leader.name() + " is cut off from the members");
-    long forMs = chance.mostlyShort(200, 40_000);
+    long forMs = chance.skewedLow(200, 40_000);
     for (SimulatedMachine member : cluster.machines()) {
       if (member != leader) {
         cutBothWays(leader.name(), member.name(), forMs);
@@ -402,7 +402,7 @@ final class RandomFaults {
     for (SimulatedMachine executor : cluster.executors()) {
       if (chance.percent(40)) {
         later(
-            chance.mostlyShort(0, 2 * (int) cluster.failureTimeoutMs()),
+            chance.skewedLow(0, 2 * (int) cluster.failureTimeoutMs()),
             () -> {
               cutBothWays(leader.name(), executor.name(), forMs);
             });
@@ -415,10 +415,10 @@ final class RandomFaults {
     if (leader != null && leader != butNot) {
       if (chance.percent(70)) {
         leader.kill();
-        later(chance.mostlyShort(20, 3_000), leader::start);
+        later(chance.skewedLow(20, 3_000), leader::start);
       } else {
         leader.powerOff("power loss");
-        later(chance.mostlyShort(200, 5_000), () -> cluster.boot(leader));
+        later(chance.skewedLow(200, 5_000), () -> cluster.boot(leader));
       }
     }
   }
@@ -427,14 +427,14 @@ final class RandomFaults {
    * Requests a graceful shutdown of a node and isolates it at about the time the request is
    * granted.
    */
-  private void leaveAndCut() {
+  private void shutDownAndIsolate() {
     SimulatedMachine machine = chance.pick(cluster.all());
     operator.shutDown(machine);
-    later(chance.mostlyShort(0, 3_000), () -> cutFromAll(machine, chance.mostlyShort(200, 20_000)));
+    later(chance.skewedLow(0, 3_000), () -> isolateMachine(machine, chance.skewedLow(200, 20_000)));
   }
 
-  private void cutFromAll(SimulatedMachine machine, long forMs) {
-    Isolation.isolate(cluster, machine, forMs);
+  private void isolateMachine(SimulatedMachine machine, long forMs) {
+    MachineIsolation.isolate(cluster, machine, forMs);
   }
 
   private void later(long delayMs, Runnable task) {
@@ -448,32 +448,32 @@ final class RandomFaults {
     cluster.trouble().hangs = 0;
     cluster.network().slowestMs(3);
     cluster.network().loses(0);
-    cluster.network().duplicates(0);
+    cluster.network().setDuplicateRate(0);
     hostFaults.forEach(HostFault::repair);
     cluster.network().heal();
     if (cluster.witness() != null) {
-      cluster.witness().slowestMs(USUAL_WITNESS_MS);
+      cluster.witness().slowestMs(NORMAL_WITNESS_LATENCY_MS);
       cluster.machines().forEach(machine -> cluster.witness().heal(machine.name()));
       cluster.witness().start();
     }
-    cluster.fencer().slowBy(0);
-    cluster.fencer().confirmAfter(0);
-    cluster.decisionsTake(usualMs);
-    cluster.operatorPolicies().recover();
+    cluster.fencer().setExtraLatency(0);
+    cluster.fencer().setConfirmDelay(0);
+    cluster.setDecisionDuration(normalLatencyMs);
+    cluster.simulatedPolicies().recover();
     cluster.world().repair(null, null);
     for (SimulatedMachine machine : cluster.all()) {
       machine.disk().setFull(false);
-      machine.disk().slowBy(0);
+      machine.disk().setExtraLatency(0);
       cluster.fencer().setBroken(machine.name(), false);
       if (machine.service() != null) {
         machine.service().pause(false);
       }
     }
-    bringBack();
+    restartStoppedNodes();
   }
 
   /** Starts all stopped machines and services, as an operator would. */
-  void bringBack() {
+  void restartStoppedNodes() {
     for (SimulatedMachine machine : cluster.all()) {
       if (!machine.isOn()) {
         cluster.boot(machine);

@@ -4,9 +4,9 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.Violation;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class TicketFaults {
         first,
         () -> {
           if (chance.percent(50)) {
-            Isolation.isolate(
+            MachineIsolation.isolate(
                 cluster, chance.pick(cluster.machines()), chance.between(3_000, 15_000));
           }
           cluster
@@ -106,7 +106,7 @@ final class TicketFaults {
    * Checks the tickets that each member of a converged cluster reports. A grant may have expired if
    * a member process has terminated since; no other change may ever be undone.
    *
-   * @throws Violation if an acknowledged change was undone
+   * @throws InvariantViolation if an acknowledged change was undone
    */
   void check() {
     acknowledged.forEach(
@@ -118,7 +118,7 @@ final class TicketFaults {
           for (SimulatedMachine member : running()) {
             boolean actual = read(member.state().cib(), ticket, change.attribute());
             if (actual != change.value() && !mayExpire) {
-              throw new Violation(
+              throw new InvariantViolation(
                   "%s=%s was acknowledged for %s, but %s reports %s"
                       .formatted(
                           change.attribute(), change.value(), ticket, member.name(), actual));
@@ -128,7 +128,7 @@ final class TicketFaults {
   }
 
   private static boolean read(Element cib, String ticket, String attribute) {
-    return cib.childOrNew("status").childOrNew("tickets").children().stream()
+    return cib.getOrCreateChild("status").getOrCreateChild("tickets").children().stream()
         .anyMatch(state -> ticket.equals(state.id()) && "true".equals(state.get(attribute)));
   }
 }

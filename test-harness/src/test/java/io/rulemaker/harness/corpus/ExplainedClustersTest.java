@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rulemaker.cli.report.Explained;
+import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.explain.Standing;
-import io.rulemaker.engine.fence.DeviceReach;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Primitive;
@@ -47,15 +47,15 @@ class ExplainedClustersTest {
     int places = 0;
     for (CorpusCase each : corpus.cases()) {
       Element cib = CibReader.read(corpus.input(each));
-      cib.childOrNew("status");
+      cib.getOrCreateChild("status");
       SchemaUpgrade.upgrade(cib, line -> {});
       Simulated simulated = Simulated.of(cib.copy(), each.time());
-      Explained explained = Explained.of(cib, PolicySet.builtIn(), simulated.now);
-      DeviceReach reach = new DeviceReach(explained.decision().cluster());
+      ExplainedDecision explained = ExplainedDecision.of(cib, PolicySet.builtIn(), simulated.now);
+      FenceDeviceCoverage reach = new FenceDeviceCoverage(explained.decision().cluster());
       Set<String> fencedGuests = new TreeSet<>();
       boolean unfenced = false;
       for (TransitionSummary.Fencing fencing : explained.decision().summary().fencings()) {
-        unfenced |= reach.isOutOfReach(fencing.node());
+        unfenced |= reach.isUnfenceable(fencing.node());
         if (fencing.node().isGuest()) {
           fencedGuests.add(fencing.node().name);
         }

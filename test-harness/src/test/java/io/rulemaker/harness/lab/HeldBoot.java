@@ -43,7 +43,7 @@ final class HeldBoot implements AutoCloseable {
 
   /** Returns the process that launched the host. It runs outside the host and exits with it. */
   ProcessHandle starter(String host) throws IOException {
-    String known = Files.readString(lab.hostFolder(host).resolve("starter"));
+    String known = Files.readString(lab.hostDirectory(host).resolve("starter"));
     return ProcessHandle.of(Long.parseLong(known.split(" ")[0])).orElseThrow();
   }
 

@@ -58,7 +58,7 @@ class LabTest {
     lab.run("a", "touch", "/run/lost", "/tmp/lost");
     lab.run("a", "ip", "address", "add", "10.77.1.99/24", "dev", "eth0");
     lab.run("a", "sh", "-c", "setsid sleep 1000 > /dev/null 2>&1 &");
-    long before = lab.firstProcess("a");
+    long before = lab.initPid("a");
     lab.powerOff("a");
     assertFalse(lab.isOn("a"));
     assertFalse(Files.exists(Path.of("/proc/" + before)));
@@ -91,7 +91,7 @@ class LabTest {
 
   /** Returns whether the address responds; a refused connection counts as a response. */
   private static boolean reaches(String from, String address) throws LabException {
-    Machine.Outcome outcome =
+    LocalCommandRunner.Outcome outcome =
         lab.attempt(from, "timeout", "1", "bash", "-c", "exec 3<> /dev/tcp/" + address + "/9");
     return outcome.errors().contains("refused");
   }
@@ -165,7 +165,8 @@ class LabTest {
     lab.network().plug("b");
     String port = lab.plan().port(lab.plan().host("b"), 0);
     String network = lab.plan().namespace("switch");
-    assertTrue(Machine.run("ip", "-n", network, "-br", "link", "show", port).contains("DOWN"));
+    assertTrue(
+        LocalCommandRunner.run("ip", "-n", network, "-br", "link", "show", port).contains("DOWN"));
     lab.powerOn("b");
   }
 
@@ -173,7 +174,7 @@ class LabTest {
   void collectsDiagnosticsFromRunningAndPoweredOffHosts(@TempDir Path folder) throws Exception {
     lab.write("b", "/var/log/said", "644", "by b\n");
     lab.powerOff("b");
-    new LabEvidence(lab)
+    new LabDiagnostics(lab)
         .keep(folder, Map.of("answer", "hostname; exit 3"), List.of("/var/log/said"));
     assertEquals("on\n", Files.readString(folder.resolve("a/power")));
     assertEquals("off\n", Files.readString(folder.resolve("b/power")));
@@ -217,7 +218,7 @@ class LabTest {
   void injectsFullDiskAndAgentFailure() throws LabException {
     lab.faults().fillDisk("b");
     assertFalse(lab.attempt("b", "sh", "-c", "echo x > /var/x && cat /var/x").succeeded());
-    lab.faults().emptyDisk("b");
+    lab.faults().freeDiskSpace("b");
     lab.run("b", "sh", "-c", "echo x > /var/x");
     lab.write("b", "/usr/lib/ocf/resource.d/lab/sane", "755", "#!/bin/sh\necho \"sane $1\"\n");
     lab.faults().agent("b", "ocf:lab:sane", "stop", "fail");
@@ -233,10 +234,12 @@ class LabTest {
     Process owner = new ProcessBuilder("true").start();
     owner.waitFor();
     Lab left = Lab.create(plan("left" + ProcessHandle.current().pid(), owner.pid()));
-    long process = left.firstProcess("a");
+    long process = left.initPid("a");
     assertTrue(Lab.removeAbandoned().contains(left.plan().name()));
     assertFalse(Files.exists(Path.of("/proc/" + process)));
-    assertFalse(Machine.run("ip", "netns", "list").contains("rmlab-" + left.plan().name() + "-"));
+    assertFalse(
+        LocalCommandRunner.run("ip", "netns", "list")
+            .contains("rmlab-" + left.plan().name() + "-"));
     assertFalse(Lab.names().contains(left.plan().name()));
     assertTrue(lab.isOn("a"));
   }

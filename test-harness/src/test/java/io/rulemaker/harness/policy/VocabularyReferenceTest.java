@@ -70,7 +70,7 @@ class VocabularyReferenceTest {
       append(text, fact);
     }
     text.append("## What rules conclude\n\n");
-    for (Class<? extends Record> demand : Vocabulary.DEMANDS) {
+    for (Class<? extends Record> demand : Vocabulary.CONCLUSION_TYPES) {
       append(text, demand);
     }
     return text.toString();

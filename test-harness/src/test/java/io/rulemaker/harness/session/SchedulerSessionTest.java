@@ -14,7 +14,7 @@ import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.PlacementRecorder;
-import io.rulemaker.engine.report.ScoreLines;
+import io.rulemaker.engine.report.ScoreFormatter;
 import io.rulemaker.engine.transition.GraphXml;
 import io.rulemaker.harness.fuzz.CibMutator;
 import io.rulemaker.harness.generate.RandomClusters;
@@ -93,7 +93,7 @@ class SchedulerSessionTest {
       long now = NOW;
       for (int step = 0; step < 8; step++) {
         assertSame(session, new ClusterSnapshot(cib, now), "seed " + seed + ", step " + step);
-        change(cib.childOrNew("status"), random, mutator);
+        change(cib.getOrCreateChild("status"), random, mutator);
         now += random.nextInt(100);
       }
     }
@@ -162,7 +162,7 @@ class SchedulerSessionTest {
   }
 
   private Decision decide(Cluster cluster, List<String> lines) {
-    Decision decision = scheduler.decide(cluster, new ScoreLines(true, true, lines::add));
+    Decision decision = scheduler.decide(cluster, new ScoreFormatter(true, true, lines::add));
     lines.addAll(decision.summary().lines());
     lines.add(CibWriter.write(GraphXml.write(decision.graph())));
     return decision;

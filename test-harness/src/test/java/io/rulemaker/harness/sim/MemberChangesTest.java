@@ -35,7 +35,7 @@ class MemberChangesTest {
 
   private VirtualCluster start(List<String> names, boolean twoNode) {
     Element cib = SmallClusters.cib(1, names, true);
-    Element defaults = cib.child("configuration").childOrNew("rsc_defaults");
+    Element defaults = cib.child("configuration").getOrCreateChild("rsc_defaults");
     defaults.removeChildren(any -> true);
     defaults
         .add(new Element("meta_attributes").set("id", "defaults"))

@@ -33,7 +33,7 @@ class OddCommandsTest {
   static void startsACluster() {
     cluster =
         new VirtualCluster(
-            VoteSettings.some(NODES, new RandomChoices(3)),
+            RandomQuorumSettings.some(NODES, new RandomChoices(3)),
             PolicySet.builtIn(),
             SmallClusters.cib(3, NODES, true),
             0,

@@ -103,14 +103,14 @@ class RecordedLifeTest {
       List<String> nodes = List.of("n1", "n2", "n3");
       this.cluster =
           new VirtualCluster(
-              VoteSettings.some(nodes, chance.split()),
+              RandomQuorumSettings.some(nodes, chance.split()),
               PolicySet.builtIn(),
               SmallClusters.cib(seed, nodes, seed % 3 != 0),
               START_MS,
               chance,
               null);
       this.randomFaults =
-          new RandomFaults(cluster, new Operator(cluster, chance.split()), chance.split());
+          new RandomFaults(cluster, new SimulatedOperator(cluster, chance.split()), chance.split());
     }
 
     void live() {

@@ -26,10 +26,10 @@ public final class IntegrationLink implements AutoCloseable {
   private static final String ENTRY = "direct:event";
 
   /** The connect timeout in ms, as a string because Camel options are text. */
-  private static final String CONNECT_MS = "5000";
+  private static final String CONNECT_TIMEOUT_MS = "5000";
 
-  private static final String ANSWER_MS = "15000";
-  private static final long STOP_S = 2;
+  private static final String RESPONSE_TIMEOUT_MS = "15000";
+  private static final long STOP_TIMEOUT_S = 2;
 
   private final DefaultCamelContext context = new DefaultCamelContext(false);
   private final Integration integration;
@@ -92,7 +92,7 @@ public final class IntegrationLink implements AutoCloseable {
     inside(context::build); // Scans for type converters, including those of the components.
     context.setStartupSummaryLevel(StartupSummaryLevel.Off);
     context.getShutdownStrategy().setTimeUnit(TimeUnit.SECONDS);
-    context.getShutdownStrategy().setTimeout(STOP_S);
+    context.getShutdownStrategy().setTimeout(STOP_TIMEOUT_S);
     context.getShutdownStrategy().setSuppressLoggingOnTimeout(true);
     inside(
         () -> {
@@ -177,9 +177,9 @@ public final class IntegrationLink implements AutoCloseable {
 
   private String webhook(Map<String, Object> options) {
     options.put("httpMethod", "POST");
-    options.put("connectTimeout", CONNECT_MS);
-    options.put("soTimeout", ANSWER_MS);
-    options.put("responseTimeout", ANSWER_MS);
+    options.put("connectTimeout", CONNECT_TIMEOUT_MS);
+    options.put("soTimeout", RESPONSE_TIMEOUT_MS);
+    options.put("responseTimeout", RESPONSE_TIMEOUT_MS);
     return integration.get("url", "");
   }
 
@@ -191,9 +191,9 @@ public final class IntegrationLink implements AutoCloseable {
       options.put("pollTimeoutMs", "500"); // Otherwise the consumer would not stop in time.
     } else {
       options.put("lingerMs", "0");
-      options.put("maxBlockMs", CONNECT_MS);
-      options.put("requestTimeoutMs", CONNECT_MS);
-      options.put("deliveryTimeoutMs", ANSWER_MS);
+      options.put("maxBlockMs", CONNECT_TIMEOUT_MS);
+      options.put("requestTimeoutMs", CONNECT_TIMEOUT_MS);
+      options.put("deliveryTimeoutMs", RESPONSE_TIMEOUT_MS);
     }
     integration
         .parameters()
@@ -230,9 +230,9 @@ public final class IntegrationLink implements AutoCloseable {
     options.put("from", integration.get("from", ""));
     options.put("to", integration.get("to", ""));
     putUser(options, "username");
-    options.put("connectionTimeout", CONNECT_MS);
+    options.put("connectionTimeout", CONNECT_TIMEOUT_MS);
     options.put("useHeaderSubject", "true");
-    options.put("mail.smtp.timeout", ANSWER_MS);
+    options.put("mail.smtp.timeout", RESPONSE_TIMEOUT_MS);
     options.put("mail.smtp.starttls.enable", "true");
     String server = integration.get("server", "");
     return server.contains("://") ? server : "smtp://" + server;

@@ -57,7 +57,7 @@ final class Addresses {
    * Rejects a link on which one node has a loopback address and the other does not, because the two
    * could never connect. Debian's default /etc/hosts causes this.
    */
-  static void requireOneNetwork(
+  static void requireSameNetwork(
       String node, List<InetSocketAddress> own, String peer, List<InetSocketAddress> theirs)
       throws LinkException {
     for (int link = 0; link < Math.min(own.size(), theirs.size()); link++) {

@@ -6,7 +6,7 @@ import org.jgroups.protocols.FD_ALL3;
 /** The heartbeat failure detector of JGroups, with a timeout that can change while it runs. */
 final class AdjustableFailureDetector extends FD_ALL3 {
   /** Heartbeats per timeout; a higher number costs more CPU time. */
-  private static final int BEATS = 4;
+  private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
   AdjustableFailureDetector(long silenceMs) {
     setId(ClassConfigurator.getProtocolId(FD_ALL3.class));
@@ -17,8 +17,8 @@ final class AdjustableFailureDetector extends FD_ALL3 {
   synchronized void setSilence(long silenceMs) {
     // The detector counts missed intervals per member, so the number of intervals per timeout must
     // stay constant.
-    interval = silenceMs / BEATS;
-    timeout = interval * BEATS;
+    interval = silenceMs / HEARTBEATS_PER_TIMEOUT;
+    timeout = interval * HEARTBEATS_PER_TIMEOUT;
     if (isHeartbeatSenderRunning()) {
       stopHeartbeatSender();
       stopTimeoutChecker();

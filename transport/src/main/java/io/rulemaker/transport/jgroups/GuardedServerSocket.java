@@ -1,7 +1,7 @@
 package io.rulemaker.transport.jgroups;
 
 import io.rulemaker.transport.DaemonThread;
-import io.rulemaker.transport.Handshakes;
+import io.rulemaker.transport.HandshakeLimiter;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -27,19 +27,19 @@ import org.slf4j.LoggerFactory;
 final class GuardedServerSocket extends ServerSocket {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedServerSocket.class);
 
-  private static final long COMPLAINT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final long WARNING_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final SSLContext context;
-  private final Handshakes handshakes;
+  private final HandshakeLimiter handshakes;
   private final BlockingQueue<Socket> proven = new LinkedBlockingQueue<>();
 
-  /** Runs each handshake on its own thread; {@link Handshakes} limits their number. */
+  /** Runs each handshake on its own thread; {@link HandshakeLimiter} limits their number. */
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> new DaemonThread(task, "link-handshake"));
 
-  private final AtomicLong complainedNs = new AtomicLong(System.nanoTime() - COMPLAINT_INTERVAL_NS);
+  private final AtomicLong lastWarningNs = new AtomicLong(System.nanoTime() - WARNING_INTERVAL_NS);
 
-  GuardedServerSocket(SSLContext context, Handshakes handshakes) throws IOException {
+  GuardedServerSocket(SSLContext context, HandshakeLimiter handshakes) throws IOException {
     this.context = context;
     this.handshakes = handshakes;
   }
@@ -55,7 +55,7 @@ final class GuardedServerSocket extends ServerSocket {
       try {
         Socket raw = super.accept();
         try {
-          Handshakes.Place place = handshakes.take(raw);
+          HandshakeLimiter.Place place = handshakes.take(raw);
           threads.execute(() -> prove(raw, place));
         } catch (RejectedExecutionException e) {
           raw.close();
@@ -81,7 +81,7 @@ final class GuardedServerSocket extends ServerSocket {
     }
   }
 
-  private void prove(Socket raw, Handshakes.Place place) {
+  private void prove(Socket raw, HandshakeLimiter.Place place) {
     try (place) {
       SSLSocket socket =
           (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true);
@@ -93,8 +93,8 @@ final class GuardedServerSocket extends ServerSocket {
         closeAll();
       }
     } catch (IOException e) {
-      complain(raw, e);
-      Handshakes.close(raw);
+      reportProblem(raw, e);
+      HandshakeLimiter.close(raw);
     }
   }
 
@@ -102,7 +102,7 @@ final class GuardedServerSocket extends ServerSocket {
    * Logs a failed handshake as a rate-limited warning. A connection that was merely dropped, as
    * happens with frozen members, is logged at debug level.
    */
-  private void complain(Socket raw, IOException why) {
+  private void reportProblem(Socket raw, IOException why) {
     if (!(why instanceof SSLException) || why.getCause() instanceof IOException) {
       LOG.debug(
           "Connection from [{}] was dropped during the handshake: {}",
@@ -111,8 +111,8 @@ final class GuardedServerSocket extends ServerSocket {
       return;
     }
     long now = System.nanoTime();
-    long last = complainedNs.get();
-    if (now - last >= COMPLAINT_INTERVAL_NS && complainedNs.compareAndSet(last, now)) {
+    long last = lastWarningNs.get();
+    if (now - last >= WARNING_INTERVAL_NS && lastWarningNs.compareAndSet(last, now)) {
       LOG.warn(
           "Rejected a connection from [{}]: it did not authenticate with the cluster key"
               + " ({}). If it is a member, copy the key file to it.",
@@ -138,7 +138,7 @@ final class GuardedServerSocket extends ServerSocket {
 
   private void closeAll() {
     for (Socket socket = proven.poll(); socket != null; socket = proven.poll()) {
-      Handshakes.close(socket);
+      HandshakeLimiter.close(socket);
     }
   }
 

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class JGroupsChannel implements MemberChannel, Receiver {
   private static final Logger LOG = LoggerFactory.getLogger(JGroupsChannel.class);
 
-  private static final long LEAVE_MS = 2_000;
+  private static final long LEAVE_TIMEOUT_MS = 2_000;
 
   /** The interval between checks for missing members, in ms. */
   private static final long LOOK_MS = 2_000;
@@ -58,8 +58,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   /** The addresses of the members, by name. */
   private volatile Map<String, List<String>> peers;
 
-  private final Set<String> forged = ConcurrentHashMap.newKeySet();
-  private Consumer<Arrival> arrivals;
+  private final Set<String> forgedSenders = ConcurrentHashMap.newKeySet();
+  private Consumer<Arrival> arrivalListener;
   private volatile ViewTracker.Members members = ViewTracker.NOBODY;
   private final ViewTracker tracker = new ViewTracker();
   private final Map<String, Long> awaitedSinceMs = new HashMap<>();
@@ -74,11 +74,11 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   }
 
   @Override
-  public void open(Consumer<Arrival> arrivals) throws LinkException {
-    if (settings.lossDetectionMs() < LinkSettings.LEAST_LOSS_DETECTION_MS) {
+  public void open(Consumer<Arrival> arrivalListener) throws LinkException {
+    if (settings.lossDetectionMs() < LinkSettings.MIN_FAILURE_TIMEOUT_MS) {
       throw new LinkException(
           "loss-detection time [%s ms] is less than [%s ms]: a busy host would look lost"
-              .formatted(settings.lossDetectionMs(), LinkSettings.LEAST_LOSS_DETECTION_MS),
+              .formatted(settings.lossDetectionMs(), LinkSettings.MIN_FAILURE_TIMEOUT_MS),
           null);
     }
     addresses = Addresses.parse("address of this node", settings.addresses());
@@ -87,7 +87,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     for (Map.Entry<String, List<String>> peer : settings.peers().entrySet()) {
       String what = "address of node [" + peer.getKey() + "]";
       List<InetSocketAddress> theirs = Addresses.parse(what, peer.getValue());
-      Addresses.requireOneNetwork(settings.node(), addresses, peer.getKey(), theirs);
+      Addresses.requireSameNetwork(settings.node(), addresses, peer.getKey(), theirs);
       directory.learn(peer.getKey(), theirs);
       peers.add(theirs.get(0));
       theirs.forEach(address -> hosts.add(address.getAddress()));
@@ -95,7 +95,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     ClusterKey key = ClusterKey.read(settings.key());
     authentication = new SenderAuthentication(key, settings.node(), settings.peers().keySet());
     sockets = new TlsSockets(key.tls(), hosts);
-    this.arrivals = arrivals;
+    this.arrivalListener = arrivalListener;
     try {
       channel =
           JGroupsStack.channel(
@@ -105,7 +105,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       channel.setReceiver(this);
       channel.connect(settings.cluster());
       TimeScheduler timer = channel.getProtocolStack().getTransport().getTimer();
-      timer.scheduleWithFixedDelay(this::tellOfLinks, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+      timer.scheduleWithFixedDelay(this::reportLinks, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw refused(e);
@@ -133,7 +133,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
         String what = "address of node [" + peer.getKey() + "]";
         List<InetSocketAddress> theirs = Addresses.parse(what, peer.getValue());
         if (!peer.getValue().equals(peers.get(peer.getKey()))) {
-          directory.learnAnew(peer.getKey(), theirs);
+          directory.putAddresses(peer.getKey(), theirs);
         }
         firsts.add(theirs.get(0));
         theirs.forEach(address -> hosts.add(address.getAddress()));
@@ -146,22 +146,22 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     sockets.expect(hosts);
     TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
     discovery.setInitialHosts(firsts);
-    PatientMerge merge = channel.getProtocolStack().findProtocol(PatientMerge.class);
+    AdaptiveMerge merge = channel.getProtocolStack().findProtocol(AdaptiveMerge.class);
     merge.expect(peers.keySet());
-    tellOfLinks();
+    reportLinks();
   }
 
   private BasicTCP transport() {
     return addresses.size() == 1
         ? JGroupsStack.transport(addresses.get(0), failures)
         : JGroupsStack.transport(
-            addresses, directory, failures, lossDetectionMs, this::tellOfLinks);
+            addresses, directory, failures, lossDetectionMs, this::reportLinks);
   }
 
-  private synchronized void tellOfLinks(List<LinkWatch.Link> links) {
-    long offsetMs = System.currentTimeMillis() - LinkRounds.nowMs();
+  private synchronized void reportLinks(List<LinkFailureDetector.Link> links) {
+    long offsetMs = System.currentTimeMillis() - PeriodicLinkChecker.nowMs();
     List<PeerLink> named = new ArrayList<>();
-    for (LinkWatch.Link link : links) {
+    for (LinkFailureDetector.Link link : links) {
       LinkDirectory.Entry peer = directory.find(link.member()).orElse(null);
       if (peer != null) {
         named.add(
@@ -174,11 +174,11 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       }
     }
     inTouch = named;
-    tellOfLinks();
+    reportLinks();
   }
 
   /** Reports the state of the links to connected and missing members, if it has changed. */
-  private synchronized void tellOfLinks() {
+  private synchronized void reportLinks() {
     Set<String> seen = members.addresses().keySet();
     awaitedSinceMs.keySet().removeAll(seen);
     List<PeerLink> now = new ArrayList<>(inTouch);
@@ -191,7 +191,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     now.sort(Comparator.comparing(PeerLink::node).thenComparing(PeerLink::number));
     if (!now.equals(told)) {
       told = now;
-      arrivals.accept(new Arrival.Links(now));
+      arrivalListener.accept(new Arrival.Links(now));
     }
   }
 
@@ -230,7 +230,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     for (ViewTracker.Members seen : tracker.next(view.getMembers())) {
       members = seen;
       LOG.info("Connected nodes: {}", seen.view().members());
-      arrivals.accept(new Arrival.View(seen.view()));
+      arrivalListener.accept(new Arrival.View(seen.view()));
     }
   }
 
@@ -239,8 +239,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     String sender = NodeAddress.name(message.getSrc());
     Optional<byte[]> body = authentication.check(sender, payload(message));
     if (body.isPresent()) {
-      arrivals.accept(new Arrival.Bytes(sender, body.get()));
-    } else if (forged.add(sender)) {
+      arrivalListener.accept(new Arrival.Bytes(sender, body.get()));
+    } else if (forgedSenders.add(sender)) {
       LOG.warn(
           "Dropping messages that claim to come from [{}] but fail sender authentication:"
               + " a node is using another node's key",
@@ -268,7 +268,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   private void sendTo(String name, Address address, byte[] body) {
     if (name.equals(settings.node())) {
-      arrivals.accept(new Arrival.Bytes(name, body));
+      arrivalListener.accept(new Arrival.Bytes(name, body));
       return;
     }
     try {
@@ -286,7 +286,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     // JGroups sends a leave message on each connection, which blocks if a frozen peer's buffers are
     // full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
-    leaving.await(lossDetectionMs + LEAVE_MS);
+    leaving.await(lossDetectionMs + LEAVE_TIMEOUT_MS);
     if (leaving.isAlive()) {
       LOG.warn(
           "Timed out leaving the cluster gracefully: a member is not accepting the leave"

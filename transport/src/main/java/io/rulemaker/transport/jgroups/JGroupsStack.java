@@ -30,21 +30,21 @@ final class JGroupsStack {
   /**
    * The connect timeout, in ms; the kernel of a running host accepts a connection within this time.
    */
-  static final int CONNECT_MS = 1_000;
+  static final int CONNECT_TIMEOUT_MS = 1_000;
 
   private static final int MAX_FRAME_BYTES = 1 << 20;
-  private static final int JOIN_MS = 500;
+  private static final int JOIN_TIMEOUT_MS = 500;
 
   /** The interval between searches for other partitions while a member is missing, in ms. */
-  private static final int MERGE_MS = 1_000;
+  private static final int MERGE_INTERVAL_MS = 1_000;
 
-  private static final int MERGE_PATIENCE_MS = 1_000;
+  private static final int MERGE_RESPONSE_TIMEOUT_MS = 1_000;
 
   /** The timeout after which an unfinished merge is abandoned and retried, in ms. */
   private static final int MERGE_TIMEOUT_MS = 2_000;
 
   /** The maximum number of in-flight messages to one member; beyond it, senders block. */
-  private static final int WINDOW = 16_384;
+  private static final int MAX_IN_FLIGHT_MESSAGES = 16_384;
 
   private JGroupsStack() {}
 
@@ -74,14 +74,14 @@ final class JGroupsStack {
                 transport,
                 new FanOut(),
                 discovery(peers),
-                new PatientMerge(MERGE_MS, MERGE_PATIENCE_MS, members),
+                new AdaptiveMerge(MERGE_INTERVAL_MS, MERGE_RESPONSE_TIMEOUT_MS, members),
                 new AdjustableFailureDetector(silenceMs),
                 new VERIFY_SUSPECT2(),
                 new NAKACK4().logDiscardMessages(false),
-                new UNICAST4().capacity(WINDOW),
+                new UNICAST4().capacity(MAX_IN_FLIGHT_MESSAGES),
                 new GMS()
                     .setMembershipChangePolicy(new ViewOrder())
-                    .setJoinTimeout(JOIN_MS)
+                    .setJoinTimeout(JOIN_TIMEOUT_MS)
                     .setMergeTimeout(MERGE_TIMEOUT_MS)
                     .printLocalAddress(false),
                 new FRAG4()));
@@ -132,7 +132,7 @@ final class JGroupsStack {
       LinkDirectory directory,
       LinkFailures failures,
       int lossDetectionMs,
-      Consumer<List<LinkWatch.Link>> told) {
+      Consumer<List<LinkFailureDetector.Link>> told) {
     BasicTCP transport =
         new RedundantTransport(addresses, directory, failures, silenceMs(lossDetectionMs), told);
     // LinkServers does the actual listening, but JGroups still requires a bind address that exists
@@ -147,8 +147,8 @@ final class JGroupsStack {
     transport.setPortRange(0).setBundlerType("per-destination");
     transport.enableSuspectEvents(true);
     transport.tcpNodelay(true);
-    transport.setSockConnTimeout(CONNECT_MS);
-    transport.setPeerAddrReadTimeout(CONNECT_MS);
+    transport.setSockConnTimeout(CONNECT_TIMEOUT_MS);
+    transport.setPeerAddrReadTimeout(CONNECT_TIMEOUT_MS);
     transport.setMaxLength(MAX_FRAME_BYTES);
     transport.logDetails(false);
     transport.setSocketFactory(sockets);

@@ -33,7 +33,7 @@ final class LinkDirectory {
   }
 
   /** Adds a node, or replaces its addresses. */
-  void learnAnew(String node, List<InetSocketAddress> addresses) {
+  void putAddresses(String node, List<InetSocketAddress> addresses) {
     entries.values().removeIf(entry -> entry.node().equals(node));
     learn(node, addresses);
   }

@@ -42,12 +42,12 @@ final class LinkFailures {
 
   private static String text(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException && !isTimeOut(cause)) {
+      if (cause instanceof ConnectException && !isTimeoutError(cause)) {
         return "connection refused: no node service listens there";
       }
       if (cause instanceof SocketTimeoutException
           || cause instanceof NoRouteToHostException
-          || isTimeOut(cause)) {
+          || isTimeoutError(cause)) {
         return "no answer: the host is down, or a firewall is in between";
       }
       if (cause instanceof GeneralSecurityException) {
@@ -64,7 +64,7 @@ final class LinkFailures {
    * Returns whether an exception indicates a timeout. A timeout detected by the kernel surfaces as
    * a ConnectException.
    */
-  private static boolean isTimeOut(Throwable cause) {
+  private static boolean isTimeoutError(Throwable cause) {
     return String.valueOf(cause.getMessage()).contains("timed out");
   }
 }

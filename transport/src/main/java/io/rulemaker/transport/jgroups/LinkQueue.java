@@ -20,25 +20,25 @@ final class LinkQueue {
   private static final int CAPACITY = 128;
 
   /** The backoff after a send failure, in ns; without it, many callers would retry immediately. */
-  private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long QUIET_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  private static final long IDLE_S = 5;
+  private static final long IDLE_TIMEOUT_S = 5;
 
-  private final Wire wire;
+  private final PacketWriter wire;
   private final ThreadPoolExecutor sender;
-  private volatile boolean resting;
-  private volatile long restsUntilNs;
+  private volatile boolean backingOff;
+  private volatile long backoffUntilNs;
 
   /** Sends a packet, and blocks until it is written. */
-  interface Wire {
+  interface PacketWriter {
     void send(byte[] packet) throws Exception; // JGroups declares the generic Exception.
   }
 
-  LinkQueue(ThreadFactory threads, Wire wire) {
+  LinkQueue(ThreadFactory threads, PacketWriter wire) {
     this.wire = wire;
     this.sender =
         new ThreadPoolExecutor(
-            1, 1, IDLE_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(CAPACITY), threads);
+            1, 1, IDLE_TIMEOUT_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(CAPACITY), threads);
     sender.allowCoreThreadTimeOut(true);
   }
 
@@ -59,16 +59,16 @@ final class LinkQueue {
   }
 
   private void send(byte[] packet) {
-    if (resting && System.nanoTime() - restsUntilNs < 0) {
+    if (backingOff && System.nanoTime() - backoffUntilNs < 0) {
       return;
     }
     try {
       wire.send(packet);
-      resting = false;
+      backingOff = false;
     } catch (Exception e) { // JGroups declares the generic Exception.
       LOG.debug("Failed to send a packet on a link: {}", e.getMessage());
-      restsUntilNs = System.nanoTime() + REST_NS;
-      resting = true;
+      backoffUntilNs = System.nanoTime() + QUIET_PERIOD_NS;
+      backingOff = true;
       sender.getQueue().clear();
     }
   }

@@ -61,7 +61,7 @@ final class LinkServers {
         open++;
       } catch (BindException e) {
         obstacle = e;
-        complain(link, e);
+        reportProblem(link, e);
       }
     }
     if (open == 0) {
@@ -85,7 +85,7 @@ final class LinkServers {
     servers.set(link, server);
   }
 
-  private void complain(int link, Exception why) {
+  private void reportProblem(int link, Exception why) {
     if (!complained[link]) {
       complained[link] = true;
       LOG.warn(
@@ -114,7 +114,7 @@ final class LinkServers {
   }
 
   /** Retries binding the addresses that failed earlier. */
-  synchronized void openMissing() {
+  synchronized void retryFailedBinds() {
     for (int link = 0; running && link < own.size(); link++) {
       if (servers.get(link) == null) {
         try {
@@ -123,7 +123,7 @@ final class LinkServers {
           complained[link] = false;
           LOG.info("Link {}: now listening on [{}]", link, text(link));
         } catch (Exception e) { // JGroups declares the generic Exception.
-          complain(link, e);
+          reportProblem(link, e);
         }
       }
     }

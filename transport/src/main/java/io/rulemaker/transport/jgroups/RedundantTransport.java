@@ -33,8 +33,8 @@ class RedundantTransport extends BasicTCP {
   private final List<InetSocketAddress> own;
   private final LinkDirectory directory;
   private final LinkFailures failures;
-  private final LinkWatch watch;
-  private final LinkRounds rounds;
+  private final LinkFailureDetector watch;
+  private final PeriodicLinkChecker rounds;
   private volatile long silenceMs;
   private final LinkServers servers;
   private final Map<Address, LinkQueue[]> queues = new ConcurrentHashMap<>();
@@ -53,14 +53,15 @@ class RedundantTransport extends BasicTCP {
       LinkDirectory directory,
       LinkFailures failures,
       long silenceMs,
-      Consumer<List<LinkWatch.Link>> told) {
+      Consumer<List<LinkFailureDetector.Link>> told) {
     this.own = List.copyOf(own);
     this.directory = directory;
     this.failures = failures;
     this.silenceMs = silenceMs;
-    this.watch = new LinkWatch(silenceMs);
+    this.watch = new LinkFailureDetector(silenceMs);
     this.servers = new LinkServers(own, this::closed);
-    this.rounds = new LinkRounds(watch, servers, silenceMs, this::watchMembers, told);
+    this.rounds =
+        new PeriodicLinkChecker(watch, servers, silenceMs, this::updateWatchedMembers, told);
   }
 
   /** Sets how long a link may be silent before it is considered down, in ms. */
@@ -81,7 +82,7 @@ class RedundantTransport extends BasicTCP {
                 own.get(link),
                 identity(),
                 directory,
-                sender -> watch.heard(sender, link, LinkRounds.nowMs())),
+                sender -> watch.heard(sender, link, PeriodicLinkChecker.nowMs())),
         this::prepare);
     super.start();
   }
@@ -211,7 +212,7 @@ class RedundantTransport extends BasicTCP {
     Set<Address> lost = new HashSet<>(latest);
     lost.removeAll(members);
     latest = Set.copyOf(members);
-    watchMembers();
+    updateWatchedMembers();
     for (Address each : lost) {
       LinkQueue[] links = queues.remove(each);
       if (links != null) {
@@ -227,7 +228,7 @@ class RedundantTransport extends BasicTCP {
    * Updates the set of watched members. Called repeatedly, because a member's addresses may become
    * known only some time after it joins.
    */
-  private void watchMembers() {
+  private void updateWatchedMembers() {
     Map<Address, Integer> counts = new HashMap<>();
     for (Address member : members()) {
       Address known = getPhysicalAddressFromCache(member);
@@ -235,7 +236,7 @@ class RedundantTransport extends BasicTCP {
         counts.put(known, linksTo(known));
       }
     }
-    watch.watch(counts, LinkRounds.nowMs());
+    watch.watch(counts, PeriodicLinkChecker.nowMs());
   }
 
   private List<Address> members() {

@@ -43,7 +43,7 @@ final class SenderAuthentication {
     this.self = self;
     this.members = Set.copyOf(members);
     secrets.put(self, new SecretKeySpec(key.secret(self, PURPOSE), ALGORITHM));
-    if (key.isOfMember()) {
+    if (key.isMemberKey()) {
       secrets.put("", new SecretKeySpec(key.secret(PURPOSE), ALGORITHM));
     }
   }
@@ -55,7 +55,7 @@ final class SenderAuthentication {
 
   /** Returns a message body with this node's MAC appended. */
   byte[] sign(String to, byte[] body) {
-    String by = !key.isOfMember() ? self : members.contains(to) ? "" : to;
+    String by = !key.isMemberKey() ? self : members.contains(to) ? "" : to;
     byte[] signed = Arrays.copyOf(body, body.length + BYTES);
     System.arraycopy(proof(by, self, to, body, body.length), 0, signed, body.length, BYTES);
     return signed;
@@ -74,7 +74,7 @@ final class SenderAuthentication {
     // made with the members' secret is therefore valid for any sender name, and messages from
     // members to an executor use that executor's secret.
     List<String> possible =
-        !key.isOfMember()
+        !key.isMemberKey()
             ? List.of(self)
             : members.contains(from) ? List.of("", self) : List.of(from, "", self);
     boolean proven = possible.stream().anyMatch(by -> isBy(by, from, signed, length, proof));

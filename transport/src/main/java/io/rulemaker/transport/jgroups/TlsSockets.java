@@ -1,6 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.transport.Handshakes;
+import io.rulemaker.transport.HandshakeLimiter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -14,13 +14,13 @@ import org.jgroups.util.DefaultSocketFactory;
 /** Creates the transport's sockets, on which both ends authenticate with the cluster key. */
 final class TlsSockets extends DefaultSocketFactory {
   /** The TLS handshake timeout on a LAN, in ms; longer than the default failure timeout. */
-  private static final int HANDSHAKE_MS = 2_000;
+  private static final int HANDSHAKE_TIMEOUT_MS = 2_000;
 
   /** The timeout for connecting and completing the handshake, in ms. */
-  private static final int CALL_MS = JGroupsStack.CONNECT_MS + HANDSHAKE_MS;
+  private static final int CALL_MS = JGroupsStack.CONNECT_TIMEOUT_MS + HANDSHAKE_TIMEOUT_MS;
 
   private final SSLContext context;
-  private final Handshakes handshakes;
+  private final HandshakeLimiter handshakes;
 
   /**
    * Creates a factory.
@@ -30,7 +30,7 @@ final class TlsSockets extends DefaultSocketFactory {
   TlsSockets(SSLContext context, Set<InetAddress> members) {
     super(context);
     this.context = context;
-    this.handshakes = new Handshakes(members, HANDSHAKE_MS);
+    this.handshakes = new HandshakeLimiter(members, HANDSHAKE_TIMEOUT_MS);
   }
 
   /** Replaces the hosts of the members. */
@@ -47,14 +47,15 @@ final class TlsSockets extends DefaultSocketFactory {
   public Socket createSocket(String service) throws IOException {
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
     ScheduledFuture<?> limit =
-        Handshakes.after(CALL_MS, () -> new Thread(() -> close(socket), "link-closing").start());
+        HandshakeLimiter.after(
+            CALL_MS, () -> new Thread(() -> close(socket), "link-closing").start());
     socket.addHandshakeCompletedListener(event -> limit.cancel(false));
     return socket;
   }
 
   @Override
   public void close(Socket socket) {
-    Handshakes.close(socket);
+    HandshakeLimiter.close(socket);
   }
 
   @Override

@@ -26,10 +26,10 @@ final class BrokerErrors {
    * A retriable error: no broker responds, or the brokers deny something that their operators can
    * permit.
    */
-  static final class NotYetException extends Exception {
+  static final class RetriableBrokerException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    NotYetException(String message, Throwable cause) {
+    RetriableBrokerException(String message, Throwable cause) {
       super(message, cause);
     }
   }
@@ -38,14 +38,14 @@ final class BrokerErrors {
    * Converts an error into a fatal exception, or throws if it is retriable.
    *
    * @param doing the operation that failed, as named in Kafka ACLs
-   * @throws NotYetException with the same kind of message, if a retry may succeed
+   * @throws RetriableBrokerException with the same kind of message, if a retry may succeed
    */
   static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation doing)
-      throws NotYetException {
+      throws RetriableBrokerException {
     Throwable cause = root(thrown);
     String said = "brokers [" + settings.brokers() + "] " + describe(settings, cause, doing);
-    if (canMend(cause)) {
-      throw new NotYetException(said, cause);
+    if (isRecoverable(cause)) {
+      throw new RetriableBrokerException(said, cause);
     }
     return new LinkException(said, cause);
   }
@@ -58,12 +58,12 @@ final class BrokerErrors {
    * Returns whether an error is an authentication or authorization failure, after which the Kafka
    * clients must be recreated.
    */
-  static boolean isRefusal(Throwable thrown) {
+  static boolean isAuthFailure(Throwable thrown) {
     Throwable cause = root(thrown);
     return cause instanceof AuthenticationException || cause instanceof AuthorizationException;
   }
 
-  private static boolean canMend(Throwable cause) {
+  private static boolean isRecoverable(Throwable cause) {
     return cause instanceof ApiException || isUnresolved(cause);
   }
 
@@ -126,16 +126,16 @@ final class BrokerErrors {
   }
 
   private static String forbidden(KafkaSettings settings, Throwable cause, AclOperation doing) {
-    Permissions permissions = new Permissions(settings);
+    KafkaAclChecker permissions = new KafkaAclChecker(settings);
     if (cause instanceof TransactionalIdAuthorizationException) {
-      return permissions.onTransactions(settings.leaderId());
+      return permissions.describeMissingTransactionAcl(settings.leaderTransactionalId());
     }
     Set<String> topics =
         cause instanceof TopicAuthorizationException forbidden
                 && !forbidden.unauthorizedTopics().isEmpty()
             ? forbidden.unauthorizedTopics()
             : Set.of(settings.prefix() + "*");
-    return permissions.onTopics(Set.of(doing), topics);
+    return permissions.describeMissingTopicAcls(Set.of(doing), topics);
   }
 
   private static Throwable last(Throwable cause) {

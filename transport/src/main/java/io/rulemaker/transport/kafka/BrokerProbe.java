@@ -1,6 +1,6 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.transport.kafka.BrokerErrors.NotYetException;
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -15,7 +15,7 @@ final class BrokerProbe {
   private static final int PATIENCE_MS = 2_000;
 
   /** An ApiVersions request: length, API key, version 0, correlation id, no client id. */
-  private static final byte[] QUESTION = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
+  private static final byte[] API_VERSIONS_REQUEST = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
 
   /** The first byte of a TLS alert, with which a TLS server rejects a plaintext request. */
   private static final int TLS_ALERT = 0x15;
@@ -24,7 +24,7 @@ final class BrokerProbe {
    * The first byte of a Kafka response's length prefix, which is zero because the response is
    * small.
    */
-  private static final int ANSWER = 0;
+  private static final int RESPONSE_FIRST_BYTE = 0;
 
   private final KafkaSettings settings;
   private final boolean usesTls;
@@ -43,15 +43,17 @@ final class BrokerProbe {
    * TLS broker's alert as a response length, allocate 352 MB at once, and possibly lose its thread
    * to an out-of-memory error.
    *
-   * @throws NotYetException if this node is configured without TLS but the brokers expect it
+   * @throws RetriableBrokerException if this node is configured without TLS but the brokers expect
+   *     it
    */
-  void checkTls() throws NotYetException {
+  void checkTls() throws RetriableBrokerException {
     if (usesTls) {
       return;
     }
     try {
       if (firstByte() == TLS_ALERT) {
-        throw new NotYetException("brokers [" + settings.brokers() + "] " + expectTls(), null);
+        throw new RetriableBrokerException(
+            "brokers [" + settings.brokers() + "] " + expectTls(), null);
       }
     } catch (IOException e) {
       return; // No broker is listening; the Kafka client will keep retrying.
@@ -75,7 +77,7 @@ final class BrokerProbe {
     if (first == TLS_ALERT && !usesTls) {
       return Optional.of(expectTls());
     }
-    if (first == ANSWER && usesTls) {
+    if (first == RESPONSE_FIRST_BYTE && usesTls) {
       String plain = protocol().startsWith("SASL_") ? "SASL_PLAINTEXT" : "PLAINTEXT";
       return Optional.of(
           "do not speak TLS at this port; check bootstrap in node.yaml, or set security.protocol of"
@@ -121,7 +123,7 @@ final class BrokerProbe {
 
   private static int firstByte(Socket socket) {
     try {
-      socket.getOutputStream().write(QUESTION);
+      socket.getOutputStream().write(API_VERSIONS_REQUEST);
       return socket.getInputStream().read();
     } catch (IOException e) {
       return -1; // The server is listening, but nothing more is known.

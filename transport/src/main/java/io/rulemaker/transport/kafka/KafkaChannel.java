@@ -5,7 +5,7 @@ import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.MemberChannel;
-import io.rulemaker.transport.kafka.BrokerErrors.NotYetException;
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,35 +35,35 @@ import org.slf4j.LoggerFactory;
  */
 public final class KafkaChannel implements MemberChannel {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
-  private static final int CONNECT_PATIENCE_MS = 5_000;
-  private static final long LONGEST_PAUSE_MS = 30_000;
+  private static final int BROKER_CONNECT_TIMEOUT_MS = 5_000;
+  private static final long MAX_BACKOFF_MS = 30_000;
 
   private volatile KafkaSettings settings;
   private final String instance = UUID.randomUUID().toString();
-  private final Presences presences;
-  private final Presences executors;
+  private final PresenceTracker presenceTracker;
+  private final PresenceTracker executors;
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-members");
-  private Consumer<Arrival> arrivals;
-  private SealedRecords records;
+  private Consumer<Arrival> arrivalListener;
+  private EncryptedRecordCodec records;
   private KafkaConsumer<byte[], byte[]> consumer;
   private PresencePolling polling;
-  private OwnPresence ownPresence;
-  private Producer<byte[], byte[]> ordinary;
+  private PresencePublisher presencePublisher;
+  private Producer<byte[], byte[]> plainProducer;
   private volatile MessageSender sender;
   private volatile boolean closing;
   private volatile ClusterView view = new ClusterView(0, List.of());
   private volatile Map<String, String> instances = Map.of();
 
   private long openedNs;
-  private long heardNs;
+  private long lastReceivedNs;
   private long pauseMs;
 
   /**
    * Whether this node was connected before and the brokers then rejected it, possibly along with
    * all other nodes.
    */
-  private boolean begunBefore;
+  private boolean previouslyConnected;
 
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
   private boolean trusting;
@@ -71,20 +71,22 @@ public final class KafkaChannel implements MemberChannel {
   /** Creates a channel that is not open yet. */
   public KafkaChannel(KafkaSettings settings) {
     this.settings = settings;
-    this.presences = new Presences(settings.lossDetectionMs());
-    this.executors = new Presences(settings.lossDetectionMs());
+    this.presenceTracker = new PresenceTracker(settings.lossDetectionMs());
+    this.executors = new PresenceTracker(settings.lossDetectionMs());
     this.trusting = settings.executor();
   }
 
   @Override
-  public void open(Consumer<Arrival> arrivals) throws LinkException {
-    this.arrivals = arrivals;
-    Seal seal = new Seal(Seal.secretsOf(ClusterKey.read(settings.key())), settings.cluster());
-    records = new SealedRecords(settings, instance, seal);
+  public void open(Consumer<Arrival> arrivalListener) throws LinkException {
+    this.arrivalListener = arrivalListener;
+    RecordCipher seal =
+        new RecordCipher(
+            RecordCipher.secretsOf(ClusterKey.read(settings.key())), settings.cluster());
+    records = new EncryptedRecordCodec(settings, instance, seal);
     try {
       connect();
-    } catch (NotYetException e) {
-      notYet(e);
+    } catch (RetriableBrokerException e) {
+      handleBrokersUnavailable(e);
     } catch (LinkException e) {
       close();
       throw e;
@@ -92,7 +94,7 @@ public final class KafkaChannel implements MemberChannel {
     thread.start();
   }
 
-  private void connect() throws LinkException, NotYetException {
+  private void connect() throws LinkException, RetriableBrokerException {
     try {
       consumer = consumer(settings);
       records.setPartitions(partitions());
@@ -102,7 +104,7 @@ public final class KafkaChannel implements MemberChannel {
       read.add(presence);
       int own = records.partition(settings.node());
       read.add(new TopicPartition(settings.messagesTopic(), own));
-      read.add(new TopicPartition(settings.ordersTopic(), own));
+      read.add(new TopicPartition(settings.actionsTopic(), own));
       if (!settings.executor()) {
         read.add(new TopicPartition(settings.executorsTopic(), 0));
       }
@@ -110,25 +112,28 @@ public final class KafkaChannel implements MemberChannel {
       consumer.seekToEnd(read);
       // Resolve the positions now rather than at the first poll, so that no later record is missed.
       read.forEach(part -> records.begin(part.topic(), consumer.position(part)));
-      ownPresence = new OwnPresence(settings, instance, records, presences, executors, warnings);
-      ownPresence.saw(consumer.position(presence));
+      presencePublisher =
+          new PresencePublisher(settings, instance, records, presenceTracker, executors, warnings);
+      presencePublisher.saw(consumer.position(presence));
       // Executors are numerous and their messages small, so each uses a single producer for
       // everything.
-      ordinary =
-          settings.executor() ? ownPresence.producer() : MessageSender.producer(settings, Map.of());
-      sender = new MessageSender(settings, this::outranked, records, ordinary, warnings);
+      plainProducer =
+          settings.executor()
+              ? presencePublisher.producer()
+              : MessageSender.producer(settings, Map.of());
+      sender = new MessageSender(settings, this::outranked, records, plainProducer, warnings);
     } catch (KafkaException e) {
       trusting = false;
       disconnect();
       throw BrokerErrors.of(settings, e, AclOperation.READ);
-    } catch (LinkException | NotYetException e) {
+    } catch (LinkException | RetriableBrokerException e) {
       disconnect();
       throw e;
     }
     openedNs = System.nanoTime();
-    heardNs = openedNs;
+    lastReceivedNs = openedNs;
     pauseMs = 0;
-    ownPresence.join();
+    presencePublisher.join();
   }
 
   /**
@@ -136,13 +141,13 @@ public final class KafkaChannel implements MemberChannel {
    * there may be hundreds, leave the full validation to members unless the brokers have rejected
    * one of their requests.
    */
-  private int partitions() throws LinkException, NotYetException {
+  private int partitions() throws LinkException, RetriableBrokerException {
     int found = 0;
     if (trusting) {
       new BrokerProbe(settings).checkTls();
       found = KafkaTopics.find(settings, consumer);
     }
-    return found > 0 ? found : new KafkaTopics(settings, CONNECT_PATIENCE_MS).ensure();
+    return found > 0 ? found : new KafkaTopics(settings, BROKER_CONNECT_TIMEOUT_MS).ensureTopics();
   }
 
   private void disconnect() {
@@ -151,9 +156,9 @@ public final class KafkaChannel implements MemberChannel {
       consumer = null;
     }
     closeSender();
-    if (ownPresence != null) {
-      ownPresence.close();
-      ownPresence = null;
+    if (presencePublisher != null) {
+      presencePublisher.close();
+      presencePublisher = null;
     }
   }
 
@@ -163,7 +168,7 @@ public final class KafkaChannel implements MemberChannel {
       sender = null;
       open.close();
       if (!settings.executor()) {
-        ordinary.close(Duration.ofSeconds(1));
+        plainProducer.close(Duration.ofSeconds(1));
       }
     }
   }
@@ -175,7 +180,7 @@ public final class KafkaChannel implements MemberChannel {
     properties.put("auto.offset.reset", "latest");
     // Auto-created topics would get the brokers' default settings.
     properties.put("allow.auto.create.topics", "false");
-    properties.put("default.api.timeout.ms", String.valueOf(CONNECT_PATIENCE_MS));
+    properties.put("default.api.timeout.ms", String.valueOf(BROKER_CONNECT_TIMEOUT_MS));
     return new KafkaConsumer<>(
         properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
@@ -190,22 +195,22 @@ public final class KafkaChannel implements MemberChannel {
         applySettings();
         read();
         long now = System.nanoTime();
-        ownPresence.stay(now);
+        presencePublisher.stay(now);
         look(now);
-        if (ownPresence.isRefused()) {
+        if (presencePublisher.isRefused()) {
           beginAnew();
         } else {
           pauseMs = 0;
         }
-      } catch (NotYetException e) {
-        notYet(e);
+      } catch (RetriableBrokerException e) {
+        handleBrokersUnavailable(e);
       } catch (LinkException e) {
         LOG.error("{}; trying again", e.getMessage());
         tell(List.of(settings.node()), true);
       } catch (KafkaException e) {
         warnings.say(BrokerErrors.text(settings, e, AclOperation.READ));
         look(System.nanoTime());
-        if (!BrokerErrors.isRefusal(e) || !beginAnew()) {
+        if (!BrokerErrors.isAuthFailure(e) || !beginAnew()) {
           pause();
         }
       } catch (
@@ -224,7 +229,7 @@ public final class KafkaChannel implements MemberChannel {
   private boolean beginAnew() {
     if (view.cutOff()) {
       disconnect();
-      begunBefore = true;
+      previouslyConnected = true;
       trusting = false;
     }
     return view.cutOff();
@@ -232,15 +237,15 @@ public final class KafkaChannel implements MemberChannel {
 
   @Override
   public void setFailureTimeout(int ms) {
-    settings = settings.withLossDetection(Math.max(ms, KafkaSettings.LEAST_LOSS_DETECTION_MS));
+    settings = settings.withFailureTimeoutMs(Math.max(ms, KafkaSettings.MIN_FAILURE_TIMEOUT_MS));
   }
 
   /** Passes a changed failure timeout to the parts that this thread owns. */
   private void applySettings() {
     KafkaSettings current = settings;
-    presences.setLossDetection(current.lossDetectionMs());
-    executors.setLossDetection(current.lossDetectionMs());
-    ownPresence.use(current);
+    presenceTracker.setFailureTimeoutMs(current.lossDetectionMs());
+    executors.setFailureTimeoutMs(current.lossDetectionMs());
+    presencePublisher.use(current);
     MessageSender open = sender;
     if (open != null) {
       open.use(current);
@@ -248,26 +253,26 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   private void read() {
-    var arrived = consumer.poll(Duration.ofMillis(settings.heartbeatMs() / 2));
-    arrived.forEach(this::read);
+    var handleArrival = consumer.poll(Duration.ofMillis(settings.heartbeatMs() / 2));
+    handleArrival.forEach(this::read);
     if (settings.executor()) {
-      polling.after(arrived, System.nanoTime());
+      polling.after(handleArrival, System.nanoTime());
     }
   }
 
   private void read(ConsumerRecord<byte[], byte[]> record) {
     if (record.topic().equals(settings.messagesTopic())) {
-      records.message(record).ifPresent(arrivals);
-    } else if (record.topic().equals(settings.ordersTopic())) {
-      records.order(record).ifPresent(arrivals);
+      records.message(record).ifPresent(arrivalListener);
+    } else if (record.topic().equals(settings.actionsTopic())) {
+      records.order(record).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.presenceTopic())) {
-      ownPresence.saw(record.offset());
+      presencePublisher.saw(record.offset());
       records
           .presence(record)
           .ifPresent(
               presence -> {
-                presences.heard(presence, record.offset(), record.timestamp());
-                heardNs = System.nanoTime();
+                presenceTracker.heard(presence, record.offset(), record.timestamp());
+                lastReceivedNs = System.nanoTime();
               });
     } else {
       records
@@ -284,13 +289,13 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
-  private void notYet(NotYetException e) {
+  private void handleBrokersUnavailable(RetriableBrokerException e) {
     warnings.say(e.getMessage() + "; trying again");
     tell(List.of(settings.node()), true);
   }
 
   private void outranked(String why) {
-    arrivals.accept(new Arrival.Outranked(why));
+    arrivalListener.accept(new Arrival.Outranked(why));
   }
 
   /** Reports the view if it changed. */
@@ -298,16 +303,18 @@ public final class KafkaChannel implements MemberChannel {
     // After connecting, give the other members time to appear; otherwise each would see only
     // itself. If the brokers had rejected all nodes, also allow one failure timeout for the others
     // to retry.
-    int graceMs = begunBefore ? 2 * settings.lossDetectionMs() : 3 * settings.heartbeatMs();
+    int graceMs = previouslyConnected ? 2 * settings.lossDetectionMs() : 3 * settings.heartbeatMs();
     if (now - openedNs < nanos(graceMs)) {
       return;
     }
-    long answeredNs = settings.executor() ? ownPresence.answeredNs() : heardNs;
-    if (now - Math.max(heardNs, answeredNs) > nanos(settings.lossDetectionMs())) {
+    long lastAckNs = settings.executor() ? presencePublisher.lastAckNs() : lastReceivedNs;
+    if (now - Math.max(lastReceivedNs, lastAckNs) > nanos(settings.lossDetectionMs())) {
       tell(List.of(settings.node()), true);
-    } else if (ownPresence.isPresent()) {
+    } else if (presencePublisher.isPresent()) {
       tell(present(), false);
-    } else if (!settings.executor() && !ownPresence.isJoining() && view.members().size() > 1) {
+    } else if (!settings.executor()
+        && !presencePublisher.isJoining()
+        && view.members().size() > 1) {
       outranked("it was silent for so long that the others hold it lost");
     }
   }
@@ -317,7 +324,7 @@ public final class KafkaChannel implements MemberChannel {
    * no other executors.
    */
   private List<String> present() {
-    List<String> all = new ArrayList<>(presences.members());
+    List<String> all = new ArrayList<>(presenceTracker.members());
     List<String> others = settings.executor() ? List.of(settings.node()) : executors.members();
     others.stream().filter(name -> !all.contains(name)).sorted().forEach(all::add);
     return all;
@@ -331,7 +338,7 @@ public final class KafkaChannel implements MemberChannel {
     if (member.equals(settings.node())) {
       return instance;
     }
-    String voting = presences.instance(member);
+    String voting = presenceTracker.instance(member);
     return voting != null ? voting : executors.instance(member);
   }
 
@@ -354,20 +361,21 @@ public final class KafkaChannel implements MemberChannel {
     Map<String, String> shown = new HashMap<>();
     members.forEach(member -> shown.put(member, instanceOf(member)));
     Set<String> voiceless = new HashSet<>(members);
-    voiceless.removeIf(name -> name.equals(settings.node()) || presences.instance(name) != null);
+    voiceless.removeIf(
+        name -> name.equals(settings.node()) || presenceTracker.instance(name) != null);
     records.setExecutors(voiceless);
     instances = Map.copyOf(shown);
     if (members.equals(view.members()) && cutOff == view.cutOff()) {
       return;
     }
     if (cutOff != view.cutOff()) {
-      tellOfBrokers(cutOff);
+      reportBrokerConnectivity(cutOff);
     }
     view = new ClusterView(view.number() + 1, members, cutOff);
-    arrivals.accept(new Arrival.View(view));
+    arrivalListener.accept(new Arrival.View(view));
   }
 
-  private void tellOfBrokers(boolean cutOff) {
+  private void reportBrokerConnectivity(boolean cutOff) {
     if (cutOff) {
       LOG.warn(
           "Cut off from brokers [{}]: what runs here is kept running, nothing is decided; after"
@@ -389,7 +397,7 @@ public final class KafkaChannel implements MemberChannel {
       }
       String toInstance = instances.get(to);
       if (to.equals(settings.node())) {
-        arrivals.accept(new Arrival.Bytes(to, body));
+        arrivalListener.accept(new Arrival.Bytes(to, body));
       } else if (toInstance != null) {
         receivers.put(to, toInstance);
       }
@@ -420,7 +428,7 @@ public final class KafkaChannel implements MemberChannel {
    * be waiting for this one.
    */
   private void pause() {
-    long longestMs = begunBefore ? settings.lossDetectionMs() : LONGEST_PAUSE_MS;
+    long longestMs = previouslyConnected ? settings.lossDetectionMs() : MAX_BACKOFF_MS;
     pauseMs = Math.min(longestMs, Math.max(settings.heartbeatMs(), 2 * pauseMs));
     long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
     try {
@@ -437,8 +445,8 @@ public final class KafkaChannel implements MemberChannel {
     closing = true;
     thread.await(settings.lossDetectionMs());
     closeSender();
-    if (ownPresence != null) {
-      ownPresence.leave();
+    if (presencePublisher != null) {
+      presencePublisher.leave();
     }
     if (consumer != null && !thread.isAlive()) {
       consumer.close();

@@ -35,22 +35,22 @@ public record KafkaSettings(
     boolean executor) {
 
   /** Default of {@link #lossDetectionMs}, in ms. */
-  public static final int LOSS_DETECTION_MS = 3_000;
+  public static final int DEFAULT_FAILURE_TIMEOUT_MS = 3_000;
 
   /**
    * The minimum {@link #lossDetectionMs}, in ms. With a lower value, a broker pause would look like
    * a member failure.
    */
-  public static final int LEAST_LOSS_DETECTION_MS = 1_000;
+  public static final int MIN_FAILURE_TIMEOUT_MS = 1_000;
 
   /** The default replication factor of the topics. */
-  public static final int REPLICATION = 3;
+  public static final int DEFAULT_REPLICATION_FACTOR = 3;
 
   /**
    * The client properties that operators cannot override, because the safety of the cluster depends
    * on them.
    */
-  private static final Set<String> OURS =
+  private static final Set<String> RESERVED_PROPERTIES =
       Set.of(
           "bootstrap.servers",
           "acks",
@@ -81,7 +81,7 @@ public record KafkaSettings(
 
   /** Returns the reason why operators may not set a client property; empty if they may. */
   public static Optional<String> whyNot(String property) {
-    if (OURS.contains(property)) {
+    if (RESERVED_PROPERTIES.contains(property)) {
       return Optional.of("is set by Rulemaker itself; take it out");
     }
     Set<String> known = new HashSet<>(AdminClientConfig.configNames());
@@ -119,11 +119,11 @@ public record KafkaSettings(
    * raised.
    */
   int heartbeatMs() {
-    return Math.min(lossDetectionMs, LOSS_DETECTION_MS) / (executor ? 4 : 8);
+    return Math.min(lossDetectionMs, DEFAULT_FAILURE_TIMEOUT_MS) / (executor ? 4 : 8);
   }
 
   /** Returns these settings with another failure timeout, in ms. */
-  KafkaSettings withLossDetection(int ms) {
+  KafkaSettings withFailureTimeoutMs(int ms) {
     return new KafkaSettings(node, cluster, brokers, client, replication, key, ms, executor);
   }
 
@@ -145,12 +145,12 @@ public record KafkaSettings(
   }
 
   /** Returns the topic that the leader writes in transactions. */
-  String ordersTopic() {
+  String actionsTopic() {
     return prefix() + "orders";
   }
 
   /** Returns the transactional id with which this node checks that it may use transactions. */
-  String ownId() {
+  String nodeTransactionalId() {
     return prefix() + "member." + node;
   }
 
@@ -158,7 +158,7 @@ public record KafkaSettings(
    * Returns the leader's transactional id. Only the member that initialized it most recently can
    * write with it.
    */
-  String leaderId() {
+  String leaderTransactionalId() {
     return prefix() + "leader";
   }
 }

@@ -1,7 +1,7 @@
 package io.rulemaker.transport.kafka;
 
 import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.transport.kafka.BrokerErrors.NotYetException;
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +31,10 @@ final class KafkaTopics {
    * The maximum record size in bytes: larger than any Rulemaker message, and below the size that
    * brokers reject.
    */
-  static final int LARGEST_RECORD = 64 << 20;
+  static final int MAX_RECORD_BYTES = 64 << 20;
 
-  private static final int LETTER_PARTITIONS = 16;
-  private static final int NEW_TOPIC_TRIES = 50;
+  private static final int MESSAGE_PARTITIONS = 16;
+  private static final int NEW_TOPIC_MAX_ATTEMPTS = 50;
   private static final int NEW_TOPIC_WAIT_MS = 200;
 
   /**
@@ -63,10 +63,10 @@ final class KafkaTopics {
    *
    * @return the partition count of the message topic, which equals that of the leader's topic
    * @throws LinkException if the settings in node.yaml are unusable
-   * @throws NotYetException if no broker responds, the brokers reject a request, or a topic is
-   *     misconfigured
+   * @throws RetriableBrokerException if no broker responds, the brokers reject a request, or a
+   *     topic is misconfigured
    */
-  int ensure() throws LinkException, NotYetException {
+  int ensureTopics() throws LinkException, RetriableBrokerException {
     Map<String, Object> properties = settings.common();
     properties.put("request.timeout.ms", String.valueOf(patienceMs));
     properties.put("default.api.timeout.ms", String.valueOf(patienceMs));
@@ -75,16 +75,16 @@ final class KafkaTopics {
       Map<String, TopicDescription> there = describe(admin, 0);
       if (there.size() < names().size()) {
         create(admin, there.keySet());
-        there = describe(admin, NEW_TOPIC_TRIES);
+        there = describe(admin, NEW_TOPIC_MAX_ATTEMPTS);
       }
-      new Permissions(settings).check(there.values());
+      new KafkaAclChecker(settings).check(there.values());
       doing = AclOperation.DESCRIBE_CONFIGS;
       Map<String, Config> configs = configs(admin, there.keySet());
       check(there, configs, settings.presenceTopic(), 1);
       check(there, configs, settings.executorsTopic(), 1);
       int partitions = check(there, configs, settings.messagesTopic(), 0);
-      check(there, configs, settings.ordersTopic(), partitions);
-      warnOfFewCopies(there.values());
+      check(there, configs, settings.actionsTopic(), partitions);
+      warnIfUnderReplicated(there.values());
       if (!settings.executor()) {
         new TransactionCheck(settings, patienceMs).check(admin);
       }
@@ -107,7 +107,7 @@ final class KafkaTopics {
   static int find(KafkaSettings settings, Consumer<byte[], byte[]> client) {
     int partitions = client.partitionsFor(settings.messagesTopic()).size();
     boolean complete =
-        client.partitionsFor(settings.ordersTopic()).size() == partitions
+        client.partitionsFor(settings.actionsTopic()).size() == partitions
             && client.partitionsFor(settings.presenceTopic()).size() == 1
             && client.partitionsFor(settings.executorsTopic()).size() == 1;
     return complete ? partitions : 0;
@@ -127,7 +127,7 @@ final class KafkaTopics {
         settings.presenceTopic(),
         settings.executorsTopic(),
         settings.messagesTopic(),
-        settings.ordersTopic());
+        settings.actionsTopic());
   }
 
   private void create(Admin admin, Set<String> there)
@@ -140,9 +140,9 @@ final class KafkaTopics {
       boolean shared =
           name.equals(settings.presenceTopic()) || name.equals(settings.executorsTopic());
       NewTopic topic =
-          new NewTopic(name, shared ? 1 : LETTER_PARTITIONS, (short) settings.replication());
+          new NewTopic(name, shared ? 1 : MESSAGE_PARTITIONS, (short) settings.replication());
       try {
-        admin.createTopics(List.of(topic.configs(settingsOfNew()))).all().get();
+        admin.createTopics(List.of(topic.configs(newTopicSettings()))).all().get();
       } catch (ExecutionException e) {
         if (!(e.getCause()
             instanceof
@@ -153,11 +153,11 @@ final class KafkaTopics {
     }
   }
 
-  private Map<String, String> settingsOfNew() {
+  private Map<String, String> newTopicSettings() {
     Map<String, String> configs = required();
     configs.put("retention.ms", RETENTION_MS);
     configs.put("segment.ms", RETENTION_MS); // Retention deletes only whole segments.
-    configs.put("max.message.bytes", String.valueOf(LARGEST_RECORD));
+    configs.put("max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
     configs.put("min.insync.replicas", String.valueOf(settings.replication() / 2 + 1));
     return configs;
   }
@@ -207,7 +207,7 @@ final class KafkaTopics {
       Map<String, Config> configs,
       String name,
       int partitions)
-      throws NotYetException {
+      throws RetriableBrokerException {
     TopicDescription topic = topics.get(name);
     if (topic == null) {
       throw wrong(name, "was made, but does not appear", "look at the log of the brokers");
@@ -234,8 +234,8 @@ final class KafkaTopics {
     if (inSync > copies) {
       throw wrongSetting(name, config, "min.insync.replicas", String.valueOf(copies / 2 + 1));
     }
-    if (Integer.parseInt(value(config, "max.message.bytes")) < LARGEST_RECORD) {
-      throw wrongSetting(name, config, "max.message.bytes", String.valueOf(LARGEST_RECORD));
+    if (Integer.parseInt(value(config, "max.message.bytes")) < MAX_RECORD_BYTES) {
+      throw wrongSetting(name, config, "max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
     }
     return there;
   }
@@ -248,7 +248,7 @@ final class KafkaTopics {
    * Warns about topics whose replication factor is lower than configured: the cluster works, but is
    * less fault-tolerant than expected.
    */
-  private void warnOfFewCopies(Collection<TopicDescription> topics) {
+  private void warnIfUnderReplicated(Collection<TopicDescription> topics) {
     int fewest = topics.stream().mapToInt(KafkaTopics::copies).min().orElse(0);
     if (fewest < settings.replication()) {
       LOG.warn(
@@ -271,7 +271,8 @@ final class KafkaTopics {
     return entry == null ? "" : entry.value();
   }
 
-  private NotYetException wrongSetting(String topic, Config config, String name, String must) {
+  private RetriableBrokerException wrongSetting(
+      String topic, Config config, String name, String must) {
     return wrong(
         topic,
         "has [" + name + "=" + value(config, name) + "], but must have [" + must + "]",
@@ -281,7 +282,7 @@ final class KafkaTopics {
             settings.brokers(), topic, name, must));
   }
 
-  private static NotYetException wrong(String topic, String what, String remedy) {
-    return new NotYetException("topic [" + topic + "] " + what + "; " + remedy, null);
+  private static RetriableBrokerException wrong(String topic, String what, String remedy) {
+    return new RetriableBrokerException("topic [" + topic + "] " + what + "; " + remedy, null);
   }
 }

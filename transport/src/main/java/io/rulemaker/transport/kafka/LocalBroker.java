@@ -110,7 +110,7 @@ public final class LocalBroker implements AutoCloseable {
   /** Waits until the broker listens. */
   public void awaitStart() throws IOException, InterruptedException {
     long deadline = System.currentTimeMillis() + PATIENCE_MS;
-    while (!listens()) {
+    while (!isListening()) {
       if (!process.isAlive() || System.currentTimeMillis() > deadline) {
         process.destroyForcibly();
         throw new IOException("the broker does not start: " + Files.readString(log));
@@ -123,7 +123,7 @@ public final class LocalBroker implements AutoCloseable {
    * Returns whether the broker is listening. Probes from the broker's network namespace, which may
    * differ from this process's.
    */
-  private boolean listens() throws IOException, InterruptedException {
+  private boolean isListening() throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(inside);
     command.addAll(List.of("bash", "-c", "exec 3<>/dev/tcp/" + address.replace(':', '/')));
     return new ProcessBuilder(command)

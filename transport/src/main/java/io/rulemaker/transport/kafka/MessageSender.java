@@ -51,9 +51,9 @@ final class MessageSender implements AutoCloseable {
 
   private volatile KafkaSettings settings;
   private final Consumer<String> outranked;
-  private final SealedRecords records;
+  private final EncryptedRecordCodec records;
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
-  private final Producer<byte[], byte[]> ordinary;
+  private final Producer<byte[], byte[]> plainProducer;
   private final RepeatedWarnings warnings;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages");
   private Producer<byte[], byte[]> leader;
@@ -64,19 +64,19 @@ final class MessageSender implements AutoCloseable {
    *
    * @param outranked called if the brokers did not confirm a write made as leader
    * @param records seals the outgoing records
-   * @param ordinary the producer for writes not made as leader; not closed by this class
+   * @param plainProducer the producer for writes not made as leader; not closed by this class
    * @param warnings logs requests that the brokers reject
    */
   MessageSender(
       KafkaSettings settings,
       Consumer<String> outranked,
-      SealedRecords records,
-      Producer<byte[], byte[]> ordinary,
+      EncryptedRecordCodec records,
+      Producer<byte[], byte[]> plainProducer,
       RepeatedWarnings warnings) {
     this.settings = settings;
     this.outranked = outranked;
     this.records = records;
-    this.ordinary = ordinary;
+    this.plainProducer = plainProducer;
     this.warnings = warnings;
     thread.start();
   }
@@ -90,7 +90,7 @@ final class MessageSender implements AutoCloseable {
     properties.put("acks", "all");
     properties.put("enable.idempotence", "true");
     properties.put("linger.ms", "0");
-    properties.put("max.request.size", String.valueOf(KafkaTopics.LARGEST_RECORD));
+    properties.put("max.request.size", String.valueOf(KafkaTopics.MAX_RECORD_BYTES));
     properties.put("max.block.ms", String.valueOf(settings.lossDetectionMs()));
     properties.put("request.timeout.ms", String.valueOf(settings.lossDetectionMs()));
     properties.put("delivery.timeout.ms", String.valueOf(settings.lossDetectionMs()));
@@ -127,7 +127,7 @@ final class MessageSender implements AutoCloseable {
         batch.add(tasks.take());
         tasks.drainTo(batch);
         if (!perform(batch)) {
-          discardLeader();
+          discardLeaderProducer();
           return;
         }
         batch.clear();
@@ -146,11 +146,11 @@ final class MessageSender implements AutoCloseable {
     List<Runnable> acts = new ArrayList<>();
     for (Task task : batch) {
       if (task instanceof Task.Write write) {
-        if (!isTooLate(write.atNs())) {
+        if (!isObsolete(write.atNs())) {
           writes.add(write);
         }
       } else if (task instanceof Task.Confirm confirm) {
-        if (!isTooLate(confirm.atNs())) {
+        if (!isObsolete(confirm.atNs())) {
           acts.add(confirm.act());
         }
       } else {
@@ -171,7 +171,7 @@ final class MessageSender implements AutoCloseable {
    * Returns whether a task has expired while waiting for unavailable brokers. A leader whose
    * messages expire must step down on its own, since no other member would notify it.
    */
-  private boolean isTooLate(long atNs) {
+  private boolean isObsolete(long atNs) {
     boolean late = isStale(atNs);
     if (late && leader != null) {
       lost(new KafkaException("they waited too long"));
@@ -185,18 +185,18 @@ final class MessageSender implements AutoCloseable {
 
   private void change(boolean isLeader) {
     leads = isLeader;
-    discardLeader();
+    discardLeaderProducer();
     if (!isLeader) {
       return;
     }
-    ordinary.flush();
+    plainProducer.flush();
     try {
       leader =
           producer(
               settings,
               Map.of(
                   "transactional.id",
-                  settings.leaderId(),
+                  settings.leaderTransactionalId(),
                   "transaction.timeout.ms",
                   String.valueOf(2 * settings.lossDetectionMs())));
       leader.initTransactions();
@@ -216,7 +216,8 @@ final class MessageSender implements AutoCloseable {
       if (!leads) {
         forEach(
             writes,
-            (to, instance, body) -> ordinary.send(records.message(to, instance, body), this::done));
+            (to, instance, body) ->
+                plainProducer.send(records.message(to, instance, body), this::done));
         acts.forEach(Runnable::run);
         return;
       }
@@ -256,7 +257,7 @@ final class MessageSender implements AutoCloseable {
     if (failure == null) {
       return;
     }
-    if (BrokerErrors.isRefusal(failure)) {
+    if (BrokerErrors.isAuthFailure(failure)) {
       warnings.say(BrokerErrors.text(settings, failure, AclOperation.WRITE));
     } else {
       LOG.debug("Failed to deliver a message: {}", failure.getMessage());
@@ -272,16 +273,16 @@ final class MessageSender implements AutoCloseable {
       LOG.debug("Failed to deliver messages: {}", e.getMessage());
       return;
     }
-    discardLeader();
+    discardLeaderProducer();
     outranked.accept(
         e instanceof ProducerFencedException || e instanceof InvalidProducerEpochException
             ? "the brokers refuse its orders: another member leads"
-            : BrokerErrors.isRefusal(e)
+            : BrokerErrors.isAuthFailure(e)
                 ? BrokerErrors.text(settings, e, AclOperation.WRITE)
                 : "the brokers did not confirm its orders: " + e.getMessage());
   }
 
-  private void discardLeader() {
+  private void discardLeaderProducer() {
     if (leader != null) {
       leader.close(Duration.ZERO);
       leader = null;

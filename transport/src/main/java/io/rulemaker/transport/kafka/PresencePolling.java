@@ -16,8 +16,8 @@ final class PresencePolling {
   private final Consumer<byte[], byte[]> consumer;
   private final List<TopicPartition> presence;
   private final long intervalNs;
-  private boolean looksAway;
-  private long lookedNs;
+  private boolean pollingPaused;
+  private long lastPollNs;
 
   /**
    * Creates the poller in the reading state.
@@ -34,17 +34,17 @@ final class PresencePolling {
   /**
    * Pauses reading once records have arrived, and resumes it after the interval.
    *
-   * @param arrived the records of the last poll
+   * @param handleArrival the records of the last poll
    * @param now the current {@link System#nanoTime} value
    */
-  void after(ConsumerRecords<byte[], byte[]> arrived, long now) {
-    if (looksAway && now - lookedNs >= intervalNs) {
+  void after(ConsumerRecords<byte[], byte[]> handleArrival, long now) {
+    if (pollingPaused && now - lastPollNs >= intervalNs) {
       consumer.resume(presence);
-      looksAway = false;
-    } else if (!looksAway && !arrived.records(presence.get(0)).isEmpty()) {
+      pollingPaused = false;
+    } else if (!pollingPaused && !handleArrival.records(presence.get(0)).isEmpty()) {
       consumer.pause(presence);
-      looksAway = true;
-      lookedNs = now;
+      pollingPaused = true;
+      lastPollNs = now;
     }
   }
 }

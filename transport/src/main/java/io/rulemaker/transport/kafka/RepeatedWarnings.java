@@ -11,7 +11,7 @@ final class RepeatedWarnings {
   private static final int MOST = 100;
 
   private final Logger log;
-  private final Map<String, Long> saidNs = new HashMap<>();
+  private final Map<String, Long> lastLoggedNs = new HashMap<>();
 
   RepeatedWarnings(Logger log) {
     this.log = log;
@@ -19,14 +19,14 @@ final class RepeatedWarnings {
 
   synchronized void say(String what) {
     long now = System.nanoTime();
-    Long last = saidNs.get(what);
+    Long last = lastLoggedNs.get(what);
     if (last != null && now - last < INTERVAL_NS) {
       return;
     }
-    if (saidNs.size() >= MOST) {
-      saidNs.clear();
+    if (lastLoggedNs.size() >= MOST) {
+      lastLoggedNs.clear();
     }
-    saidNs.put(what, now);
+    lastLoggedNs.put(what, now);
     log.warn("{}", what);
   }
 }

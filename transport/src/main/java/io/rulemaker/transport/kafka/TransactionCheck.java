@@ -1,6 +1,6 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.transport.kafka.BrokerErrors.NotYetException;
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,17 +20,18 @@ record TransactionCheck(KafkaSettings settings, int patienceMs) {
   /**
    * Runs the check.
    *
-   * @throws NotYetException if no broker can coordinate transactions
+   * @throws RetriableBrokerException if no broker can coordinate transactions
    */
-  void check(Admin admin) throws NotYetException, ExecutionException, InterruptedException {
+  void check(Admin admin)
+      throws RetriableBrokerException, ExecutionException, InterruptedException {
     try {
       describeLeader(admin);
       begin();
     } catch (TimeoutException e) {
-      throw noCoordinator(e);
+      throw noCoordinatorError(e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof TimeoutException) {
-        throw noCoordinator(e.getCause());
+        throw noCoordinatorError(e.getCause());
       }
       throw e;
     }
@@ -38,7 +39,7 @@ record TransactionCheck(KafkaSettings settings, int patienceMs) {
 
   private void describeLeader(Admin admin) throws ExecutionException, InterruptedException {
     try {
-      admin.describeTransactions(List.of(settings.leaderId())).all().get();
+      admin.describeTransactions(List.of(settings.leaderTransactionalId())).all().get();
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof TransactionalIdNotFoundException)) {
         throw e;
@@ -48,7 +49,11 @@ record TransactionCheck(KafkaSettings settings, int patienceMs) {
 
   private void begin() {
     Map<String, String> own =
-        Map.of("transactional.id", settings.ownId(), "max.block.ms", String.valueOf(patienceMs));
+        Map.of(
+            "transactional.id",
+            settings.nodeTransactionalId(),
+            "max.block.ms",
+            String.valueOf(patienceMs));
     Producer<byte[], byte[]> producer = MessageSender.producer(settings, own);
     try {
       producer.initTransactions();
@@ -57,8 +62,8 @@ record TransactionCheck(KafkaSettings settings, int patienceMs) {
     }
   }
 
-  private NotYetException noCoordinator(Throwable cause) {
-    return new NotYetException(
+  private RetriableBrokerException noCoordinatorError(Throwable cause) {
+    return new RetriableBrokerException(
         "brokers ["
             + settings.brokers()
             + "] answer, but none of them coordinates transactions; check whether topic"

@@ -2,7 +2,7 @@ package io.rulemaker.transport.witness;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.engine.member.voter.Witness.Ballot;
+import io.rulemaker.engine.member.voter.Witness.WitnessState;
 import io.rulemaker.transport.DurableFile;
 import io.rulemaker.transport.DurableFile.Access;
 import java.io.IOException;
@@ -29,12 +29,12 @@ public final class BallotFiles {
     this.folder = DurableFile.createDirectories(folder);
   }
 
-  Ballot read(String cluster) throws IOException {
+  WitnessState read(String cluster) throws IOException {
     Path file = file(cluster);
     try {
-      return json.readValue(Files.readAllBytes(file), Ballot.class);
+      return json.readValue(Files.readAllBytes(file), WitnessState.class);
     } catch (NoSuchFileException e) {
-      return Ballot.blank(UUID.randomUUID().toString().substring(0, 8));
+      return WitnessState.blank(UUID.randomUUID().toString().substring(0, 8));
     } catch (JsonProcessingException e) {
       throw new IOException(
           "[" + file + "] is damaged; remove it, and the cluster takes this for a new witness", e);
@@ -42,7 +42,7 @@ public final class BallotFiles {
   }
 
   /** Writes a ballot. It is durable when this method returns. */
-  void write(String cluster, Ballot ballot) {
+  void write(String cluster, WitnessState ballot) {
     Path file = file(cluster);
     try (DurableFile durable = DurableFile.begin(file, cluster + ".part", Access.PRIVATE)) {
       durable.write(json.writeValueAsBytes(ballot)).commit();

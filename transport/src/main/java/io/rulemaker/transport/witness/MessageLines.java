@@ -18,10 +18,10 @@ final class MessageLines {
   private final String name;
   private final InputStream in;
   private final OutputStream out;
-  private final Sign signs;
+  private final KeepaliveListener keepaliveListener;
 
   /** Called for each keepalive received from the peer. */
-  interface Sign {
+  interface KeepaliveListener {
     void heard(MessageLines on) throws IOException;
   }
 
@@ -29,10 +29,11 @@ final class MessageLines {
    * Wraps a connected socket.
    *
    * @param name the sender name of this side
-   * @param signs called for each keepalive received from the peer
+   * @param keepaliveListener called for each keepalive received from the peer
    */
-  MessageLines(WireFormat wire, String name, Socket socket, Sign signs) throws IOException {
-    this.signs = signs;
+  MessageLines(WireFormat wire, String name, Socket socket, KeepaliveListener keepaliveListener)
+      throws IOException {
+    this.keepaliveListener = keepaliveListener;
     this.wire = wire;
     this.name = name;
     this.in = new BufferedInputStream(socket.getInputStream());
@@ -61,7 +62,7 @@ final class MessageLines {
   <T extends WitnessMessage> T next(Class<T> kind) throws IOException {
     for (byte[] line = line(); line != null; line = line()) {
       if (line.length == 0) {
-        signs.heard(this);
+        keepaliveListener.heard(this);
         continue;
       }
       try {

@@ -33,7 +33,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   public static final int PORT = 7820;
 
   private static final int FINGERPRINT_BYTES = 16;
-  private static final Pattern FORM =
+  private static final Pattern ADDRESS_PATTERN =
       Pattern.compile("(\\[[^\\]]+]|[^:/\\s]+)(?::(\\d{1,5}))?(?:/([0-9a-f]{32}))?");
 
   /**
@@ -43,7 +43,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
    *     for the operator
    */
   public static WitnessAddress parse(String text) {
-    Matcher parts = FORM.matcher(text);
+    Matcher parts = ADDRESS_PATTERN.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
           "[" + text + "] is no address of a witness; write HOST or HOST:PORT");
@@ -90,7 +90,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   public WitnessAddress lookUp(int limitMs) throws IOException {
     try {
       try (SSLSocket socket = connect(PeerTls.context(this::check), limitMs)) {
-        return new WitnessAddress(host, port, fingerprint(shownOn(socket)));
+        return new WitnessAddress(host, port, fingerprint(peerCertificate(socket)));
       }
     } catch (GeneralSecurityException e) {
       throw new IOException("TLS cannot be used: " + e.getMessage(), e);
@@ -113,7 +113,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   }
 
   /** Returns the certificate that the other side presented. */
-  static X509Certificate shownOn(SSLSocket socket) throws SSLPeerUnverifiedException {
+  static X509Certificate peerCertificate(SSLSocket socket) throws SSLPeerUnverifiedException {
     return (X509Certificate) socket.getSession().getPeerCertificates()[0];
   }
 

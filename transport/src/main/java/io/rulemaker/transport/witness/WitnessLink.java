@@ -6,7 +6,7 @@ import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.engine.port.PeerLink;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.DaemonThread;
-import io.rulemaker.transport.Handshakes;
+import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,20 +27,20 @@ public final class WitnessLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessLink.class);
 
   private static final int WAITING = 64;
-  private static final int CONNECT_MS = 4_000;
-  private static final long AGAIN_MS = 500;
-  private static final long CLOSING_MS = 500;
+  private static final int CONNECT_TIMEOUT_MS = 4_000;
+  private static final long RETRY_DELAY_MS = 500;
+  private static final long CLOSE_TIMEOUT_MS = 500;
 
   private final Path keyFile;
   private final String node;
   private volatile long silenceMs;
   private final Consumer<VoteAnswer> answers;
   private final WireFormat wire = new WireFormat();
-  private final BlockingQueue<Wish> wishes = new ArrayBlockingQueue<>(WAITING);
+  private final BlockingQueue<Wish> pendingRequests = new ArrayBlockingQueue<>(WAITING);
   private DaemonThread writer;
   private ClusterKey key;
   private Connection connection;
-  private long failedMs = -AGAIN_MS;
+  private long lastFailureMs = -RETRY_DELAY_MS;
   private volatile PeerLink state;
   private volatile boolean closing;
 
@@ -55,7 +55,7 @@ public final class WitnessLink implements AutoCloseable {
     private volatile boolean over;
 
     /** When the oldest unanswered request was sent, in ms; 0 if there is none. */
-    private volatile long openMs;
+    private volatile long oldestPendingRequestMs;
 
     Connection(String address) throws IOException {
       this.address = address;
@@ -64,15 +64,15 @@ public final class WitnessLink implements AutoCloseable {
       } catch (LinkException e) {
         throw new IOException(e.getMessage(), e);
       }
-      this.socket = WitnessAddress.parse(address).connect(key, CONNECT_MS);
-      this.lines = new MessageLines(wire, node, socket, on -> openMs = 0);
+      this.socket = WitnessAddress.parse(address).connect(key, CONNECT_TIMEOUT_MS);
+      this.lines = new MessageLines(wire, node, socket, on -> oldestPendingRequestMs = 0);
       DaemonThread.begin(this::read, "witness-answers");
     }
 
     /** Sends a vote request, or a keepalive if {@code question} is null. */
     void ask(AskVote question) throws IOException {
-      if (openMs == 0) {
-        openMs = nowMs();
+      if (oldestPendingRequestMs == 0) {
+        oldestPendingRequestMs = nowMs();
       }
       if (question == null) {
         lines.sign();
@@ -85,8 +85,8 @@ public final class WitnessLink implements AutoCloseable {
      * Returns whether a response is overdue. This is needed because a host that loses power does
      * not close its connections.
      */
-    boolean isSilent() {
-      long since = openMs;
+    boolean isResponseOverdue() {
+      long since = oldestPendingRequestMs;
       return since > 0 && nowMs() - since > silenceMs;
     }
 
@@ -95,7 +95,7 @@ public final class WitnessLink implements AutoCloseable {
         for (VoteAnswer answer = lines.next(VoteAnswer.class);
             answer != null;
             answer = lines.next(VoteAnswer.class)) {
-          openMs = 0;
+          oldestPendingRequestMs = 0;
           answers.accept(answer);
         }
       } catch (IOException e) {
@@ -106,7 +106,7 @@ public final class WitnessLink implements AutoCloseable {
 
     void end() {
       over = true;
-      Handshakes.close(socket);
+      HandshakeLimiter.close(socket);
     }
   }
 
@@ -152,17 +152,17 @@ public final class WitnessLink implements AutoCloseable {
     if (writer == null && !closing) {
       writer = DaemonThread.begin(this::work, "witness");
     }
-    if (!wishes.offer(wish)) {
+    if (!pendingRequests.offer(wish)) {
       LOG.debug("Dropped a request to the witness: {} requests are already queued", WAITING);
     }
   }
 
   private void work() {
     try {
-      while (!closing || !wishes.isEmpty()) {
-        Wish wish = wishes.poll(CLOSING_MS, TimeUnit.MILLISECONDS);
+      while (!closing || !pendingRequests.isEmpty()) {
+        Wish wish = pendingRequests.poll(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         if (wish != null) {
-          fulfil(wish);
+          executeCommand(wish);
         }
       }
     } catch (InterruptedException e) {
@@ -173,7 +173,7 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  private void fulfil(Wish wish) {
+  private void executeCommand(Wish wish) {
     try {
       if (connect(wish.address())) {
         connection.ask(wish.question());
@@ -190,7 +190,7 @@ public final class WitnessLink implements AutoCloseable {
    * until a short delay has passed.
    */
   private boolean connect(String address) throws IOException {
-    if (connection != null && connection.isSilent()) {
+    if (connection != null && connection.isResponseOverdue()) {
       failed(address, "no answer: switch the host on, or open the port in its firewall");
     }
     if (connection != null && (connection.over || !connection.address.equals(address))) {
@@ -198,18 +198,18 @@ public final class WitnessLink implements AutoCloseable {
       connection = null;
     }
     if (connection == null) {
-      if (nowMs() - failedMs < AGAIN_MS || closing) {
+      if (nowMs() - lastFailureMs < RETRY_DELAY_MS || closing) {
         return false;
       }
       connection = new Connection(address);
-      wishes.clear(); // Requests queued during the connection attempt are outdated.
+      pendingRequests.clear(); // Requests queued during the connection attempt are outdated.
       is(address, null);
     }
     return true;
   }
 
   private void failed(String address, String why) {
-    failedMs = nowMs();
+    lastFailureMs = nowMs();
     if (connection != null) {
       connection.end();
       connection = null;
@@ -243,7 +243,7 @@ public final class WitnessLink implements AutoCloseable {
       last = writer;
     }
     if (last != null) {
-      last.await(2 * CLOSING_MS);
+      last.await(2 * CLOSE_TIMEOUT_MS);
       last.interrupt();
     }
   }

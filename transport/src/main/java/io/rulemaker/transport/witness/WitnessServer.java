@@ -6,7 +6,7 @@ import io.rulemaker.engine.member.voter.Witness;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.DaemonThread;
-import io.rulemaker.transport.Handshakes;
+import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,19 +34,19 @@ import org.slf4j.LoggerFactory;
 public final class WitnessServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessServer.class);
 
-  private static final int HANDSHAKE_MS = 10_000;
+  private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
   /** The maximum number of connections, each of which has its own thread. */
   private static final int CONNECTIONS = 1_000;
 
   /** The idle timeout after which a connection is closed, in ms. */
-  private static final int SILENCE_MS = 60_000;
+  private static final int IDLE_TIMEOUT_MS = 60_000;
 
   private final SSLContext context;
   private final ServerSocket door;
   private final BallotFiles files;
   private final WireFormat wire = new WireFormat();
-  private final Handshakes handshakes = new Handshakes(Set.of(), HANDSHAKE_MS);
+  private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
   private final Semaphore places = new Semaphore(CONNECTIONS);
   private final Map<String, Witness> witnesses = new HashMap<>();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -87,14 +87,14 @@ public final class WitnessServer implements AutoCloseable {
       try {
         Socket raw = door.accept();
         if (places.tryAcquire()) {
-          Handshakes.Place place = handshakes.take(raw);
+          HandshakeLimiter.Place place = handshakes.take(raw);
           DaemonThread.begin(() -> serve(raw, place), "cluster");
         } else {
           LOG.warn(
               "Reached the limit of {} connections; rejecting a connection from [{}]",
               CONNECTIONS,
               raw.getInetAddress());
-          Handshakes.close(raw);
+          HandshakeLimiter.close(raw);
         }
       } catch (IOException e) {
         LOG.debug("Failed to accept a connection: {}", e.getMessage());
@@ -102,7 +102,7 @@ public final class WitnessServer implements AutoCloseable {
     }
   }
 
-  private void serve(Socket raw, Handshakes.Place place) {
+  private void serve(Socket raw, HandshakeLimiter.Place place) {
     open.add(raw);
     try (place;
         SSLSocket socket =
@@ -112,8 +112,8 @@ public final class WitnessServer implements AutoCloseable {
       socket.setTcpNoDelay(true);
       socket.startHandshake();
       place.close();
-      socket.setSoTimeout(SILENCE_MS);
-      String cluster = WitnessAddress.fingerprint(WitnessAddress.shownOn(socket));
+      socket.setSoTimeout(IDLE_TIMEOUT_MS);
+      String cluster = WitnessAddress.fingerprint(WitnessAddress.peerCertificate(socket));
       MessageLines lines = new MessageLines(wire, "witness", socket, MessageLines::sign);
       for (AskVote ask = lines.next(AskVote.class); ask != null; ask = lines.next(AskVote.class)) {
         lines.send(answer(cluster, ask));
@@ -134,7 +134,12 @@ public final class WitnessServer implements AutoCloseable {
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     Witness witness = witnesses.get(cluster);
     if (witness == null) {
-      try { witness = new Witness(files.read(cluster), nowMs); } catch (IOException e) { LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getMessage()); throw e; }
+      try {
+        witness = new Witness(files.read(cluster), nowMs);
+      } catch (IOException e) {
+        LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getMessage());
+        throw e;
+      }
       witnesses.put(cluster, witness);
     }
     String before = witness.ballot().holder();
@@ -153,7 +158,7 @@ public final class WitnessServer implements AutoCloseable {
   @Override
   public void close() throws IOException {
     door.close();
-    open.forEach(Handshakes::close);
+    open.forEach(HandshakeLimiter::close);
   }
 
   /**

@@ -42,7 +42,7 @@ class IntegrationLinkTest {
   private static IntegrationLink link(Kind kind, boolean receives, Map<String, String> parameters) {
     Integration integration = new Integration("one", kind, receives, parameters);
     assertEquals("", integration.problem().orElse(""));
-    return new IntegrationLink(integration, Components.loader());
+    return new IntegrationLink(integration, CamelComponentLoader.loader());
   }
 
   private static void send(Kind kind, Map<String, String> parameters) throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AddressesTest {
   private static void check(String own, String peer) throws LinkException {
     List<InetSocketAddress> ours = Addresses.parse("address", List.of(own));
-    Addresses.requireOneNetwork("web1", ours, "web2", Addresses.parse("address", List.of(peer)));
+    Addresses.requireSameNetwork("web1", ours, "web2", Addresses.parse("address", List.of(peer)));
   }
 
   @Test

@@ -39,7 +39,7 @@ class LossyLinksTest {
   /** The index of the executor node, which appears only in its own configuration. */
   private static final int EXECUTOR = 2;
 
-  private static final int LOSS_DETECTION_MS = 1_000;
+  private static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
   private static final long PATIENCE_MS = 60_000;
 
   @TempDir Path dir;
@@ -53,7 +53,7 @@ class LossyLinksTest {
     private final Random chance;
     private final boolean[] cut = new boolean[2];
     volatile int dropPercent;
-    volatile List<LinkWatch.Link> links = List.of();
+    volatile List<LinkFailureDetector.Link> links = List.of();
     final InetSocketAddress address;
     final JChannel channel;
 
@@ -75,7 +75,7 @@ class LossyLinksTest {
               own,
               directory,
               new LinkFailures(),
-              JGroupsStack.silenceMs(LOSS_DETECTION_MS),
+              JGroupsStack.silenceMs(DEFAULT_FAILURE_TIMEOUT_MS),
               now -> links = now) {
             @Override
             void transmit(int link, Address to, byte[] packet) throws Exception {
@@ -87,7 +87,11 @@ class LossyLinksTest {
       transport.setBindAddress(own.get(0).getAddress()).setBindPort(own.get(0).getPort());
       channel =
           JGroupsStack.channel(
-              transport, firsts, members, new TlsSockets(key, Set.of()), LOSS_DETECTION_MS);
+              transport,
+              firsts,
+              members,
+              new TlsSockets(key, Set.of()),
+              DEFAULT_FAILURE_TIMEOUT_MS);
       channel.addAddressGenerator(() -> NodeAddress.of("n" + number, own));
       channel.setReceiver(this);
       channel.connect("lossy");

@@ -70,7 +70,7 @@ class KafkaPermissionsTest {
   private static void lead(WatchedMember member) throws Exception {
     int mark = member.mark();
     member.channel().lead(true);
-    member.channel().confirm(() -> member.hear("DID"));
+    member.channel().confirm(() -> member.handleIncoming("DID"));
     member.await(mark, "DID"::equals, "what it may do as leader");
     member.channel().lead(false);
   }
@@ -91,8 +91,8 @@ class KafkaPermissionsTest {
     broker.allow(all);
     try (WatchedMember member = member(cluster)) {
       String line = member.awaitTrouble(0);
-      String says = "brokers [" + broker.sasl() + "] do not allow this node ";
-      assertTrue(line.startsWith(says + missing.replace("NAME", cluster)), line);
+      String matchesSource = "brokers [" + broker.sasl() + "] do not allow this node ";
+      assertTrue(line.startsWith(matchesSource + missing.replace("NAME", cluster)), line);
       int mark = member.mark();
       obey(line);
       member.awaitView(mark);
@@ -124,7 +124,7 @@ class KafkaPermissionsTest {
             SecureBroker.as("x", "secret"),
             1,
             key,
-            WatchedMember.LOSS_DETECTION_MS,
+            WatchedMember.DEFAULT_FAILURE_TIMEOUT_MS,
             true);
     try (WatchedMember member = new WatchedMember(executor)) {
       member.awaitView(0);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.kafka.BrokerErrors.NotYetException;
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -48,12 +48,13 @@ class KafkaTopicsTest {
   }
 
   private static String refusal(KafkaSettings settings) {
-    return refusal(NotYetException.class, settings);
+    return refusal(RetriableBrokerException.class, settings);
   }
 
   private static String refusal(Class<? extends Exception> kind, KafkaSettings settings) {
     String text =
-        assertThrows(kind, () -> new KafkaTopics(settings, PATIENCE_MS).ensure()).getMessage();
+        assertThrows(kind, () -> new KafkaTopics(settings, PATIENCE_MS).ensureTopics())
+            .getMessage();
     assertEquals(1, text.lines().count());
     return text;
   }
@@ -61,9 +62,9 @@ class KafkaTopicsTest {
   @Test
   void createsTopicsOnceAndReusesThem() throws Exception {
     KafkaSettings settings = settings("first", 1);
-    int partitions = new KafkaTopics(settings, PATIENCE_MS).ensure();
+    int partitions = new KafkaTopics(settings, PATIENCE_MS).ensureTopics();
     assertEquals(16, partitions);
-    assertEquals(partitions, new KafkaTopics(settings, PATIENCE_MS).ensure());
+    assertEquals(partitions, new KafkaTopics(settings, PATIENCE_MS).ensureTopics());
     try (Admin admin = admin()) {
       assertTrue(admin.listTopics().names().get().contains("rulemaker.first.presence"));
     }
@@ -76,7 +77,7 @@ class KafkaTopicsTest {
         Admin admin = admin()) {
       assertEquals(0, KafkaTopics.find(settings, client));
       assertFalse(admin.listTopics().names().get().contains(settings.messagesTopic()));
-      int partitions = new KafkaTopics(settings, PATIENCE_MS).ensure();
+      int partitions = new KafkaTopics(settings, PATIENCE_MS).ensureTopics();
       assertEquals(partitions, KafkaTopics.find(settings, client));
     }
   }
@@ -92,7 +93,7 @@ class KafkaTopicsTest {
       throws Exception {
     String cluster = "wrong-" + topic;
     KafkaSettings settings = settings(cluster, 1);
-    new KafkaTopics(settings, PATIENCE_MS).ensure();
+    new KafkaTopics(settings, PATIENCE_MS).ensureTopics();
     String whole = "rulemaker." + cluster + "." + topic;
     alter(whole, name, wrong);
     assertEquals(
@@ -146,7 +147,7 @@ class KafkaTopicsTest {
   void recoversAutomaticallyOnceTopicIsFixed(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
-    new KafkaTopics(settings("mended", 1), PATIENCE_MS).ensure();
+    new KafkaTopics(settings("mended", 1), PATIENCE_MS).ensureTopics();
     alter("rulemaker.mended.messages", "cleanup.policy", "compact");
     try (WatchedMember member =
         new WatchedMember("a", "mended", broker.address(), Map.of(), key, 1)) {
@@ -161,7 +162,7 @@ class KafkaTopicsTest {
   void warnsIfReplicationFactorIsLowerThanConfigured(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
-    new KafkaTopics(settings("copies", 1), PATIENCE_MS).ensure();
+    new KafkaTopics(settings("copies", 1), PATIENCE_MS).ensureTopics();
     try (WatchedMember member =
         new WatchedMember("a", "copies", broker.address(), Map.of(), key, 3)) {
       member.awaitView(0);
@@ -185,7 +186,9 @@ class KafkaTopicsTest {
       KafkaSettings settings =
           new KafkaSettings("a", "x", lonely.address(), Map.of(), 1, Path.of("key"), 3_000, false);
       String line =
-          assertThrows(NotYetException.class, () -> new KafkaTopics(settings, 3_000).ensure())
+          assertThrows(
+                  RetriableBrokerException.class,
+                  () -> new KafkaTopics(settings, 3_000).ensureTopics())
               .getMessage();
       assertEquals(
           "brokers ["
@@ -223,7 +226,9 @@ class KafkaTopicsTest {
     assertEquals(
         "brokers [127.0.0.1:1] are not there (127.0.0.1:1: Connection refused); check bootstrap in"
             + " node.yaml, that they run, and what filters packets on the way",
-        assertThrows(NotYetException.class, () -> new KafkaTopics(nowhere, 1_000).ensure())
+        assertThrows(
+                RetriableBrokerException.class,
+                () -> new KafkaTopics(nowhere, 1_000).ensureTopics())
             .getMessage());
   }
 

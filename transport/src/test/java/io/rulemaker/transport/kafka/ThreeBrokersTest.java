@@ -40,7 +40,14 @@ class ThreeBrokersTest {
   private WatchedMember member(String name, Path key) throws Exception {
     return new WatchedMember(
         new KafkaSettings(
-            name, "three", addresses(), Map.of(), 3, key, KafkaSettings.LOSS_DETECTION_MS, false));
+            name,
+            "three",
+            addresses(),
+            Map.of(),
+            3,
+            key,
+            KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS,
+            false));
   }
 
   /** Starts a member after {@code senior} has joined, so that it ranks second. */
@@ -106,7 +113,9 @@ class ThreeBrokersTest {
       a.await(markA, line -> line.endsWith("Waiting for the brokers"), "what it waits for");
       a.channel()
           .confirm(
-              () -> a.hear("DID late")); // This action will have expired when the brokers return.
+              () ->
+                  a.handleIncoming(
+                      "DID late")); // This action will have expired when the brokers return.
 
       markA = a.mark();
       markB = b.mark();
@@ -167,7 +176,7 @@ class ThreeBrokersTest {
     for (int i = 0; i < 100; i++) {
       int mark = member.mark();
       member.channel().lead(true);
-      member.channel().confirm(() -> member.hear("DID " + what));
+      member.channel().confirm(() -> member.handleIncoming("DID " + what));
       String end =
           member.await(
               mark,

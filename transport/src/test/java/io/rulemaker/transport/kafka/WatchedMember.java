@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WatchedMember implements AutoCloseable {
   /** Short, because the tests spend most of their time waiting for it. */
-  static final int LOSS_DETECTION_MS = 1_000;
+  static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
   private static final long PATIENCE_MS = 60_000;
   private static final String PACKAGE = "io.rulemaker.transport.kafka";
@@ -37,7 +37,7 @@ final class WatchedMember implements AutoCloseable {
         @Override
         protected void append(ILoggingEvent event) {
           boolean ours = event.getLoggerName().startsWith(PACKAGE);
-          hear((ours ? "LOG " : "REFUSED ") + event.getFormattedMessage());
+          handleIncoming((ours ? "LOG " : "REFUSED ") + event.getFormattedMessage());
         }
       };
   private final KafkaChannel channel;
@@ -45,7 +45,9 @@ final class WatchedMember implements AutoCloseable {
   WatchedMember(
       String node, String cluster, String brokers, Map<String, String> client, Path key, int copies)
       throws LinkException {
-    this(new KafkaSettings(node, cluster, brokers, client, copies, key, LOSS_DETECTION_MS, false));
+    this(
+        new KafkaSettings(
+            node, cluster, brokers, client, copies, key, DEFAULT_FAILURE_TIMEOUT_MS, false));
   }
 
   /** Starts a member or an executor with the given settings. */
@@ -58,7 +60,7 @@ final class WatchedMember implements AutoCloseable {
     }
     channel = new KafkaChannel(settings);
     try {
-      channel.open(arrival -> hear(text(arrival)));
+      channel.open(arrival -> handleIncoming(text(arrival)));
     } catch (LinkException e) {
       unhook();
       throw e;
@@ -77,7 +79,7 @@ final class WatchedMember implements AutoCloseable {
   }
 
   /** Records an event. */
-  void hear(String line) {
+  void handleIncoming(String line) {
     synchronized (said) {
       said.add(line);
       said.notifyAll();

@@ -33,19 +33,21 @@ public final class Access {
    * Reads the ACLs for the user of a command.
    *
    * @param cib the CIB with the active ACLs; not modified
-   * @throws Denied if the ACLs cannot be read
+   * @throws CommandDeniedException if the ACLs cannot be read
    */
-  public static Access of(Command.AskedBy asked, Element cib, long nowMs) throws Denied {
+  public static Access of(Command.AskedBy asked, Element cib, long nowMs)
+      throws CommandDeniedException {
     Element upgraded = cib.copy();
     // Operation histories make up most of a large CIB, and none of these commands depends on them.
     upgraded
-        .childOrNew("status")
+        .getOrCreateChild("status")
         .children("node_state")
         .forEach(state -> state.removeChildren(child -> child.is("lrm")));
     try {
       SchemaUpgrade.upgrade(upgraded, notice -> {});
     } catch (CibException e) {
-      throw new Denied("what [" + asked.user() + "] may do cannot be read: " + e.getMessage());
+      throw new CommandDeniedException(
+          "what [" + asked.user() + "] may do cannot be read: " + e.getMessage());
     }
     boolean on = AccessControl.enabled(new ClusterSnapshot(upgraded, Math.floorDiv(nowMs, 1000L)));
     return new Access(
@@ -55,10 +57,10 @@ public final class Access {
   }
 
   /** Thrown when a user is not permitted to execute a command. */
-  public static final class Denied extends Exception {
+  public static final class CommandDeniedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private Denied(String message) {
+    private CommandDeniedException(String message) {
       super(message);
     }
 
@@ -69,19 +71,19 @@ public final class Access {
   }
 
   /** Checks permission for a command that does not change the configuration. */
-  public void check(Command command) throws Denied {
+  public void check(Command command) throws CommandDeniedException {
     if (lists != null && touched(command).filter(part -> lists.mayWrite(cib, part)).isEmpty()) {
-      throw new Denied("user [" + user + "] may not do that" + WHERE);
+      throw new CommandDeniedException("user [" + user + "] may not do that" + WHERE);
     }
   }
 
   /**
    * Returns the requested configuration with the parts hidden from the user restored.
    *
-   * @throws Denied if the user changed a part without permission or overwrote a hidden part; the
-   *     reply must not reveal hidden content
+   * @throws CommandDeniedException if the user changed a part without permission or overwrote a
+   *     hidden part; the reply must not reveal hidden content
    */
-  Element completed(Element wanted) throws Denied {
+  Element completed(Element wanted) throws CommandDeniedException {
     if (lists == null) {
       return wanted;
     }
@@ -90,7 +92,8 @@ public final class Access {
     after.insert(0, wanted.copy());
     Optional<String> refused = lists.restore(cib, after).or(() -> lists.refused(cib, after));
     if (refused.isPresent()) {
-      throw new Denied("user [" + user + "] may not change [" + refused.get() + "]" + WHERE);
+      throw new CommandDeniedException(
+          "user [" + user + "] may not change [" + refused.get() + "]" + WHERE);
     }
     Element configuration = after.child("configuration");
     configuration.detach();
@@ -99,7 +102,7 @@ public final class Access {
 
   /** Returns the part of the CIB that a command changes; empty if ACLs cannot grant the command. */
   private Optional<Element> touched(Command command) {
-    Element status = cib.childOrNew("status");
+    Element status = cib.getOrCreateChild("status");
     if (command instanceof Command.Dampen dampen) {
       return touched(status, dampen.change());
     }

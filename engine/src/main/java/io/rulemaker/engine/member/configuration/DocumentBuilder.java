@@ -4,8 +4,8 @@ import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.config.TimeoutCheck;
 import io.rulemaker.engine.control.Members;
+import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.control.UnconfirmedChange;
-import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.Reply;
@@ -48,7 +48,7 @@ record DocumentBuilder(Core core, WritingLeader leader) {
       try {
         change.configuration =
             Access.of(change.asker, inForce, core.wallMs()).completed(change.configuration);
-      } catch (Access.Denied e) {
+      } catch (Access.CommandDeniedException e) {
         return Optional.of(e.reply());
       }
     }
@@ -65,10 +65,10 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     change.cib = inForce.copy();
     try {
       writeMembers(change, inForce);
-    } catch (Require.NotMet e) {
+    } catch (Require.InvalidFieldException e) {
       return refused(Kind.INVALID, NOTHING + e.getMessage());
     }
-    UpNodes.write(change.cib, leader.nodesToName());
+    PossiblyActiveNodes.write(change.cib, leader.nodesToRegister());
     WatchdogPromise.writeAll(change.cib, leader.watchdogPromises());
     leader.policyRecord().writeTo(change.cib);
     if (change.undoAfterMs != 0) {
@@ -83,7 +83,7 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     writeConfiguration(change, version);
     return change.client == null
         ? Optional.empty()
-        : DocumentCheck.problem(change.cib)
+        : CibValidator.problem(change.cib)
             .or(() -> newTimeoutError(change.cib, inForce))
             .flatMap(why -> refused(Kind.INVALID, NOTHING + why));
   }
@@ -107,9 +107,9 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     ConfiguredPolicies.keep(former, configuration);
     leader.complete(configuration);
     CibVersion next =
-        change.insteadOf == null
+        change.corruptMessage == null
             ? version.afterConfigurationChange()
-            : change.insteadOf.afterStatusChange();
+            : change.corruptMessage.afterStatusChange();
     next.writeTo(change.cib);
     if (change.undoAfterMs > 0) {
       new UnconfirmedChange(
@@ -134,7 +134,7 @@ record DocumentBuilder(Core core, WritingLeader leader) {
       members = change.members.apply(members);
     }
     if (change.members != null || Members.of(inForce).isPresent()) {
-      members.counting(voters).writeTo(change.cib);
+      members.withVotersPromoted(voters).writeTo(change.cib);
       voters.writeTo(change.cib);
     } else if (change.voters != null) {
       voters.writeTo(change.cib);

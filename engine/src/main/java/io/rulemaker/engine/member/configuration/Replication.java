@@ -6,8 +6,8 @@ import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.ConfigurationChanged;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.PolicyRecord;
+import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.control.TicketRecord;
-import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.control.WatchdogPromise;
 import io.rulemaker.engine.member.Command;
@@ -40,12 +40,12 @@ public final class Replication {
   private final Followers followers;
   private final DocumentBuilder builder;
   private final WriteQuorum quorum;
-  private final Copies copies;
+  private final ReplicationProgress copies;
   private final PolicyAgreement agreement;
   private final Deque<ConfigurationChange> waiting = new ArrayDeque<>();
 
   /** The changes waiting for members to confirm that they can use the new policies. */
-  private final Set<ConfigurationChange> unagreed = new LinkedHashSet<>();
+  private final Set<ConfigurationChange> awaitingPolicyAgreement = new LinkedHashSet<>();
 
   private ConfigurationChange underWay;
   private MemberDocument inForce;
@@ -54,7 +54,7 @@ public final class Replication {
   private TicketRecord tickets;
 
   /** Whether the leader's own entries may be missing and have not been written yet. */
-  private boolean unsettled;
+  private boolean housekeepingPending;
 
   /**
    * Starts from the newest CIB among the followers.
@@ -77,7 +77,8 @@ public final class Replication {
     this.builder = new DocumentBuilder(core, leader);
     this.agreement = new PolicyAgreement(core, epoch, followers);
     this.quorum = new WriteQuorum(leader, core, epoch, followers);
-    this.copies = new Copies(core, epoch, followers, leader::note, this::commitIfStored);
+    this.copies =
+        new ReplicationProgress(core, epoch, followers, leader::note, this::commitIfStored);
     use(document);
   }
 
@@ -88,7 +89,7 @@ public final class Replication {
   }
 
   /** Returns the component that replicates the newest CIB to the followers' disks. */
-  public Copies copies() {
+  public ReplicationProgress copies() {
     return copies;
   }
 
@@ -135,7 +136,7 @@ public final class Replication {
     ConfigurationChange change =
         new ConfigurationChange(
             null, null, "a change was confirmed", ConfigurationChange.LEADER, client);
-    change.undoAfterMs = Command.ChangeConfiguration.TAKES_BACK;
+    change.undoAfterMs = Command.ChangeConfiguration.REVERTS_UNCONFIRMED;
     request(change);
   }
 
@@ -160,7 +161,7 @@ public final class Replication {
 
   private TicketRecord ticketsAfter(Event.TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, core.wallMs() / 1000);
-    return after.heldBy(followers.instances(), leader.nodesToName());
+    return after.withHolders(followers.instances(), leader.nodesToRegister());
   }
 
   private void request(ConfigurationChange change) {
@@ -187,17 +188,17 @@ public final class Replication {
    * not possible now.
    */
   public void settle() {
-    unsettled = true;
-    settleIfPossible();
+    housekeepingPending = true;
+    maybeRunHousekeeping();
   }
 
-  private void settleIfPossible() {
-    boolean wanted = unsettled || inForce.writtenIn() != epoch;
+  private void maybeRunHousekeeping() {
+    boolean wanted = housekeepingPending || inForce.writtenIn() != epoch;
     if (wanted && leader.quorate() && idle() && isSoleWriter()) {
-      unsettled = false;
+      housekeepingPending = false;
       Element completed = inForce.cib().child("configuration").copy();
       leader.complete(completed);
-      boolean complete = completed.sameAs(inForce.cib().child("configuration"));
+      boolean complete = completed.contentEquals(inForce.cib().child("configuration"));
       if (!complete || inForce.writtenIn() != epoch) {
         Element same = complete ? null : inForce.cib().child("configuration");
         add(new ConfigurationChange(same, "the cluster completed its properties"));
@@ -216,7 +217,8 @@ public final class Replication {
   /**
    * Changes the member list.
    *
-   * @param how computes the new list; throws {@link Require.NotMet} if the change is invalid
+   * @param how computes the new list; throws {@link Require.InvalidFieldException} if the change is
+   *     invalid
    */
   public void changeMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
     ConfigurationChange change =
@@ -232,7 +234,7 @@ public final class Replication {
   public void writeNodes() {
     if (idle()
         && isSoleWriter()
-        && !(leader.nodesToName().equals(named())
+        && !(leader.nodesToRegister().equals(named())
             && leader.watchdogPromises().equals(WatchdogPromise.readAll(inForce.cib()))
             && ticketsAfter(null).equals(TicketRecord.of(inForce.cib()))
             && leader.policyRecord().equals(PolicyRecord.of(inForce.cib())))) {
@@ -247,7 +249,7 @@ public final class Replication {
 
   /** Returns the nodes that may be running resources, according to the committed CIB. */
   public Set<String> named() {
-    return UpNodes.of(inForce.cib());
+    return PossiblyActiveNodes.of(inForce.cib());
   }
 
   /**
@@ -258,11 +260,11 @@ public final class Replication {
    * can have quorum alone.
    */
   public boolean isNamed(String node) {
-    boolean own = inForce.writtenIn() == epoch || core.votes.oneOfTwo();
+    boolean own = inForce.writtenIn() == epoch || core.votes.usesTwoNodeQuorum();
     return own
         && keepsStoredPromise(node)
-        && UpNodes.of(inForce.cib()).contains(node)
-        && (underWay == null || UpNodes.of(underWay.cib).contains(node));
+        && PossiblyActiveNodes.of(inForce.cib()).contains(node)
+        && (underWay == null || PossiblyActiveNodes.of(underWay.cib).contains(node));
   }
 
   /**
@@ -313,8 +315,8 @@ public final class Replication {
   /** Makes whatever progress is possible after followers, votes or acknowledgements changed. */
   public void proceed() {
     commitIfStored();
-    giveWay();
-    settleIfPossible();
+    revertBlockedVoterChange();
+    maybeRunHousekeeping();
     next();
   }
 
@@ -323,7 +325,7 @@ public final class Replication {
    * changes and any actions for new followers. The previous voters are written again. This is safe
    * because a leader that has the change also needs a quorum of the previous voters.
    */
-  private void giveWay() {
+  private void revertBlockedVoterChange() {
     if (underWay != null
         && underWay.voters != null
         && leader.quorate()
@@ -332,7 +334,7 @@ public final class Replication {
       ConfigurationChange instead =
           new ConfigurationChange(same, "a change of the voters was undone");
       instead.voters = core.votes.voters();
-      instead.insteadOf = CibVersion.of(underWay.cib);
+      instead.corruptMessage = CibVersion.of(underWay.cib);
       use(inForce);
       waiting.addFirst(instead);
       next();
@@ -374,14 +376,14 @@ public final class Replication {
     Element policies =
         ConfiguredPolicies.changed(
             inForce.cib().child("configuration"), change.cib.child("configuration"));
-    if (policies == null || (change.agreed != null && policies.sameAs(change.agreed))) {
+    if (policies == null || (change.agreed != null && policies.contentEquals(change.agreed))) {
       return true;
     }
-    unagreed.add(change);
+    awaitingPolicyAgreement.add(change);
     agreement.ask(
         policies.copy(),
         problem -> {
-          if (!unagreed.remove(change)) {
+          if (!awaitingPolicyAgreement.remove(change)) {
             return; // already rejected because leadership was lost
           }
           if (problem != null) {
@@ -421,7 +423,7 @@ public final class Replication {
       leader.whenSure(() -> change.client.accept(new Reply.Done(text)));
     }
     next();
-    settleIfPossible();
+    maybeRunHousekeeping();
     leader.committed();
   }
 
@@ -429,7 +431,7 @@ public final class Replication {
    * Rejects all queued changes. The client of the change in progress is informed that its outcome
    * is unknown.
    */
-  public void refuseAll(Kind kind, String why) {
+  public void rejectAllQueued(Kind kind, String why) {
     if (underWay != null && underWay.client != null) {
       underWay.client.accept(
           new Reply.Refused(
@@ -437,9 +439,9 @@ public final class Replication {
       underWay.client = null; // the change may still be committed later
     }
     Queue<ConfigurationChange> refused = new ArrayDeque<>(waiting);
-    refused.addAll(unagreed);
+    refused.addAll(awaitingPolicyAgreement);
     waiting.clear();
-    unagreed.clear();
+    awaitingPolicyAgreement.clear();
     for (ConfigurationChange change : refused) {
       if (change.client != null) {
         change.client.accept(new Reply.Refused(kind, why));

@@ -21,7 +21,7 @@ record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers follow
    * could overwrite changes that the peer acknowledged.
    */
   boolean isSoleWriter() {
-    return !core.votes.oneOfTwo() || leader.othersAreDown();
+    return !core.votes.usesTwoNodeQuorum() || leader.othersAreDown();
   }
 
   /**
@@ -39,7 +39,7 @@ record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers follow
    */
   boolean isStored(Element cib, Set<String> storedBy) {
     boolean byAll = storedBy.containsAll(followers.names());
-    if (core.votes.oneOfTwo()) {
+    if (core.votes.usesTwoNodeQuorum()) {
       return byAll && mayWrite();
     }
     if (isQuorum(storedBy, core.voters(cib))) {
@@ -63,7 +63,7 @@ record WriteQuorum(WritingLeader leader, Core core, long epoch, Followers follow
 
   /** Returns whether a change can be committed although some followers cannot persist it. */
   boolean isPossibleWithout(Set<String> failing) {
-    return !core.votes.oneOfTwo()
+    return !core.votes.usesTwoNodeQuorum()
         && core.enough(followers.names().stream().filter(node -> !failing.contains(node)).toList());
   }
 

@@ -22,7 +22,7 @@ public interface WritingLeader {
   boolean othersAreDown();
 
   /** Returns the nodes that may be running resources, which the CIB must list. */
-  Set<String> nodesToName();
+  Set<String> nodesToRegister();
 
   /** Returns the members' promises to self-fence, by node name, which the CIB must store. */
   Map<String, WatchdogPromise> watchdogPromises();

@@ -39,12 +39,12 @@ public final class AlertSource {
    * is a probe with the expected result.
    */
   public void operation(Event event) {
-    if (event instanceof OperationFinished end && isNews(end)) {
+    if (event instanceof OperationFinished end && shouldReportResult(end)) {
       tell(AlertEvents.resource(end, idOf(end.request().node()), core.wallMs()));
     }
   }
 
-  private static boolean isNews(OperationFinished end) {
+  private static boolean shouldReportResult(OperationFinished end) {
     boolean probe = end.request().probes();
     boolean expected = probe && end.result().exitCode() == end.key().targetRc();
     return !expected && end.result().status() != ExecutionStatus.CANCELLED;

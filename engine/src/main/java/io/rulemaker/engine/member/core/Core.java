@@ -57,7 +57,7 @@ public final class Core {
   private boolean cutOff;
   private List<String> executors = List.of();
   private List<String> policySets = List.of();
-  private int ownRules;
+  private int userRuleCount;
   private String policyProblem;
   private long nowMs;
   private long wallOffsetMs;
@@ -141,14 +141,14 @@ public final class Core {
   }
 
   /** Records whether this member is disconnected from the message brokers. */
-  public void setCutOff(boolean away) {
+  public void setIsolated(boolean away) {
     cutOff = away;
   }
 
   /** Records the user policies loaded on this node. */
   public void policiesLoaded(MemberInput.PoliciesLoaded news) {
     policySets = news.sets();
-    ownRules = news.rules();
+    userRuleCount = news.rules();
     policyProblem = news.problem();
   }
 
@@ -158,8 +158,8 @@ public final class Core {
   }
 
   /** Returns the number of rules in the newest user policy set. */
-  public int ownRules() {
-    return ownRules;
+  public int userRuleCount() {
+    return userRuleCount;
   }
 
   /** Returns why this node cannot use the configured policies, or null if it can. */
@@ -207,7 +207,7 @@ public final class Core {
     if (others) {
       see(inTouch);
       out.add(new MemberOutput.KnowMembers(known.members()));
-      sayHello(); // also notifies members that were removed
+      broadcastHello(); // also notifies members that were removed
     }
     return others;
   }
@@ -241,7 +241,7 @@ public final class Core {
   private static Element emptyCib() {
     Element cib =
         new Element("cib")
-            .set("validate-with", SchemaUpgrade.NEWEST)
+            .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)
             .set("admin_epoch", "0")
             .set("epoch", "0")
             .set("num_updates", "0");
@@ -313,7 +313,7 @@ public final class Core {
   }
 
   /** Returns a new number for a request to the node service. */
-  public long nextQuestion() {
+  public long nextRequest() {
     return ++questions;
   }
 
@@ -324,13 +324,13 @@ public final class Core {
    * @param whenKnown receives the reason if it cannot, or null if it can
    */
   public void checkPolicies(Element policies, Consumer<String> whenKnown) {
-    long question = nextQuestion();
+    long question = nextRequest();
     policyChecks.put(question, whenKnown);
     out.add(new MemberOutput.CheckPolicies(question, policies));
   }
 
   /** Handles the result of a policy check. */
-  public void policiesChecked(MemberInput.PoliciesChecked answer) {
+  public void handlePoliciesChecked(MemberInput.PoliciesChecked answer) {
     Consumer<String> whenKnown = policyChecks.remove(answer.question());
     if (whenKnown != null) {
       whenKnown.accept(answer.problem());
@@ -338,12 +338,12 @@ public final class Core {
   }
 
   /** Sends {@code Hello} to all nodes. */
-  public void sayHello() {
+  public void broadcastHello() {
     out.broadcast(hello());
   }
 
   /** Sends {@code Hello} to the given nodes. */
-  public void sayHello(Collection<String> some) {
+  public void broadcastHello(Collection<String> some) {
     out.sendAll(some, hello());
   }
 
@@ -356,7 +356,7 @@ public final class Core {
    * Returns the remainder of {@code dc-deadtime}, the grace period for other nodes to start, in ms
    * (L-2).
    */
-  public long deadtimeLeftMs() {
+  public long remainingDeadtimeMs() {
     long deadtimeMs = options(disk.durable().cib()).durationMs("dc-deadtime", DEADTIME_MS);
     return Math.max(0, startedMs + deadtimeMs - nowMs);
   }
@@ -401,7 +401,7 @@ public final class Core {
   }
 
   /** Records an epoch, so that this member's later vote requests use a higher one. */
-  public void heardOf(long epoch) {
+  public void observeEpoch(long epoch) {
     highestEpoch = Math.max(highestEpoch, epoch);
   }
 
@@ -409,6 +409,7 @@ public final class Core {
    * Returns an epoch that is higher than any this member has seen and that no other member can use.
    */
   public long nextEpoch() {
-    return (highestEpoch / Members.RANKS + 1) * Members.RANKS + votes.members().rank(node());
+    return (highestEpoch / Members.RANK_LIMIT + 1) * Members.RANK_LIMIT
+        + votes.members().rank(node());
   }
 }

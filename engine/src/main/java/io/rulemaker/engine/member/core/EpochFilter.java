@@ -46,7 +46,7 @@ public final class EpochFilter {
 
   /** Returns whether no epoch in a message exceeds a limit. */
   public boolean accepts(String sender, Message message, long limit) {
-    long epoch = highestIn(message);
+    long epoch = highestEpochIn(message);
     if (epoch > limit && reported.add(sender)) {
       String text =
           "Ignoring messages from %s with implausible epochs: %s has %d, expected at most %d"
@@ -60,7 +60,7 @@ public final class EpochFilter {
    * Returns the highest epoch in a message that its receiver may adopt. Epochs that are only
    * compared with the receiver's own are harmless and count as 0.
    */
-  public static long highestIn(Message message) {
+  public static long highestEpochIn(Message message) {
     if (message instanceof MemberMessage.Hello hello) {
       return max(hello.promised(), of(hello.document()));
     } else if (message instanceof MemberMessage.Claim claim) {

@@ -49,7 +49,7 @@ public final class Reports {
   }
 
   /** Returns the reports to resend because their acknowledgement is overdue, oldest first. */
-  public List<Report> toSend(long nowMs, long afterMs) {
+  public List<Report> dueForResend(long nowMs, long afterMs) {
     if (open.isEmpty() || nowMs - sentMs < afterMs) {
       return List.of();
     }

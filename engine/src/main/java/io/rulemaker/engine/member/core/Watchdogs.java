@@ -15,7 +15,7 @@ import io.rulemaker.engine.member.SelfFencing.Mode;
 public final class Watchdogs {
   private final Core core;
   private Element asked;
-  private boolean reliedUpon;
+  private boolean isReliedUpon;
   private long deviceMs;
   private boolean released;
 
@@ -44,34 +44,34 @@ public final class Watchdogs {
   public void released(boolean byLeader) {
     // A new leader cannot confirm a release before it has committed a CIB, but that does not revoke
     // an earlier release.
-    released = byLeader || (released && !reliedUpon());
+    released = byLeader || (released && !isReliedUpon());
   }
 
   /** Returns whether other nodes may rely on this node's watchdog. */
   public Mode mode() {
-    if (bothAreQuorate()) {
+    if (canBothBeQuorate()) {
       return Mode.OFF;
     }
-    if (reliedUpon()) {
+    if (isReliedUpon()) {
       return Mode.REQUIRED;
     }
     return released ? Mode.OFF : Mode.ENDING;
   }
 
   /** Returns whether both members of a partitioned two-node cluster may have quorum. */
-  public boolean bothAreQuorate() {
-    boolean two = core.votes.members().willBeOneOfTwo();
-    return core.votes.oneOfTwo() || (two && core.witness.address() == null);
+  public boolean canBothBeQuorate() {
+    boolean two = core.votes.members().willBeTwoNodeQuorum();
+    return core.votes.usesTwoNodeQuorum() || (two && core.witness.address() == null);
   }
 
   /** Returns whether the cluster is configured to rely on watchdogs. */
-  public boolean reliedUpon() {
+  public boolean isReliedUpon() {
     Element cib = core.disk.durable().cib();
     if (cib != asked) {
       ClusterProperties options = core.options(cib);
       asked = cib;
-      reliedUpon = new WatchdogOptions(options::value).isActive();
+      isReliedUpon = new WatchdogOptions(options::value).isActive();
     }
-    return reliedUpon;
+    return isReliedUpon;
   }
 }

@@ -39,10 +39,10 @@ public final class WitnessVote {
   private long epoch;
 
   /** The monotonic send time of the last granted request, in ms. */
-  private long givenMs;
+  private long grantedAtMs;
 
   /** The lease that the witness granted, in ms; the failure timeout may have changed since. */
-  private long givenForMs;
+  private long grantedLeaseMs;
 
   /** Responses to requests sent before this monotonic time, in ms, do not confirm the vote. */
   private long sinceMs;
@@ -51,7 +51,7 @@ public final class WitnessVote {
    * The monotonic time at which this member began waiting for another to release the vote, in ms;
    * negative if it is not waiting.
    */
-  private long waitsSinceMs = -1;
+  private long waitingSinceMs = -1;
 
   private DocumentOrder keep;
 
@@ -80,7 +80,8 @@ public final class WitnessVote {
   }
 
   private boolean isNeeded() {
-    return core.votes.voters().haveWitness() && !core.view().containsAll(core.votes.established());
+    return core.votes.voters().includesWitness()
+        && !core.view().containsAll(core.votes.established());
   }
 
   /** Returns the lease duration of a vote, in ms. */
@@ -141,7 +142,7 @@ public final class WitnessVote {
   }
 
   /** Releases the vote, so that the next leader need not wait for the lease to expire. */
-  public void giveBack(long inEpoch) {
+  public void relinquish(long inEpoch) {
     keep = null;
     if (epoch == inEpoch) {
       epoch = 0;
@@ -153,7 +154,7 @@ public final class WitnessVote {
    * Releases a vote that an earlier process of this member still holds. A follower must do so, or
    * its leader would lose quorum if the follower failed again.
    */
-  public void returnAbandonedVote(VoteAnswer answer) {
+  public void releaseAbandonedVote(VoteAnswer answer) {
     if (core.node().equals(answer.holder())
         && answer.heldMs() > 0
         && answer.asked() == AskVote.POLL) {
@@ -166,7 +167,7 @@ public final class WitnessVote {
    * poll.
    */
   public boolean answered(VoteAnswer answer) {
-    core.heardOf(answer.promised());
+    core.observeEpoch(answer.promised());
     if (observed == null || answer.sentMs() >= observed.sentMs()) {
       observed = answer;
     }
@@ -179,8 +180,8 @@ public final class WitnessVote {
     last = answer;
     if (answer.refusal() == null) {
       epoch = answer.asked();
-      givenMs = answer.sentMs();
-      givenForMs = answer.heldMs();
+      grantedAtMs = answer.sentMs();
+      grantedLeaseMs = answer.heldMs();
     } else if (answer.asked() >= epoch) {
       epoch = 0;
     }
@@ -204,12 +205,12 @@ public final class WitnessVote {
 
   /** Returns whether this member holds an unexpired vote in an epoch. */
   private boolean counts(long inEpoch) {
-    return epoch == inEpoch && core.nowMs() - givenMs <= givenForMs;
+    return epoch == inEpoch && core.nowMs() - grantedAtMs <= grantedLeaseMs;
   }
 
   /** Returns whether the vote has been granted since the last call to {@code prove}. */
-  public boolean isProven() {
-    return givenMs >= sinceMs;
+  public boolean isReconfirmed() {
+    return grantedAtMs >= sinceMs;
   }
 
   /** Returns the given members, plus the witness if this member holds its vote in the epoch. */
@@ -224,7 +225,7 @@ public final class WitnessVote {
   /**
    * Returns the given members, plus the witness if it is known, whether or not it grants its vote.
    */
-  public Set<String> withAny(Collection<String> members) {
+  public Set<String> withKnownWitness(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
     if (observed != null) {
       all.add(Voters.witness(observed.witness()));
@@ -245,22 +246,22 @@ public final class WitnessVote {
   }
 
   /** Returns whether the witness refused because it has already voted in a higher epoch. */
-  public boolean isOutbid(long inEpoch) {
-    return hasAnswered(inEpoch) && last.refusal() == Refusal.OUTBID;
+  public boolean hasVotedInHigherEpoch(long inEpoch) {
+    return hasResponded(inEpoch) && last.refusal() == Refusal.OUTBID;
   }
 
   /**
    * Returns whether the witness refused because it has recorded a CIB version that no write in this
    * epoch can supersede.
    */
-  public boolean keepsLaterHistory(long inEpoch) {
-    return hasAnswered(inEpoch)
+  public boolean hasNewerCibVersion(long inEpoch) {
+    return hasResponded(inEpoch)
         && last.refusal() == Refusal.OUTDATED
         && last.kept().writtenIn() >= inEpoch;
   }
 
   /** Returns whether the witness has responded to a request in this epoch. */
-  public boolean hasAnswered(long inEpoch) {
+  public boolean hasResponded(long inEpoch) {
     return last != null && last.asked() == inEpoch;
   }
 
@@ -273,13 +274,13 @@ public final class WitnessVote {
     if (last == null || last.refusal() != Refusal.HELD) {
       return 0;
     }
-    waitsSinceMs = waitsSinceMs < 0 ? core.nowMs() : waitsSinceMs;
-    return core.nowMs() - waitsSinceMs < leaseMs() ? last.heldMs() + 1 : 0;
+    waitingSinceMs = waitingSinceMs < 0 ? core.nowMs() : waitingSinceMs;
+    return core.nowMs() - waitingSinceMs < leaseMs() ? last.heldMs() + 1 : 0;
   }
 
   /** Stops waiting for the holder of the vote. */
   public void endWait() {
-    waitsSinceMs = -1;
+    waitingSinceMs = -1;
   }
 
   /**

@@ -67,7 +67,7 @@ public final class Candidacy {
    */
   public void begin(List<String> incumbents) {
     core.out.cancel(Timers.ELECTION);
-    core.out.timer(Timers.CLAIM, core.leaseMs());
+    core.out.timer(Timers.VOTE_REQUEST, core.leaseMs());
     Election started = new Election(core, incumbents);
     election = started;
     long startedMs = core.nowMs();
@@ -95,14 +95,14 @@ public final class Candidacy {
     if (election.isReelection()) {
       // The cluster is without a leader meanwhile, so other members only get a short first round.
       rounds = 0;
-      core.out.timer(Timers.CLAIM, core.lease.timeout().heartbeatMs());
+      core.out.timer(Timers.VOTE_REQUEST, core.lease.timeout().heartbeatMs());
     }
     conclude(false);
   }
 
   private void requestVotes() {
     rounds++;
-    core.out.timer(Timers.CLAIM, core.leaseMs());
+    core.out.timer(Timers.VOTE_REQUEST, core.leaseMs());
     election.requestVotes();
   }
 
@@ -143,7 +143,7 @@ public final class Candidacy {
   }
 
   /** Handles a response from the witness. */
-  public void witnessAnswered() {
+  public void handleWitnessResponse() {
     conclude(false);
   }
 
@@ -151,7 +151,7 @@ public final class Candidacy {
    * Handles the timeout of a round. Members that have not responded do not become followers, unless
    * they are still persisting their vote.
    */
-  public void timeIsOver() {
+  public void onTimeout() {
     if (election == null) {
       return;
     }
@@ -174,18 +174,18 @@ public final class Candidacy {
     int usual = core.witness.address() == null ? 1 : 2;
     boolean promising =
         election.hasPendingVotes()
-            || election.askedLate()
+            || election.hasLateVoteRequest()
             || (!election.enough() && core.enough(core.view()));
     return rounds < (promising ? 2 * usual : usual)
         || (election.needsPendingVotes() && core.nowMs() - requestedMs < MAX_DISK_WAIT_MS);
   }
 
-  private void conclude(boolean timeIsOver) {
-    if (election == null || (!timeIsOver && (!election.complete() || mayMissMembers()))) {
+  private void conclude(boolean onTimeout) {
+    if (election == null || (!onTimeout && (!election.complete() || mayMissMembers()))) {
       return;
     }
-    boolean again = election.outbid() || election.otherLeader() != null;
-    boolean enough = election.enough() && !election.othersAreEnough();
+    boolean again = election.isHigherEpochPromised() || election.otherLeader() != null;
+    boolean enough = election.enough() && !election.canRivalHaveQuorum();
     long waitMs = again || enough || !election.needsWitness() ? 0 : core.witness.waitMs();
     if (waitMs > 0) {
       retryAfter(waitMs);
@@ -222,7 +222,7 @@ public final class Candidacy {
   /** Abandons the current election; late responses are ignored. */
   public void abandon() {
     election = null;
-    core.out.cancel(Timers.CLAIM);
+    core.out.cancel(Timers.VOTE_REQUEST);
     core.out.cancel(Timers.ELECTION);
   }
 

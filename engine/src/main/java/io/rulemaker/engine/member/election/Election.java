@@ -37,7 +37,7 @@ public final class Election {
   private boolean requested;
 
   /** Whether a member became connected during this round. */
-  private boolean askedLate;
+  private boolean hasLateVoteRequest;
 
   /** Chooses the epoch; nothing is sent before {@link #requestVotes}. */
   Election(Core core, List<String> incumbents) {
@@ -45,7 +45,7 @@ public final class Election {
     this.incumbents = incumbents;
     this.epoch = core.nextEpoch();
     this.beganMs = core.nowMs();
-    core.heardOf(epoch);
+    core.observeEpoch(epoch);
     DocumentOrder order = DocumentOrder.of(core.disk.durable());
     claim = new Claim(epoch, order, core.status.epoch(), core.status.number());
   }
@@ -57,7 +57,7 @@ public final class Election {
    */
   void requestVotes() {
     requested = true;
-    askedLate = false;
+    hasLateVoteRequest = false;
     pending.clear();
     asked.clear();
     asked.addAll(core.others());
@@ -94,7 +94,7 @@ public final class Election {
 
   /** Returns whether the votes form a quorum only with the witness's vote. */
   boolean needsWitness() {
-    return !enough(followers()) && enough(core.witness.withAny(followers()));
+    return !enough(followers()) && enough(core.witness.withKnownWitness(followers()));
   }
 
   private boolean enough(Set<String> votes) {
@@ -107,7 +107,7 @@ public final class Election {
    * member has quorum alone (L-33), so a member that comes back and finds its peer leading must
    * follow it.
    */
-  boolean othersAreEnough() {
+  boolean canRivalHaveQuorum() {
     Set<String> others = new HashSet<>(core.view());
     others.removeAll(followers());
     return otherLeader() != null && core.enough(others);
@@ -124,8 +124,8 @@ public final class Election {
   }
 
   /** Returns whether a member had less than a whole round to respond. */
-  boolean askedLate() {
-    return askedLate;
+  boolean hasLateVoteRequest() {
+    return hasLateVoteRequest;
   }
 
   /** Returns whether the vote request has been sent. */
@@ -166,16 +166,16 @@ public final class Election {
    */
   void take(String sender, Deny denial) {
     if (denial.epoch() == epoch && core.view().contains(sender)) {
-      core.heardOf(denial.promised());
+      core.observeEpoch(denial.promised());
       grants.remove(sender);
       pending.remove(sender);
-      if (denial.promised() > epoch || !followsTheLost(denial)) {
+      if (denial.promised() > epoch || !followsLostLeader(denial)) {
         denials.put(sender, denial);
       }
     }
   }
 
-  private boolean followsTheLost(Deny denial) {
+  private boolean followsLostLeader(Deny denial) {
     String leader = denial.leader();
     return leader != null && !leader.equals(core.node()) && !core.view().contains(leader);
   }
@@ -198,7 +198,7 @@ public final class Election {
     asked.retainAll(core.view());
     for (String member : core.others()) {
       if (requested && asked.add(member)) {
-        askedLate = true;
+        hasLateVoteRequest = true;
         core.out.send(member, claim);
       }
     }
@@ -215,7 +215,7 @@ public final class Election {
     open.removeIf(this::hasFinallyDenied);
     return requested
         && open.isEmpty()
-        && (core.witness.hasAnswered(epoch) || isSureWithoutWitness());
+        && (core.witness.hasResponded(epoch) || isDecidedWithoutWitness());
   }
 
   /**
@@ -228,7 +228,7 @@ public final class Election {
   }
 
   /** Returns whether the witness's vote cannot affect the result. */
-  private boolean isSureWithoutWitness() {
+  private boolean isDecidedWithoutWitness() {
     return core.witness.address() == null || enough(followers());
   }
 
@@ -247,8 +247,8 @@ public final class Election {
   }
 
   /** Returns whether a member or the witness has promised a higher epoch. */
-  boolean outbid() {
-    return core.witness.isOutbid(epoch)
+  boolean isHigherEpochPromised() {
+    return core.witness.hasVotedInHigherEpoch(epoch)
         || denials.values().stream().anyMatch(denial -> denial.promised() > epoch);
   }
 }

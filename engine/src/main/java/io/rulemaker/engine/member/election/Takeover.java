@@ -3,8 +3,8 @@ package io.rulemaker.engine.member.election;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.control.TicketRecord;
-import io.rulemaker.engine.control.UpNodes;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.NodeCopy;
@@ -13,7 +13,7 @@ import io.rulemaker.engine.member.MemberMessage.StatusCopy;
 import io.rulemaker.engine.member.MemberMessage.Taken;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.status.StatusReplica;
-import io.rulemaker.engine.member.status.Undelivered;
+import io.rulemaker.engine.member.status.UndeliveredActions;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.value.Booleans;
 import java.util.ArrayList;
@@ -41,12 +41,12 @@ public final class Takeover {
   private final List<Taken> taken = new ArrayList<>();
   private final List<String> lost = new ArrayList<>();
   private final List<String> left = new ArrayList<>();
-  private final List<String> namedExecutors = new ArrayList<>();
+  private final List<String> registeredExecutors = new ArrayList<>();
   private final List<String> lostExecutors = new ArrayList<>();
   private final Set<String> forgotten = new HashSet<>();
   private final List<String> assumedDown = new ArrayList<>();
   private StatusCopy newest;
-  private StatusCopy ofExecutors;
+  private StatusCopy executorStatusCopy;
   private final MemberDocument document;
   private final boolean startupFencing;
 
@@ -60,7 +60,7 @@ public final class Takeover {
     for (Grant grant : grants.values()) {
       take(grant);
     }
-    this.ofExecutors = newestOfQuorum();
+    this.executorStatusCopy = newestOfQuorum();
     follower(
         core.node(),
         core.settings.instance(),
@@ -71,7 +71,7 @@ public final class Takeover {
         (node, grant) ->
             follower(
                 node, grant.instance(), grant.statusEpoch(), grant.underWay(), grant.reports()));
-    findAbsent();
+    findAbsentMembers();
   }
 
   /** Returns the newest configuration among this member and the members that voted for it. */
@@ -120,7 +120,7 @@ public final class Takeover {
    */
   public static boolean isIrrelevant(Core core, Element cib, StatusCopy source, String member) {
     return !isQuorate(source)
-        && !UpNodes.of(cib).contains(member)
+        && !PossiblyActiveNodes.of(cib).contains(member)
         && core.options(cib).text("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isEmpty();
   }
 
@@ -150,22 +150,24 @@ public final class Takeover {
     best.nodes().stream()
         .filter(copy -> node.equals(copy.name()))
         .forEach(
-            copy -> histories.add(Undelivered.without(copy, Undelivered.known(underWay, reports))));
+            copy ->
+                histories.add(
+                    UndeliveredActions.without(copy, UndeliveredActions.known(underWay, reports))));
     best.taken().stream()
         .filter(report -> report.node().equals(node) && report.instance().equals(instance))
         .forEach(taken::add);
   }
 
-  private void findAbsent() {
+  private void findAbsentMembers() {
     for (StatusCopy source : sources) {
       for (NodeCopy copy : source.nodes()) {
         boolean counts =
-            source == ofExecutors
+            source == executorStatusCopy
                 || (votes(copy.name())
-                    && !(isQuorate(ofExecutors)
+                    && !(isQuorate(executorStatusCopy)
                         && isIrrelevant(core, document.cib(), source, copy.name())));
         if (counts && !follows(copy.name())) {
-          absent.merge(copy.name(), copy, Takeover::surer);
+          absent.merge(copy.name(), copy, Takeover::moreReliableCopy);
         }
       }
     }
@@ -175,7 +177,7 @@ public final class Takeover {
             ("down".equals(copy.head().get("expected")) ? left : lost).add(name);
           }
         });
-    findNamed();
+    findRegisteredNodes();
   }
 
   /**
@@ -183,11 +185,11 @@ public final class Takeover {
    * status. If no member has a status, all were restarted and an unreachable node may not be up
    * yet; startup-fencing then determines whether it counts as lost.
    */
-  private void findNamed() {
+  private void findRegisteredNodes() {
     boolean feared = remembered() || startupFencing;
-    for (String name : UpNodes.of(document.cib())) {
+    for (String name : PossiblyActiveNodes.of(document.cib())) {
       if (!votes(name)) {
-        namedExecutors.add(name);
+        registeredExecutors.add(name);
       }
       if (!votes(name) && !core.executors().contains(name)) {
         lostExecutors.add(name);
@@ -222,8 +224,8 @@ public final class Takeover {
   }
 
   /** Returns the executors that were up, whether or not they are connected. */
-  public List<String> namedExecutors() {
-    return namedExecutors;
+  public List<String> registeredExecutors() {
+    return registeredExecutors;
   }
 
   /** Returns whether to fence an executor that was up and is lost before it has been probed. */
@@ -237,7 +239,7 @@ public final class Takeover {
    * the remainder of {@code dc-deadtime}.
    */
   public long patienceMs() {
-    return remembered() ? core.leaseMs() : Math.max(core.leaseMs(), core.deadtimeLeftMs());
+    return remembered() ? core.leaseMs() : Math.max(core.leaseMs(), core.remainingDeadtimeMs());
   }
 
   /**
@@ -248,7 +250,7 @@ public final class Takeover {
     return assumedDown;
   }
 
-  private static NodeCopy surer(NodeCopy one, NodeCopy other) {
+  private static NodeCopy moreReliableCopy(NodeCopy one, NodeCopy other) {
     if (one.stampEpoch() != other.stampEpoch()) {
       return one.stampEpoch() > other.stampEpoch() ? one : other;
     }
@@ -300,7 +302,7 @@ public final class Takeover {
                 status.add(
                     votes(copy.name())
                         ? StatusReplica.stateOf(copy)
-                        : Undelivered.without(copy, key -> false)));
+                        : UndeliveredActions.without(copy, key -> false)));
     if (newest.tickets() != null) {
       status.add(newest.tickets().copy());
     }
@@ -325,8 +327,8 @@ public final class Takeover {
   /**
    * Returns, for each executor, the number of its last report acknowledged by an earlier leader.
    */
-  public List<Taken> takenOfExecutors() {
-    return ofExecutors.taken().stream().filter(each -> !votes(each.node())).toList();
+  public List<Taken> acknowledgedExecutorReports() {
+    return executorStatusCopy.taken().stream().filter(each -> !votes(each.node())).toList();
   }
 
   /**

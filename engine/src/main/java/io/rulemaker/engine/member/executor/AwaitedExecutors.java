@@ -55,14 +55,14 @@ public final class AwaitedExecutors {
    * Ends the grace period, after which absent executors count as lost. Returns false if it had
    * already ended.
    */
-  public boolean timeIsOver() {
+  public boolean onTimeout() {
     boolean first = !overdue;
     overdue = true;
     return first;
   }
 
   /** Removes and returns the executors that are considered lost. */
-  public List<String> takeLost(Collection<String> inTouch) {
+  public List<String> drainLost(Collection<String> inTouch) {
     List<String> lost = new ArrayList<>();
     for (String name : names) {
       if (inTouch.contains(name)) {

@@ -48,7 +48,7 @@ public final class ConnectionAgent implements Executor {
   }
 
   /** Returns whether an operation can succeed only if its executor is connected. */
-  public static boolean isAttempt(OperationRequest request) {
+  public static boolean requiresConnection(OperationRequest request) {
     return isFor(request.agent()) && starts(request);
   }
 

@@ -41,12 +41,12 @@ public final class ExecutorNode implements Participant {
 
   private static final String ALONE = "alone";
 
-  private static final String ALONE_BECAUSE = "no quorate leader is in touch, ";
+  private static final String ISOLATION_REASON = "no quorate leader is in touch, ";
   private static final String SURE = "and it runs no resources";
   private static final String UNSURE = "and it may run resources that were not probed yet";
 
   /** The request number for this node's own requests to the leader; never used by clients. */
-  private static final long OWN_QUESTION = -1;
+  private static final long INTERNAL_REQUEST_ID = -1;
 
   /**
    * How long this node waits without a leader that has quorum before it applies the no-quorum
@@ -67,7 +67,7 @@ public final class ExecutorNode implements Participant {
   private String instance;
   private List<String> view = List.of();
   private String leader;
-  private boolean attended;
+  private boolean handleRegistrationResponse;
   private boolean promiseFailed;
   private boolean dismissed;
   private String noQuorumPolicy = "stop";
@@ -84,7 +84,7 @@ public final class ExecutorNode implements Participant {
   /**
    * Whether this node is shutting down without a leader, so no other node takes over its resources.
    */
-  private boolean leavesAlone;
+  private boolean leavingWithoutLeader;
 
   /**
    * Creates an executor.
@@ -128,7 +128,7 @@ public final class ExecutorNode implements Participant {
     reports = new Reports(settings.node(), instance);
     reports.add(new Event.RemoteJoined(settings.node()), null, nowMs);
     here.beginAnew(instance);
-    attended = false;
+    handleRegistrationResponse = false;
   }
 
   /** Returns the instance name by which leaders currently identify this node. */
@@ -158,7 +158,7 @@ public final class ExecutorNode implements Participant {
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       Reply answer = out.failed(instance, input, e);
       if (input instanceof MemberInput.Asked asked) {
-        commands.answerHere(asked.request(), answer);
+        commands.replyLocally(asked.request(), answer);
       }
     }
     return out.take();
@@ -182,27 +182,27 @@ public final class ExecutorNode implements Participant {
     } else if (input instanceof MemberInput.Asked asked) {
       asked(asked.request(), asked.command());
     } else if (input instanceof MemberInput.TimerFired fired && fired.timer().equals(ALONE)) {
-      followPolicy();
+      applyNoQuorumPolicy();
     }
   }
 
   private void viewed(List<String> members) {
     view = members;
     if (leader != null && !members.contains(leader)) {
-      loseLeader();
+      handleLeaderLoss();
     }
   }
 
-  private void loseLeader() {
+  private void handleLeaderLoss() {
     leader = null;
-    attended = false;
+    handleRegistrationResponse = false;
     commands.leaderLost();
   }
 
   private void heard(String sender, Message message) {
     if (!members.has(sender)) {
       if (message instanceof MemberMessage.Heartbeat) {
-        askWhoIsMember();
+        requestMemberList();
       }
       return; // ignore messages from other executors
     }
@@ -218,7 +218,7 @@ public final class ExecutorNode implements Participant {
     } else if (!sender.equals(leader)) {
       return; // accept actions and responses only from the leader
     } else if (message instanceof MemberMessage.Attended word) {
-      attended(word);
+      handleRegistrationResponse(word);
     } else if (message instanceof MemberMessage.Probed word) {
       if (word.epoch() == disk.promised() && word.instance().equals(instance)) {
         here.probed();
@@ -228,7 +228,7 @@ public final class ExecutorNode implements Participant {
     } else if (message instanceof MemberMessage.Answered answered) {
       leaving |= commands.answer(answered.id(), answered.reply());
     } else if (message instanceof MemberMessage.Resign) {
-      loseLeader();
+      handleLeaderLoss();
     } else if (message instanceof Effect.LetLeave order && order.epoch() == disk.promised()) {
       if (!dismissed) {
         dismissed = true;
@@ -239,14 +239,15 @@ public final class ExecutorNode implements Participant {
   }
 
   private void leaveWhenEmpty() {
-    if (!dismissed && !leavesAlone) {
+    if (!dismissed && !leavingWithoutLeader) {
       return;
     }
     if (!here.stuck().isEmpty()) {
       leave(false, here.stuck() + " cannot be stopped");
     } else if (here.empty()) {
-      boolean clean = dismissed || here.surelyEmpty();
-      leave(clean, dismissed ? "its resources are gone" : ALONE_BECAUSE + (clean ? SURE : UNSURE));
+      boolean clean = dismissed || here.isConfirmedEmpty();
+      leave(
+          clean, dismissed ? "its resources are gone" : ISOLATION_REASON + (clean ? SURE : UNSURE));
     }
   }
 
@@ -254,7 +255,7 @@ public final class ExecutorNode implements Participant {
    * Requests the newest member list, because the leader is not in this node's list. Membership may
    * have changed while this node was disconnected.
    */
-  private void askWhoIsMember() {
+  private void requestMemberList() {
     MemberMessage.Attend question = attendance(disk.durable().promised());
     view.stream().filter(members::has).forEach(member -> out.send(member, question));
   }
@@ -272,31 +273,31 @@ public final class ExecutorNode implements Participant {
       return;
     }
     if (!sender.equals(leader) || beat.epoch() > disk.promised()) {
-      loseLeader();
+      handleLeaderLoss();
       leader = sender;
       dismissed = false; // the permission to leave came from the previous leader
     }
     lease.use(new FailureTimeout(beat.leaseMs()), nowMs);
     heardMs = nowMs;
-    leavesAlone = false;
+    leavingWithoutLeader = false;
     if (!dismissed) {
-      here.goOn();
+      here.resumeControl();
     }
     out.timer(ALONE, patienceMs);
     if (beat.epoch() > disk.promised()) {
       disk.promise(beat.epoch(), this::promised);
-    } else if (!obeys(beat.epoch())) {
+    } else if (!acceptsLeaderEpoch(beat.epoch())) {
       if (!disk.isBusy()) {
         disk.promise(beat.epoch(), this::promised); // retry: disk space may be available again
       }
-    } else if (!attended) {
-      attend();
+    } else if (!handleRegistrationResponse) {
+      registerExecutor();
     } else {
-      reports.toSend(nowMs, beat.leaseMs() / 2).forEach(each -> out.send(sender, each));
+      reports.dueForResend(nowMs, beat.leaseMs() / 2).forEach(each -> out.send(sender, each));
     }
   }
 
-  private boolean obeys(long epoch) {
+  private boolean acceptsLeaderEpoch(long epoch) {
     return disk.durable().promised() == epoch && disk.promised() == epoch;
   }
 
@@ -312,13 +313,13 @@ public final class ExecutorNode implements Participant {
       return;
     }
     promiseFailed = false;
-    if (leader != null && obeys(disk.promised())) {
-      attend();
+    if (leader != null && acceptsLeaderEpoch(disk.promised())) {
+      registerExecutor();
     }
   }
 
-  private void attend() {
-    if (here.changedAlone()) {
+  private void registerExecutor() {
+    if (here.hasLocalChanges()) {
       beginAnew();
       out.add(
           new MemberOutput.LookForStarted(
@@ -331,7 +332,7 @@ public final class ExecutorNode implements Participant {
     return new MemberMessage.Attend(epoch, instance, reports.taken(), reports.last(), here.busy());
   }
 
-  private void attended(MemberMessage.Attended word) {
+  private void handleRegistrationResponse(MemberMessage.Attended word) {
     if (word.epoch() != disk.promised() || !word.instance().equals(instance)) {
       return;
     }
@@ -344,19 +345,19 @@ public final class ExecutorNode implements Participant {
     if (word.missed()) { // regular probes miss resources deleted since then
       out.add(new MemberOutput.LookForStarted(instance));
     }
-    if (!attended) {
-      attended = true;
+    if (!handleRegistrationResponse) {
+      handleRegistrationResponse = true;
       reports.open().forEach(each -> out.send(leader, each));
       if (leaving && !dismissed) { // an earlier leader may not have replicated the request
         Event wish = new Event.ShutdownRequested(settings.node());
-        out.send(leader, new MemberMessage.Forward(OWN_QUESTION, new Command.Happen(wish)));
+        out.send(leader, new MemberMessage.Forward(INTERNAL_REQUEST_ID, new Command.Happen(wish)));
       }
     }
   }
 
   private void ordered(PerformOperation order) {
     // Ignore actions from another epoch or for another node; no leader is waiting for them.
-    if (obeys(order.epoch()) && order.request().node().equals(settings.node())) {
+    if (acceptsLeaderEpoch(order.epoch()) && order.request().node().equals(settings.node())) {
       here.perform(order);
     }
   }
@@ -366,14 +367,14 @@ public final class ExecutorNode implements Participant {
       here.ended(done);
     }
     MemberMessage.Report report = reports.add(event, null, nowMs);
-    if (leader != null && attended) {
+    if (leader != null && handleRegistrationResponse) {
       out.send(leader, report);
     }
     leaveWhenEmpty();
   }
 
   /** Applies {@code no-quorum-policy} after the timeout without a leader has expired (08). */
-  private void followPolicy() {
+  private void applyNoQuorumPolicy() {
     out.add(
         new MemberOutput.Tell(
             new Effect.Note(
@@ -383,7 +384,7 @@ public final class ExecutorNode implements Participant {
                     + noQuorumPolicy
                     + "]")));
     switch (noQuorumPolicy) {
-      case "stop" -> here.endAll();
+      case "stop" -> here.stopAllLocalResources();
       case "demote" -> here.end(Ending.PROMOTED);
       case "suicide", "fence" -> leave(false, "no leader was heard for too long");
       default -> {} // ignore and freeze: resources keep running
@@ -392,23 +393,23 @@ public final class ExecutorNode implements Participant {
 
   private void asked(long request, Command command) {
     String executor = "executor [" + settings.node() + "] ";
-    if (leader != null && attended) {
+    if (leader != null && handleRegistrationResponse) {
       commands.forward(request, command, leader);
-    } else if (command.asksToLeave(settings.node()) && nowMs - heardMs >= patienceMs) {
+    } else if (command.requestsShutdownOf(settings.node()) && nowMs - heardMs >= patienceMs) {
       String what = executor + "stops its resources and leaves, without a leader";
-      commands.answerHere(request, new Reply.Done(what));
+      commands.replyLocally(request, new Reply.Done(what));
       leaveAlone();
     } else {
       String why = executor + "is in touch with no quorate leader, only with " + view;
-      commands.answerHere(request, new Reply.Refused(Reply.Kind.NO_LEADER, why));
+      commands.replyLocally(request, new Reply.Refused(Reply.Kind.NO_LEADER, why));
     }
   }
 
   private void leaveAlone() {
     leaving = true;
-    if (!leavesAlone) {
-      leavesAlone = true;
-      here.endAll();
+    if (!leavingWithoutLeader) {
+      leavingWithoutLeader = true;
+      here.stopAllLocalResources();
       leaveWhenEmpty();
     }
   }

@@ -40,12 +40,12 @@ final class ForwardedCommands {
     if (asked == null) {
       return false;
     }
-    answerHere(request, reply instanceof Reply.State state ? state.on(node) : reply);
-    return reply instanceof Reply.Done && asked.asksToLeave(node);
+    replyLocally(request, reply instanceof Reply.State state ? state.on(node) : reply);
+    return reply instanceof Reply.Done && asked.requestsShutdownOf(node);
   }
 
   /** Replies to a client locally. */
-  void answerHere(long request, Reply reply) {
+  void replyLocally(long request, Reply reply) {
     open.remove(request);
     out.add(new MemberOutput.Answer(request, reply));
   }
@@ -53,7 +53,7 @@ final class ForwardedCommands {
   /** Rejects all pending commands because the leader was lost. */
   void leaderLost() {
     for (long request : List.copyOf(open.keySet())) {
-      answerHere(request, new Reply.Refused(Reply.Kind.NO_LEADER, "the leader was lost"));
+      replyLocally(request, new Reply.Refused(Reply.Kind.NO_LEADER, "the leader was lost"));
     }
   }
 }

@@ -26,7 +26,7 @@ import java.util.Set;
  */
 final class LocalResources {
   /** The action number of locally initiated operations; never used in a transition. */
-  private static final int OWN_ACTION = 0;
+  private static final int LOCAL_ACTION_ID = 0;
 
   /** The exit codes that indicate an active resource, healthy or not. */
   private static final Set<Integer> ACTIVE =
@@ -57,7 +57,7 @@ final class LocalResources {
   private final Set<String> promoted = new HashSet<>();
 
   /** The inconclusive probes, by resource. */
-  private final Map<String, OperationRequest> doubtful = new LinkedHashMap<>();
+  private final Map<String, OperationRequest> inconclusiveProbes = new LinkedHashMap<>();
 
   /** The resources whose last stop failed. */
   private final Set<String> stuck = new HashSet<>();
@@ -68,8 +68,8 @@ final class LocalResources {
   private final DuplicateFilter received = new DuplicateFilter();
   private Ending ending = Ending.NOTHING;
   private String instance;
-  private long ownOrders;
-  private boolean changedAlone;
+  private long localActionCount;
+  private boolean hasLocalChanges;
 
   /** Whether a leader has probed every resource since the service started. */
   private boolean probed;
@@ -83,12 +83,12 @@ final class LocalResources {
   /** Sets the instance name used for locally initiated operations from now on. */
   void beginAnew(String as) {
     instance = as;
-    changedAlone = false;
+    hasLocalChanges = false;
   }
 
   /** Returns whether this instance has performed operations that no leader requested. */
-  boolean changedAlone() {
-    return changedAlone;
+  boolean hasLocalChanges() {
+    return hasLocalChanges;
   }
 
   /** Passes an action to the agents; ignores a duplicate, which would never be answered. */
@@ -102,8 +102,8 @@ final class LocalResources {
   /** Performs locally initiated operations. */
   private void undo(List<OperationRequest> requests) {
     for (OperationRequest request : requests) {
-      changedAlone = true;
-      TransitionKey key = new TransitionKey(OWN_ACTION, ++ownOrders, 0, instance);
+      hasLocalChanges = true;
+      TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
       perform(new PerformOperation(key, disk.promised(), node, request));
     }
   }
@@ -126,8 +126,8 @@ final class LocalResources {
   /**
    * Returns whether it is certain that nothing is running: all resources were probed conclusively.
    */
-  boolean surelyEmpty() {
-    return empty() && probed && doubtful.isEmpty();
+  boolean isConfirmedEmpty() {
+    return empty() && probed && inconclusiveProbes.isEmpty();
   }
 
   /** Returns the resources that cannot be stopped; empty while other operations are pending. */
@@ -136,20 +136,23 @@ final class LocalResources {
   }
 
   /** Ends automatic stopping and demoting, because a leader is in control again. */
-  void goOn() {
+  void resumeControl() {
     ending = Ending.NOTHING;
   }
 
-  /** Stops or demotes resources, in reverse start order, from now until {@link #goOn} is called. */
+  /**
+   * Stops or demotes resources, in reverse start order, from now until {@link #resumeControl} is
+   * called.
+   */
   void end(Ending what) {
     ending = what;
     undo(endings(running.values()));
   }
 
   /** Stops all resources, including those with inconclusive probes. */
-  void endAll() {
+  void stopAllLocalResources() {
     end(Ending.ALL);
-    undo(endings(doubtful.values()));
+    undo(endings(inconclusiveProbes.values()));
   }
 
   private List<OperationRequest> endings(Collection<OperationRequest> begun) {
@@ -164,16 +167,16 @@ final class LocalResources {
   private List<OperationRequest> undone(Collection<OperationRequest> begun, String task) {
     List<OperationRequest> lastFirst = new ArrayList<>(begun);
     Collections.reverse(lastFirst);
-    lastFirst.removeIf(each -> isEnding(each.resource(), task));
+    lastFirst.removeIf(each -> hasPendingLocalAction(each.resource(), task));
     return lastFirst.stream().map(each -> each.withTask(task)).toList();
   }
 
   /**
    * Returns whether a locally initiated operation for this resource and task is already pending.
    */
-  private boolean isEnding(String resource, String task) {
+  private boolean hasPendingLocalAction(String resource, String task) {
     return underWay.values().stream()
-        .filter(order -> order.key().action() == OWN_ACTION)
+        .filter(order -> order.key().action() == LOCAL_ACTION_ID)
         .map(PerformOperation::request)
         .anyMatch(each -> each.resource().equals(resource) && each.task().equals(task));
   }
@@ -198,7 +201,7 @@ final class LocalResources {
         undo(endings(List.of(request)));
       }
       case MONITOR -> {
-        if (looked(request, result)) {
+        if (handleMonitorResult(request, result)) {
           undo(endings(List.of(request)));
         }
       }
@@ -221,7 +224,7 @@ final class LocalResources {
     if (ok) {
       running.remove(resource);
       promoted.remove(resource);
-      doubtful.remove(resource);
+      inconclusiveProbes.remove(resource);
       stuck.remove(resource);
     } else {
       stuck.add(resource);
@@ -234,11 +237,11 @@ final class LocalResources {
    *
    * @return whether the resource was newly found to be running or promoted
    */
-  private boolean looked(OperationRequest request, OperationResult result) {
+  private boolean handleMonitorResult(OperationRequest request, OperationResult result) {
     String resource = request.resource();
     int code = result.exitCode();
     if (result.status() == ExecutionStatus.DONE && ACTIVE.contains(code)) {
-      doubtful.remove(resource);
+      inconclusiveProbes.remove(resource);
       boolean news = running.putIfAbsent(resource, request) == null;
       boolean asPromoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
       return (asPromoted && promoted.add(resource)) || news;
@@ -247,9 +250,9 @@ final class LocalResources {
       return false;
     }
     if (ABSENT.contains(code)) {
-      doubtful.remove(resource);
+      inconclusiveProbes.remove(resource);
     } else {
-      doubtful.put(resource, request);
+      inconclusiveProbes.put(resource, request);
     }
     return false;
   }

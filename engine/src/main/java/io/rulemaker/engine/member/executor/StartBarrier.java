@@ -25,11 +25,11 @@ import java.util.function.Predicate;
  */
 public final class StartBarrier {
   /** How long a leader waits for connected executors to register, in leases. */
-  public static final int PATIENCE_LEASES = 5;
+  public static final int REGISTRATION_TIMEOUT_LEASES = 5;
 
   private final Core core;
   private final AwaitedExecutors awaited;
-  private final Predicate<String> mayRunUnseen;
+  private final Predicate<String> mayBeActiveUndetected;
   private final long untilMs;
   private final Map<String, Long> toReport = new HashMap<>();
   private final List<PerformOperation> held = new ArrayList<>();
@@ -37,14 +37,15 @@ public final class StartBarrier {
   /**
    * Starts waiting for the executors that were up.
    *
-   * @param mayRunUnseen tests whether a resource may be running on an executor where it has not
-   *     been probed yet
+   * @param mayBeActiveUndetected tests whether a resource may be running on an executor where it
+   *     has not been probed yet
    */
-  public StartBarrier(Core core, AwaitedExecutors awaited, Predicate<String> mayRunUnseen) {
+  public StartBarrier(
+      Core core, AwaitedExecutors awaited, Predicate<String> mayBeActiveUndetected) {
     this.core = core;
     this.awaited = awaited;
-    this.mayRunUnseen = mayRunUnseen;
-    this.untilMs = core.nowMs() + PATIENCE_LEASES * core.leaseMs();
+    this.mayBeActiveUndetected = mayBeActiveUndetected;
+    this.untilMs = core.nowMs() + REGISTRATION_TIMEOUT_LEASES * core.leaseMs();
   }
 
   /** Records that an executor has registered and has reports up to the given number. */
@@ -64,7 +65,7 @@ public final class StartBarrier {
 
   /** Defers an action if it is too early to dispatch it; returns whether it was deferred. */
   public boolean holds(PerformOperation order) {
-    boolean early = isBeginning(order) && (!isOver() || isUnseen(order));
+    boolean early = isActivating(order) && (!isOver() || isUnseen(order));
     if (early) {
       held.add(order);
     }
@@ -74,14 +75,14 @@ public final class StartBarrier {
   /**
    * Returns whether an action could make a resource active twice. Connection resources cannot be.
    */
-  private static boolean isBeginning(PerformOperation order) {
-    return order.request().type().isBeginning() && !ConnectionAgent.isFor(order.request().agent());
+  private static boolean isActivating(PerformOperation order) {
+    return order.request().type().isActivating() && !ConnectionAgent.isFor(order.request().agent());
   }
 
   private boolean isUnseen(PerformOperation order) {
     // A fence device may run on several nodes, and is needed to fence the unreachable ones.
     boolean device = order.request().agent().isFenceDevice();
-    return !device && mayRunUnseen.test(order.request().resource());
+    return !device && mayBeActiveUndetected.test(order.request().resource());
   }
 
   private boolean isOver() {

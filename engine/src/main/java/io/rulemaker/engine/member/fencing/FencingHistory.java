@@ -19,12 +19,12 @@ public final class FencingHistory {
   /**
    * How many times the cluster fences a node that keeps rejoining before it defers to the operator.
    */
-  private static final int ROUNDS = 3;
+  private static final int MAX_FENCING_ROUNDS = 3;
 
-  private static final long ROUNDS_MS = 30 * 60_000L;
+  private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
 
   /** The maximum interval between two leaders' reports of the same fencing, in ms. */
-  private static final long SAME_MS = 2_000;
+  private static final long DUPLICATE_WINDOW_MS = 2_000;
 
   public static final String CLUSTER = "the cluster";
   private static final String EARLIER_LEADER = "a leader before";
@@ -49,7 +49,7 @@ public final class FencingHistory {
   }
 
   /** Returns whether anything changed since the last call. */
-  boolean takeChanged() {
+  boolean checkAndClearChanged() {
     boolean was = changed;
     changed = false;
     return was;
@@ -114,7 +114,7 @@ public final class FencingHistory {
    * Returns whether the cluster has recently fenced a node so often that fencing it again is
    * futile. A fencing or confirmation by the operator resets the count.
    */
-  public boolean isInVain(String target) {
+  public boolean isFencingFutile(String target) {
     int rounds = 0;
     Fencing last = null;
     for (Fencing one : fencings) {
@@ -125,17 +125,17 @@ public final class FencingHistory {
       }
       if (!one.origin().equals(CLUSTER) && !one.origin().equals(EARLIER_LEADER)) {
         rounds = 0; // requested by a client or operator
-      } else if (core.wallMs() - one.atMs() < ROUNDS_MS && !isSame(last, one)) {
+      } else if (core.wallMs() - one.atMs() < FENCING_ROUNDS_WINDOW_MS && !isSame(last, one)) {
         rounds++;
       }
       last = one;
     }
-    return rounds >= ROUNDS;
+    return rounds >= MAX_FENCING_ROUNDS;
   }
 
   private static boolean isSame(Fencing before, Fencing one) {
     return before != null
         && !before.origin().equals(one.origin())
-        && one.atMs() - before.atMs() <= SAME_MS;
+        && one.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;
   }
 }

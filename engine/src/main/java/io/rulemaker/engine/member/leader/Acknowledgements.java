@@ -16,21 +16,21 @@ final class Acknowledgements {
   private final long epoch;
   private final ControlLoop control;
   private final StatusPublisher publisher;
-  private final AttendingExecutors executors;
+  private final RegisteredExecutors executors;
   private final Set<String> due = new LinkedHashSet<>();
 
   /**
    * The executors that must probe the resources they started, and may not have received that
    * request.
    */
-  private final Set<String> toLook = new HashSet<>();
+  private final Set<String> executorsToReprobe = new HashSet<>();
 
   Acknowledgements(
       Core core,
       long epoch,
       ControlLoop control,
       StatusPublisher publisher,
-      AttendingExecutors executors) {
+      RegisteredExecutors executors) {
     this.core = core;
     this.epoch = epoch;
     this.control = control;
@@ -42,8 +42,8 @@ final class Acknowledgements {
    * Schedules an acknowledgement. Acknowledgements are batched, since the executor does not resend
    * a report until half a lease has passed.
    */
-  void sendSoon(String node) {
-    toLook.remove(node); // a report proves that it received the request
+  void scheduleAcknowledgement(String node) {
+    executorsToReprobe.remove(node); // a report proves that it received the request
     if (due.isEmpty()) {
       core.out.timer(TIMER, core.leaseMs() / 8);
     }
@@ -59,10 +59,10 @@ final class Acknowledgements {
   void send(String node, boolean anew) {
     due.remove(node);
     if (anew) {
-      toLook.add(node);
+      executorsToReprobe.add(node);
     }
     String instance = executors.instance(node);
-    long taken = publisher.lastTaken(node, instance);
+    long taken = publisher.lastProcessedReport(node, instance);
     core.out.send(
         node,
         new MemberMessage.Attended(
@@ -70,7 +70,7 @@ final class Acknowledgements {
             instance,
             taken,
             control.noQuorumPolicy(),
-            toLook.contains(node),
+            executorsToReprobe.contains(node),
             control.usesStorageFencing()));
   }
 

@@ -38,7 +38,7 @@ final class Attributes {
       if (change.node().equals(state.get("uname"))) {
         String value =
             StatusDocument.transientAttribute(
-                state, StatusDocument.blockOf(change.forAgents()), change.name());
+                state, StatusDocument.attributeBlockName(change.forAgents()), change.name());
         return value == null ? 0 : Score.parse(value).orElse(0);
       }
     }

@@ -8,7 +8,7 @@ import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Reply.Kind;
 import io.rulemaker.engine.member.configuration.Access;
 import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.fencing.Fencings;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
 import io.rulemaker.engine.port.FencingRequest;
 import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.FencingResult.Outcome;
@@ -22,16 +22,16 @@ public record CommandHandler(Core core, Leadership leader) {
 
   /** Executes a command once the leader's lease is known to be valid, and replies to the client. */
   void handle(Command command, Consumer<Reply> client) {
-    leader.term().whenSure(() -> fulfil(command, client));
+    leader.term().whenSure(() -> executeCommand(command, client));
   }
 
-  private void fulfil(Command command, Consumer<Reply> client) {
+  private void executeCommand(Command command, Consumer<Reply> client) {
     if (command instanceof Command.AskedBy asked) {
       restricted(asked, client);
       return;
     }
     String node = nodeOf(command);
-    if (node != null && !isOfCluster(node)) {
+    if (node != null && !isKnownClusterNode(node)) {
       client.accept(invalid("node [" + node + "] is not of this cluster; see the list in status"));
       return;
     }
@@ -67,8 +67,8 @@ public record CommandHandler(Core core, Leadership leader) {
    * may be running resources, or a node that a resource brings up. An entry in the node list is not
    * sufficient, because the machine with that name may belong to another cluster.
    */
-  private boolean isOfCluster(String name) {
-    return leader.registry().mayRunSomething(name) || leader.control().isBroughtUp(name);
+  private boolean isKnownClusterNode(String name) {
+    return leader.registry().mayRunResources(name) || leader.control().isLaunchedByResource(name);
   }
 
   private void restricted(Command.AskedBy asked, Consumer<Reply> client) {
@@ -78,11 +78,11 @@ public record CommandHandler(Core core, Leadership leader) {
     }
     try {
       Access.of(asked, leader.control().cib(), core.wallMs()).check(asked.command());
-    } catch (Access.Denied e) {
+    } catch (Access.CommandDeniedException e) {
       client.accept(e.reply());
       return;
     }
-    fulfil(asked.command(), client);
+    executeCommand(asked.command(), client);
   }
 
   private static Reply invalid(String why) {
@@ -123,8 +123,8 @@ public record CommandHandler(Core core, Leadership leader) {
       leader.replication().changeTicket(ticket, client);
       return;
     }
-    if (event instanceof Event.HistoryCleared cleared && cleared.ofAll()) {
-      leader.policies().tryAgain();
+    if (event instanceof Event.HistoryCleared cleared && cleared.appliesToAll()) {
+      leader.policies().retryNewest();
     }
     leader.control().take(Attributes.evaluated(event, leader.control().cib()));
     client.accept(new Reply.Done(""));
@@ -166,17 +166,17 @@ public record CommandHandler(Core core, Leadership leader) {
           invalid("[" + node + "] is a member and answers, so it is not down; stop it first"));
       return;
     }
-    if (leader.attending().isInTouch(node)) {
+    if (leader.attending().isExecutorConnected(node)) {
       client.accept(invalid("[" + node + "] is in touch, so it is not down; stop it first"));
       return;
     }
     FencingResult word = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
-    List<Fencings.Running> over = leader.fencings().confirmed(node);
+    List<FencingCoordinator.Running> over = leader.fencings().confirmed(node);
     if (over.isEmpty()) {
       FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
       leader.control().take(new FencingFinished(null, request, word));
     }
-    for (Fencings.Running one : over) {
+    for (FencingCoordinator.Running one : over) {
       leader.control().take(one.answers(word));
       if (one.client() != null) {
         one.client().accept(word);

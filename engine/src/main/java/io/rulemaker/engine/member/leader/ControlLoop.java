@@ -13,7 +13,7 @@ import io.rulemaker.engine.member.MemberMessage.StatusUpdate;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.configuration.Replication;
 import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.fencing.Fencings;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import io.rulemaker.engine.model.Node;
@@ -32,7 +32,7 @@ public final class ControlLoop {
   private final Core core;
   private final Term term;
   private final Replication replication;
-  private final Fencings fencings;
+  private final FencingCoordinator fencings;
   private final StatusPublisher publisher;
   private final UnaryOperator<List<Event>> complete;
   private final Consumer<Effects> carryOut;
@@ -53,9 +53,9 @@ public final class ControlLoop {
       Core core,
       Term term,
       Replication replication,
-      Fencings fencings,
+      FencingCoordinator fencings,
       StatusPublisher publisher,
-      PolicyChoice policies,
+      PolicySetSelector policies,
       Element cib,
       UnaryOperator<List<Event>> complete,
       Consumer<Effects> carryOut) {
@@ -97,7 +97,7 @@ public final class ControlLoop {
   }
 
   /** Returns whether the controller has the status of every follower. */
-  boolean hasBegun() {
+  boolean hasStarted() {
     return begun;
   }
 
@@ -107,18 +107,18 @@ public final class ControlLoop {
    * @param before the status that this member had as a follower
    * @return the full status, as the followers' initial copy
    */
-  StatusCopy beginToPublish(StatusCopy before) {
+  StatusCopy startPublishing(StatusCopy before) {
     begun = true;
-    controller.takeTouchedStates();
+    controller.drainModifiedStates();
     return publisher.begin(cib(), before, settled());
   }
 
   /** Returns whether nothing is in progress. A write that cannot reach a quorum is ignored. */
   boolean settled() {
     return controller.idle()
-        && !controller.owesDecision()
+        && !controller.needsDecisionRetry()
         && (replication.idle() || !term.quorate() || replication.isBlockedByDisks())
-        && term.guard().nothingWaits();
+        && term.guard().hasNoDeferredWork();
   }
 
   /** Returns whether fencing is enabled, as of the last decision. */
@@ -141,7 +141,7 @@ public final class ControlLoop {
   }
 
   /** Returns whether a resource brings up the named node, as of the last decision. */
-  boolean isBroughtUp(String name) {
+  boolean isLaunchedByResource(String name) {
     Decision last = controller.decision();
     Node node = last == null ? null : last.cluster().nodes.named(name);
     return node != null && node.connection() != null;
@@ -164,7 +164,7 @@ public final class ControlLoop {
   /** Passes events to the controller; the caller executes the effects. */
   Effects step(List<Event> news) {
     List<Event> events = complete.apply(news);
-    recorder.stepping(events);
+    recorder.recordStepStart(events);
     Effects effects = controller.step(events, core.wallMs());
     recorder.stepped();
     return effects;
@@ -198,25 +198,25 @@ public final class ControlLoop {
 
   /** Handles a completed decision. */
   public void decided(MemberInput.Decided answer) {
-    if (decisions.awaits(answer.question())) {
+    if (decisions.isAwaitingResult(answer.question())) {
       decisions.decided();
-      term.guard().decided(() -> goOn(answer.decision()));
+      term.guard().decided(() -> resumeControl(answer.decision()));
     }
   }
 
   /** Handles a failed decision; returns whether it is retried with an earlier policy set. */
   boolean undecided(MemberInput.Undecided answer) {
-    if (!decisions.awaits(answer.question())) {
+    if (!decisions.isAwaitingResult(answer.question())) {
       return false;
     }
     boolean again = decisions.undecided(answer.why());
     if (!again) {
-      term.guard().decided(this::goOnUndecided);
+      term.guard().decided(this::continueWithoutDecision);
     }
     return again;
   }
 
-  private void goOn(Decision decision) {
+  private void resumeControl(Decision decision) {
     inputs.decided(decision);
     Effects effects = controller.decided(decision);
     recorder.decided(decision, effects);
@@ -224,7 +224,7 @@ public final class ControlLoop {
   }
 
   /** Continues without a new decision; the results of the previous one remain in effect. */
-  private void goOnUndecided() {
+  private void continueWithoutDecision() {
     recorder.undecided();
     carryOut(controller.undecided(), () -> {});
   }
@@ -259,12 +259,12 @@ public final class ControlLoop {
   /** Sends status changes to the followers. */
   void publish() {
     if (!begun) {
-      return; // beginToPublish will return the full status
+      return; // startPublishing will return the full status
     }
     publisher.fencings(fencings.news());
     StatusUpdate update =
         publisher.changes(
-            cib(), controller.takeTouchedStates(), controller.takeGoneStates(), settled());
+            cib(), controller.drainModifiedStates(), controller.drainRemovedStates(), settled());
     if (update != null) {
       core.out.sendAll(core.others(), update);
       core.reports.taken(update.taken());

@@ -83,13 +83,16 @@ final class Dampening {
     for (var state : control.cib().child("status").children("node_state")) {
       if (change.node().equals(state.get("uname"))) {
         return StatusDocument.transientAttribute(
-            state, StatusDocument.blockOf(change.forAgents()), change.name());
+            state, StatusDocument.attributeBlockName(change.forAgents()), change.name());
       }
     }
     return null;
   }
 
-  /** Drops all pending changes; {@link Commands} notifies the clients that the leader was lost. */
+  /**
+   * Drops all pending changes; {@link PendingCommands} notifies the clients that the leader was
+   * lost.
+   */
   void end() {
     byName.keySet().forEach(name -> core.out.cancel(TIMER + name));
     byName.clear();

@@ -7,7 +7,7 @@ import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.model.Problem.Severity;
-import io.rulemaker.engine.report.Hints;
+import io.rulemaker.engine.report.OperatorHints;
 import io.rulemaker.engine.value.Integers;
 import io.rulemaker.engine.value.Task;
 import java.util.ArrayDeque;
@@ -61,7 +61,7 @@ final class DecisionInputs {
         .filter(problem -> !told.contains(problem))
         .forEach(problem -> notes.accept(problem.toString()));
     told = problems;
-    List<String> now = Hints.of(decision.cluster());
+    List<String> now = OperatorHints.of(decision.cluster());
     now.stream().filter(hint -> !hints.contains(hint)).forEach(notes);
     hints = now;
   }

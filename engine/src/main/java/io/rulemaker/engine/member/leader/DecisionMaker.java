@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 final class DecisionMaker {
   private final Core core;
-  private final PolicyChoice policies;
+  private final PolicySetSelector policies;
   private final Consumer<String> note;
 
   /** The most recent decision request, whether or not it has been answered. */
@@ -27,7 +27,7 @@ final class DecisionMaker {
    *
    * @param note shows a message to the operator
    */
-  DecisionMaker(Core core, PolicyChoice policies, Consumer<String> note) {
+  DecisionMaker(Core core, PolicySetSelector policies, Consumer<String> note) {
     this.core = core;
     this.policies = policies;
     this.note = note;
@@ -35,7 +35,7 @@ final class DecisionMaker {
 
   /** Requests a decision. */
   void ask(ClusterSnapshot snapshot) {
-    asked = new MemberOutput.Decide(core.nextQuestion(), snapshot, policies.next());
+    asked = new MemberOutput.Decide(core.nextRequest(), snapshot, policies.next());
     askedMs = core.nowMs();
     policies.begins(asked.policies());
     core.out.add(asked);
@@ -45,7 +45,7 @@ final class DecisionMaker {
    * Returns whether a response matches the latest request; responses from an earlier leadership do
    * not.
    */
-  boolean awaits(long question) {
+  boolean isAwaitingResult(long question) {
     return asked != null && question == asked.question();
   }
 

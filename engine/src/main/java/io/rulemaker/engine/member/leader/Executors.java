@@ -11,7 +11,7 @@ import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.executor.AwaitedExecutors;
 import io.rulemaker.engine.member.executor.StartBarrier;
-import io.rulemaker.engine.member.fencing.Fencings;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import java.util.ArrayList;
@@ -31,24 +31,24 @@ public final class Executors {
   private final Term term;
   private final ControlLoop control;
   private final NodeRegistry registry;
-  private final Fencings fencings;
+  private final FencingCoordinator fencings;
   private final StatusPublisher publisher;
-  private final AttendingExecutors attending;
+  private final RegisteredExecutors attending;
   private final Acknowledgements acknowledgements;
-  private final Set<String> lostOnce = new HashSet<>();
+  private final Set<String> previouslyLost = new HashSet<>();
 
   /**
    * The first {@code Attend} of each registered executor, which lists its pending actions at that
    * time.
    */
-  private final Map<String, MemberMessage.Attend> firstWords = new HashMap<>();
+  private final Map<String, MemberMessage.Attend> initialRegistrations = new HashMap<>();
 
-  private final Departures departures;
+  private final ExecutorShutdowns departures;
   private final AwaitedExecutors awaited;
   private final StartBarrier startBarrier;
   private final UnprobedExecutors unprobed;
-  private final ExecutorOrders orders;
-  private final LateOrders late;
+  private final ExecutorActionRouter orders;
+  private final DeferredActionDispatcher late;
   private final boolean startupFencing;
 
   /**
@@ -61,11 +61,11 @@ public final class Executors {
       Term term,
       ControlLoop control,
       NodeRegistry registry,
-      Fencings fencings,
+      FencingCoordinator fencings,
       StatusPublisher publisher,
-      AttendingExecutors attending,
+      RegisteredExecutors attending,
       Takeover start,
-      LateOrders late) {
+      DeferredActionDispatcher late) {
     this.core = core;
     this.term = term;
     this.control = control;
@@ -76,27 +76,27 @@ public final class Executors {
     this.late = late;
     this.acknowledgements = new Acknowledgements(core, term.epoch(), control, publisher, attending);
     this.unprobed = new UnprobedExecutors(core, control::cib);
-    this.orders = new ExecutorOrders(core, attending, control, registry.barrier(), late);
-    this.departures = new Departures(core, term, control, registry, unprobed::isUnknown);
+    this.orders = new ExecutorActionRouter(core, attending, control, registry.barrier(), late);
+    this.departures = new ExecutorShutdowns(core, term, control, registry, unprobed::isUnknown);
     this.awaited = attending.awaited();
     this.startBarrier = new StartBarrier(core, awaited, unprobed::mayRun);
     this.startupFencing = start.startupFencing();
-    lostOnce.addAll(start.lostExecutors());
-    start.takenOfExecutors().forEach(taken -> lostOnce.add(taken.node()));
-    lostOnce.removeAll(core.executors());
+    previouslyLost.addAll(start.lostExecutors());
+    start.acknowledgedExecutorReports().forEach(taken -> previouslyLost.add(taken.node()));
+    previouslyLost.removeAll(core.executors());
   }
 
   /** Starts waiting for the executors that were up, with the given timeout in ms. */
   void await(long forMs) {
     awaited.names().forEach(unprobed::wasUp);
-    awaited.takeLost(core.executors());
+    awaited.drainLost(core.executors());
     if (awaited.any()) {
       core.out.timer(AwaitedExecutors.TIMER, forMs);
     }
   }
 
   /** Handles an executor's {@code Attend}, which the executor repeats until it gets a response. */
-  void attend(String node, MemberMessage.Attend message) {
+  void registerExecutor(String node, MemberMessage.Attend message) {
     if (message.epoch() != term.epoch() || !core.executors().contains(node)) {
       return;
     }
@@ -104,14 +104,14 @@ public final class Executors {
       core.out.send(node, new MemberMessage.FencedInstance(term.epoch(), node, message.instance()));
       return;
     }
-    fencings.cameUp(node, message.instance());
+    fencings.recordInstanceUp(node, message.instance());
     String before = attending.add(node, message.instance());
     core.instances.put(node, message.instance());
-    registry.executorAttends(node);
+    registry.recordExecutorRegistered(node);
     if (awaited.remove(node)) {
       unprobed.attends(node);
       startBarrier.attends(node, message.reported());
-      long known = publisher.lastTaken(node, message.instance());
+      long known = publisher.lastProcessedReport(node, message.instance());
       startBarrier.took(node, Math.max(known, message.taken()));
     }
     boolean other = before != null && !before.equals(message.instance());
@@ -119,11 +119,11 @@ public final class Executors {
       control.take(new Event.RemoteLost(node, false));
     }
     // Earlier leaders may have acknowledged reports that this leader has not seen.
-    boolean missed = message.taken() > publisher.lastTaken(node, message.instance());
+    boolean missed = message.taken() > publisher.lastProcessedReport(node, message.instance());
     publisher.took(new Taken(node, message.instance(), message.taken()));
-    boolean heldLost = before == null && isHeldLost(node);
+    boolean heldLost = before == null && isMarkedLost(node);
     boolean anew =
-        (lostOnce.remove(node) && !other) || missed || (heldLost && unprobed.isUnknown(node));
+        (previouslyLost.remove(node) && !other) || missed || (heldLost && unprobed.isUnknown(node));
     if (anew) {
       control.take(new Event.RemoteJoined(node)); // triggers a probe
     } else if (heldLost) {
@@ -131,7 +131,7 @@ public final class Executors {
           new Event.HistoryCleared(node, null, true)); // clears only the history of its connection
     }
     if (!message.instance().equals(before)) {
-      firstWords.put(node, message);
+      initialRegistrations.put(node, message);
     }
     if (before == null && !message.busy().isEmpty()) {
       List<Event> unknown =
@@ -153,9 +153,9 @@ public final class Executors {
    * executor that did not detect the disconnection would otherwise wait forever for actions and
    * responses.
    */
-  void remind() {
+  void notifyUnregistered() {
     term.whenSure(this::release);
-    for (String node : lostOnce) {
+    for (String node : previouslyLost) {
       if (core.executors().contains(node) && !attending.has(node)) {
         core.out.send(node, new MemberMessage.Resign(term.epoch(), "it was out of sight"));
       }
@@ -166,7 +166,7 @@ public final class Executors {
    * Returns whether an earlier leader marked an executor as lost although this leader has always
    * seen it.
    */
-  private boolean isHeldLost(String node) {
+  private boolean isMarkedLost(String node) {
     return control.cib().child("status").children("node_state").stream()
         .anyMatch(state -> FailCountAttributes.isStartImpossible(state, node));
   }
@@ -187,7 +187,9 @@ public final class Executors {
         losses.add(forget(node));
       }
     }
-    awaited.takeLost(core.executors()).forEach(node -> losses.addAll(neverCame(node)));
+    awaited
+        .drainLost(core.executors())
+        .forEach(node -> losses.addAll(eventsForMissingExecutor(node)));
     if (!losses.isEmpty()) {
       control.take(losses);
     }
@@ -199,7 +201,7 @@ public final class Executors {
    * Returns the events for an executor that was up but never registered, so its resources are
    * unknown.
    */
-  private List<Event> neverCame(String node) {
+  private List<Event> eventsForMissingExecutor(String node) {
     List<Event> news = giveUp(node);
     news.add(new Event.RemoteLost(node, startupFencing));
     news.add(new Event.RemoteLeft(node));
@@ -211,15 +213,15 @@ public final class Executors {
    * whose resources are unknown. They block all starts, so they are fenced or the operator is
    * notified.
    */
-  private void giveUpUnprobed() {
+  private void abandonUnprobed() {
     List<Event> losses = new ArrayList<>();
     for (String node : awaited.names()) {
-      if (!unprobed.isWaitedFor(node)) {
+      if (!unprobed.isProbeAwaited(node)) {
         continue;
       }
       if (startupFencing && control.fences()) {
         awaited.remove(node);
-        losses.addAll(neverCame(node));
+        losses.addAll(eventsForMissingExecutor(node));
       } else {
         control.note(
             "nothing starts before it is known what runs on executor ["
@@ -236,8 +238,8 @@ public final class Executors {
   /** Stops waiting for an executor. */
   private List<Event> giveUp(String node) {
     unprobed.lost(node);
-    lostOnce.add(node);
-    return orders.givenUp(node);
+    previouslyLost.add(node);
+    return orders.abandonActions(node);
   }
 
   /** Adds the derived events for awaited executors: a fenced executor is no longer awaited. */
@@ -245,7 +247,7 @@ public final class Executors {
     List<Event> all = new ArrayList<>();
     for (Event event : news) {
       all.add(event);
-      if (event instanceof Event.FencingFinished fencing && fencing.makesDown()) {
+      if (event instanceof Event.FencingFinished fencing && fencing.confirmsTargetDown()) {
         String target = fencing.request().target();
         if (awaited.remove(target)) {
           all.addAll(giveUp(target));
@@ -274,7 +276,7 @@ public final class Executors {
    * resource. Such a report is stale; a probe determines the actual state.
    */
   boolean isOutdated(String node, Report report) {
-    MemberMessage.Attend first = firstWords.get(node);
+    MemberMessage.Attend first = initialRegistrations.get(node);
     return first != null
         && report.number() <= first.reported()
         && report.event() instanceof OperationFinished done
@@ -282,15 +284,15 @@ public final class Executors {
   }
 
   private Event forget(String node) {
-    firstWords.remove(node);
+    initialRegistrations.remove(node);
     attending.remove(node);
     unprobed.lost(node);
     startBarrier.lost(node);
     acknowledgements.forget(node);
-    lostOnce.add(node);
+    previouslyLost.add(node);
     boolean left = departures.forget(node);
     if (left) {
-      registry.executorIsDown(node);
+      registry.recordExecutorDown(node);
     }
     return new Event.RemoteLost(node, !left && unprobed.isUnknown(node));
   }
@@ -303,17 +305,18 @@ public final class Executors {
   /** Dispatches the actions released by the start barrier, unless a new decision is due. */
   private void release() {
     if (!control.controller().waits()) {
-      startBarrier.release().forEach(late::carryOutLate);
+      startBarrier.release().forEach(late::resubmitDeferred);
     }
   }
 
   /** Handles a timer; returns false if it is not related to executors. */
   boolean timer(String name) {
     if (name.equals(AwaitedExecutors.TIMER)) {
-      if (awaited.timeIsOver()) {
-        core.out.timer(AwaitedExecutors.TIMER, StartBarrier.PATIENCE_LEASES * core.leaseMs());
+      if (awaited.onTimeout()) {
+        core.out.timer(
+            AwaitedExecutors.TIMER, StartBarrier.REGISTRATION_TIMEOUT_LEASES * core.leaseMs());
       } else {
-        giveUpUnprobed();
+        abandonUnprobed();
       }
       viewed();
       return true;
@@ -333,12 +336,12 @@ public final class Executors {
   }
 
   /** Returns the component that handles executor shutdowns. */
-  Departures departures() {
+  ExecutorShutdowns departures() {
     return departures;
   }
 
   /** Returns the component that routes actions to executors. */
-  ExecutorOrders orders() {
+  ExecutorActionRouter orders() {
     return orders;
   }
 
@@ -346,7 +349,7 @@ public final class Executors {
    * Dispatches the actions that are due, and permits executors to leave once their connections are
    * stopped.
    */
-  void seeConnections() {
+  void checkConnections() {
     release();
     departures.proceed();
   }

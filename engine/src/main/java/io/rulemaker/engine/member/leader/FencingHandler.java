@@ -6,8 +6,8 @@ import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.control.Event.MembershipChanged;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
 import io.rulemaker.engine.member.fencing.FencingHistory;
-import io.rulemaker.engine.member.fencing.Fencings;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.FencingResult.Outcome;
@@ -23,11 +23,11 @@ record FencingHandler(
     Term term,
     ControlLoop control,
     NodeRegistry registry,
-    UnsentOrders unsent,
+    UnsentActions unsent,
     Executors executors,
-    AttendingExecutors attending,
+    RegisteredExecutors attending,
     Partition partition,
-    Fencings fencings) {
+    FencingCoordinator fencings) {
   /**
    * Starts a fencing that the controller requested, unless the node is already down or repeated
    * fencing has not helped.
@@ -35,16 +35,16 @@ record FencingHandler(
   void order(Effect.FenceNode order) {
     String target = order.request().target();
     String why = null;
-    if (!registry.mayRunSomething(target)) {
+    if (!registry.mayRunResources(target)) {
       why = target + " runs nothing of this cluster: it is not fenced";
     } else if (fencings.isDown(target) && !order.request().unfences()) {
       why = target + " was fenced, and did not come up since: it is not fenced again";
     }
     if (why != null) {
       answer(order, FencingResult.Outcome.DONE, why);
-    } else if (isInTouch(target)
+    } else if (isExecutorConnected(target)
         && !order.request().unfences()
-        && fencings.history().isInVain(target)) {
+        && fencings.history().isFencingFutile(target)) {
       answer(
           order,
           FencingResult.Outcome.HELD,
@@ -59,7 +59,7 @@ record FencingHandler(
   }
 
   /** Returns whether a node is connected, so that its resources are known without fencing it. */
-  private boolean isInTouch(String target) {
+  private boolean isExecutorConnected(String target) {
     return term.followers().has(target) || attending.has(target);
   }
 
@@ -77,15 +77,15 @@ record FencingHandler(
   void take(String fencer, FencingFinished told, String about) {
     FencingFinished event = fencings.proven(fencer, told);
     boolean known = fencings.knows(fencer, event);
-    Fencings.Running ended = fencings.finished(fencer, event, term.followers().names());
+    FencingCoordinator.Running ended = fencings.finished(fencer, event, term.followers().names());
     if (ended != null) {
-      ended(ended, Fencings.resultOf(ended, event));
+      ended(ended, FencingCoordinator.resultOf(ended, event));
     } else if (known) {
       control.publish(); // being retried on another fencer
     } else {
-      if (takeForeign(event, about)) {
+      if (recordInheritedFencing(event, about)) {
         List<Event> events = new ArrayList<>(List.of(event));
-        if (event.makesDown()) {
+        if (event.confirmsTargetDown()) {
           events.addAll(gone(event.request().target()));
         }
         control.run(events);
@@ -99,9 +99,9 @@ record FencingHandler(
    * is lost. A watchdog reset is never valid here, because later leaders may have kept the target
    * active.
    */
-  boolean takeForeign(FencingFinished event, String about) {
+  boolean recordInheritedFencing(FencingFinished event, String about) {
     fencings.history().foreign(event);
-    if (!event.makesDown()) {
+    if (!event.confirmsTargetDown()) {
       return true;
     }
     String target = event.request().target();
@@ -112,10 +112,10 @@ record FencingHandler(
     return known == null ? !term.followers().has(target) : known.equals(about);
   }
 
-  private void ended(Fencings.Running one, FencingResult result) {
+  private void ended(FencingCoordinator.Running one, FencingResult result) {
     String target = one.order.request().target();
     List<Event> events = new ArrayList<>();
-    if (!one.makesDown(result)) {
+    if (!one.confirmsTargetDown(result)) {
       events.addAll(one.answers(result));
     } else if (!one.isOutlived()) {
       events.addAll(one.answers(result));
@@ -124,12 +124,12 @@ record FencingHandler(
       events.addAll(one.answers(result));
       events.add(here(List.of(target))); // triggers a probe
     } else if (attending.has(target)) {
-      events.addAll(one.answersAwaited(result));
+      events.addAll(one.awaitedEvents(result));
       events.add(new Event.RemoteJoined(target)); // triggers a probe
       executors.acknowledgements().send(target, true);
     } else {
       String why = "[" + target + "] came back before it was confirmed, and was lost again";
-      events.addAll(one.answersAwaited(new FencingResult(Outcome.FAILED, why, result.device())));
+      events.addAll(one.awaitedEvents(new FencingResult(Outcome.FAILED, why, result.device())));
     }
     control.run(events);
     if (one.client() != null) {

@@ -22,7 +22,7 @@ public final class Housekeeping {
   private static final String VERSION = "rulemaker-1.0";
 
   /** How often a member checks that an executor is connected; the check is very cheap. */
-  private static final String CONNECTION_MONITOR = "1s";
+  private static final String CONNECTION_MONITOR_INTERVAL = "1s";
 
   private Housekeeping() {}
 
@@ -36,7 +36,7 @@ public final class Housekeeping {
     ClusterProperties options = core.options(control.cib());
     // There are no promises before the status exists, and none during maintenance.
     boolean armed =
-        control.hasBegun() && !new WatchdogOptions(options::value).inMaintenance()
+        control.hasStarted() && !new WatchdogOptions(options::value).inMaintenance()
             ? members.stream()
                 .anyMatch(node -> control.controller().watchdogPromise(node).isPresent())
             : options.flag("have-watchdog", false);
@@ -56,7 +56,7 @@ public final class Housekeeping {
    */
   public static void complete(
       Element configuration, Collection<String> members, boolean watchdogs, String cluster) {
-    Element nodes = configuration.childOrNew("nodes");
+    Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
       boolean known =
           nodes.children("node").stream().anyMatch(node -> member.equals(node.get("uname")));
@@ -78,10 +78,10 @@ public final class Housekeeping {
   /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */
   private static void addExecutor(Element configuration, String name) {
     boolean[] taken = new boolean[1];
-    Element resources = configuration.childOrNew("resources");
+    Element resources = configuration.getOrCreateChild("resources");
     resources.walk(element -> taken[0] |= name.equals(element.id()));
-    Element nodes = configuration.childOrNew("nodes");
-    if (taken[0] || nodes.children("node").stream().anyMatch(node -> isCalled(node, name))) {
+    Element nodes = configuration.getOrCreateChild("nodes");
+    if (taken[0] || nodes.children("node").stream().anyMatch(node -> hasNodeName(node, name))) {
       return;
     }
     nodes.add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
@@ -95,17 +95,17 @@ public final class Housekeeping {
     Element operations = connection.add(new Element("operations"));
     operations.add(
         new Element("op")
-            .set("id", name + "-monitor-" + CONNECTION_MONITOR)
+            .set("id", name + "-monitor-" + CONNECTION_MONITOR_INTERVAL)
             .set("name", "monitor")
-            .set("interval", CONNECTION_MONITOR));
+            .set("interval", CONNECTION_MONITOR_INTERVAL));
   }
 
-  private static boolean isCalled(Element node, String name) {
+  private static boolean hasNodeName(Element node, String name) {
     return name.equals(node.get("uname"));
   }
 
   private static void property(Element configuration, String name, String value, boolean replace) {
-    Element options = configuration.childOrNew("crm_config");
+    Element options = configuration.getOrCreateChild("crm_config");
     for (Element set : options.children("cluster_property_set")) {
       for (Element pair : set.children("nvpair")) {
         if (name.equals(pair.get("name"))) {

@@ -21,7 +21,7 @@ import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.election.Election;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.executor.AwaitedExecutors;
-import io.rulemaker.engine.member.fencing.Fencings;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import java.util.ArrayList;
@@ -37,36 +37,38 @@ import java.util.Set;
 public final class Leadership implements WritingLeader {
   private final Core core;
   private final Term term;
-  private final Fencings fencings;
+  private final FencingCoordinator fencings;
   private final Replication replication;
-  private final PolicyChoice policies;
+  private final PolicySetSelector policies;
   private final StatusPublisher publisher;
   private final ControlLoop control;
   private final Dampening dampening;
   private final WatchdogPromises watchdogs;
-  private final AttendingExecutors attending;
-  private final UnsentOrders unsent;
+  private final RegisteredExecutors attending;
+  private final UnsentActions unsent;
   private final NodeRegistry registry;
   private final Executors executors;
   private final Partition partition;
   private final ReportHandler reports;
   private final MemberChanges memberChanges;
   private final VoterChanges voterChanges;
-  private final Orders orders;
-  private final Admission admission;
-  private final BlockedChanges blockedChanges;
+  private final ActionDispatcher orders;
+  private final FollowerAdmission admission;
+  private final BlockedChangeResolver blockedChanges;
 
-  /** Dispatches the actions deferred by components that are created before {@link Orders}. */
-  private final LateOrders late =
-      new LateOrders() {
+  /**
+   * Dispatches the actions deferred by components that are created before {@link ActionDispatcher}.
+   */
+  private final DeferredActionDispatcher late =
+      new DeferredActionDispatcher() {
         @Override
-        public void giveLate(PerformOperation order) {
-          orders.giveLate(order);
+        public void dispatchDeferred(PerformOperation order) {
+          orders.dispatchDeferred(order);
         }
 
         @Override
-        public void carryOutLate(PerformOperation order) {
-          orders.carryOutLate(order);
+        public void resubmitDeferred(PerformOperation order) {
+          orders.resubmitDeferred(order);
         }
       };
 
@@ -79,13 +81,13 @@ public final class Leadership implements WritingLeader {
     long epoch = won.epoch();
     Map<String, Grant> grants = won.grants();
     this.core = core;
-    this.fencings = new Fencings(core, start.before().fencings());
+    this.fencings = new FencingCoordinator(core, start.before().fencings());
     this.term = new Term(core, epoch, fencings::targets, this::run, this::publish, this::order);
     this.replication =
         new Replication(this, core, epoch, term.followers(), start.document(), start.tickets());
     Set<String> alive = new HashSet<>(Set.of(core.settings.instance()));
     grants.values().forEach(grant -> alive.add(grant.instance()));
-    this.policies = new PolicyChoice(core, start.document().cib(), alive);
+    this.policies = new PolicySetSelector(core, start.document().cib(), alive);
     this.publisher = new StatusPublisher(core.status, epoch);
     this.control =
         new ControlLoop(
@@ -100,8 +102,9 @@ public final class Leadership implements WritingLeader {
             this::carryOut);
     this.dampening = new Dampening(core, control, term::whenSure);
     this.watchdogs = new WatchdogPromises(core, term, control, start.document().cib());
-    this.attending = new AttendingExecutors(core, new AwaitedExecutors(start.namedExecutors()));
-    this.unsent = new UnsentOrders(core, attending);
+    this.attending =
+        new RegisteredExecutors(core, new AwaitedExecutors(start.registeredExecutors()));
+    this.unsent = new UnsentActions(core, attending);
     this.registry =
         new NodeRegistry(core, term, control, replication, attending, unsent, start, late);
     this.executors =
@@ -117,11 +120,12 @@ public final class Leadership implements WritingLeader {
     ProbedExecutors probed =
         new ProbedExecutors(core, epoch, control.controller(), attending, publisher);
     this.orders =
-        new Orders(core, term, control, registry, executors, fencer, voterChanges, probed);
+        new ActionDispatcher(
+            core, term, control, registry, executors, fencer, voterChanges, probed);
     this.admission =
-        new Admission(
+        new FollowerAdmission(
             core, term, control, replication, fencings, registry, partition, reports, start);
-    this.blockedChanges = new BlockedChanges(core, term, control, replication, fencings);
+    this.blockedChanges = new BlockedChangeResolver(core, term, control, replication, fencings);
     term.followers().add(core.node(), core.settings.instance(), core.nowMs());
     grants.forEach((node, grant) -> term.followers().add(node, grant.instance(), won.beganMs()));
   }
@@ -131,14 +135,16 @@ public final class Leadership implements WritingLeader {
     if (start.document() != core.disk.durable()) {
       core.disk.keep(start.document().writtenIn(), start.document().cib(), problem -> {});
     }
-    grants.values().stream().filter(Grant::sawAll).forEach(grant -> core.votes.learnSawAll());
+    grants.values().stream()
+        .filter(Grant::sawAll)
+        .forEach(grant -> core.votes.recordAllMembersSeen());
     core.adopt(start.document().cib(), replication.order());
     core.lease.use(core.failureTimeout(start.document().cib()), core.nowMs());
     partition.count();
     start.taken().forEach(publisher::took);
-    start.takenOfExecutors().forEach(publisher::took);
+    start.acknowledgedExecutorReports().forEach(publisher::took);
     publisher.took(new Taken(core.node(), core.settings.instance(), core.reports.taken()));
-    grants.forEach(reports::takenBefore);
+    grants.forEach(reports::recordProcessedReports);
     List<Event> events = new ArrayList<>();
     events.add(start.membership(quorate()));
     events.addAll(watchdogs.restore());
@@ -152,52 +158,52 @@ public final class Leadership implements WritingLeader {
     if (core.leaving()) {
       events.add(new Event.ShutdownRequested(core.node()));
     }
-    sayThatItLeads();
+    broadcastHeartbeat();
     control.recorder().begin();
-    if (!core.votes.oneOfTwo()) {
+    if (!core.votes.usesTwoNodeQuorum()) {
       replication.settle();
     }
     var effects = control.step(events);
     registry.begun();
     executors.await(start.patienceMs());
-    StatusCopy all = control.beginToPublish(start.before());
+    StatusCopy all = control.startPublishing(start.before());
     term.followers().names().forEach(term.followers()::introduce);
-    WatchdogPromises.collectSoon(core);
+    WatchdogPromises.collectNewPromises(core);
     core.out.sendAll(term.followers().others(), new MemberMessage.StatusFull(all));
     core.reports.taken(core.status.taken());
     effects.all().forEach(orders::carryOut);
     if (replication.idle()) {
-      grants.forEach((node, grant) -> replication.copies().bringUpToDate(node, grant.document()));
+      grants.forEach((node, grant) -> replication.copies().sendCibIfStale(node, grant.document()));
       replication.settle();
     }
-    registry.consider();
+    registry.reevaluate();
     publish();
   }
 
   /** Sends a heartbeat and runs periodic tasks. */
   public void beat() {
     control.beat();
-    sayThatItLeads();
+    broadcastHeartbeat();
     policies.usableBy(core.node(), core.policyProblem());
-    policies.nobodyElse(term.followers().names());
+    policies.retainProblemsOf(term.followers().names());
     replication.agreement().look();
     blockedChanges.check();
-    voterChanges.consider();
-    registry.consider();
+    voterChanges.reevaluate();
+    registry.reevaluate();
   }
 
-  private void sayThatItLeads() {
-    partition.dropSilent();
-    considerWatchdogRelease();
-    executors.remind();
-    term.followers().beat(term.surelyQuorate(), replication.order());
+  private void broadcastHeartbeat() {
+    partition.dropUnresponsive();
+    maybeReleaseWatchdogs();
+    executors.notifyUnregistered();
+    term.followers().beat(term.hasConfirmedQuorum(), replication.order());
     watchdogs.review();
     replication.copies().repeat();
     core.out.timer(Timers.HEARTBEAT, core.lease.heartbeatMs(core.nowMs()));
   }
 
-  private void considerWatchdogRelease() {
-    if (watchdogs.considerRelease(replication.order().writtenIn() == epoch())) {
+  private void maybeReleaseWatchdogs() {
+    if (watchdogs.maybeReleasePromises(replication.order().writtenIn() == epoch())) {
       core.out.timer(Timers.HEARTBEAT, 0);
     }
   }
@@ -222,18 +228,18 @@ public final class Leadership implements WritingLeader {
   /** Handles a failed decision. */
   public void undecided(MemberInput.Undecided answer) {
     if (control.undecided(answer)) {
-      registry.consider();
+      registry.reevaluate();
     }
   }
 
   /** Handles a decision made by policies in shadow mode. */
-  public void shadowDecided(MemberInput.ShadowDecided news) {
+  public void handleShadowDecision(MemberInput.ShadowDecided news) {
     publisher.shadow(news, core.wallMs());
     publish();
   }
 
   /** Handles the predicted impact of each failure, simulated on a copy of the cluster. */
-  public void survivalFound(MemberInput.SurvivalFound news) {
+  public void handleSurvivalResult(MemberInput.SurvivalFound news) {
     publisher.survival(news.survival());
     publish();
   }
@@ -259,9 +265,9 @@ public final class Leadership implements WritingLeader {
     List<Event> events = executors.completed(news);
     for (Event event : events) {
       if (event instanceof Event.FencingFinished fencing
-          && fencing.makesDown()
+          && fencing.confirmsTargetDown()
           && !attending.has(fencing.request().target())) { // otherwise it has rebooted since
-        registry.executorIsDown(fencing.request().target());
+        registry.recordExecutorDown(fencing.request().target());
       }
     }
     return events;
@@ -270,17 +276,17 @@ public final class Leadership implements WritingLeader {
   /** Executes the controller's effects. Rejects deferred actions if a new decision is due. */
   private void carryOut(Effects effects) {
     effects.all().forEach(orders::carryOut);
-    considerWatchdogRelease();
-    executors.seeConnections();
+    maybeReleaseWatchdogs();
+    executors.checkConnections();
     publish();
     replication.proceed();
-    registry.consider();
+    registry.reevaluate();
     if (control.controller().waits()) {
       List<PerformOperation> waiting = executors.takeBack();
       waiting.addAll(registry.barrier().takeBack());
       unsent.takeBack(waiting);
     }
-    List<Event> answers = unsent.takeAnswers();
+    List<Event> answers = unsent.drainResults();
     if (!answers.isEmpty()) {
       control.take(answers);
     }
@@ -312,11 +318,11 @@ public final class Leadership implements WritingLeader {
     return executors;
   }
 
-  public Fencings fencings() {
+  public FencingCoordinator fencings() {
     return fencings;
   }
 
-  AttendingExecutors attending() {
+  RegisteredExecutors attending() {
     return attending;
   }
 
@@ -328,7 +334,7 @@ public final class Leadership implements WritingLeader {
     return dampening;
   }
 
-  Admission admission() {
+  FollowerAdmission admission() {
     return admission;
   }
 
@@ -336,7 +342,7 @@ public final class Leadership implements WritingLeader {
     return registry;
   }
 
-  PolicyChoice policies() {
+  PolicySetSelector policies() {
     return policies;
   }
 
@@ -367,13 +373,13 @@ public final class Leadership implements WritingLeader {
   }
 
   @Override
-  public Set<String> nodesToName() {
+  public Set<String> nodesToRegister() {
     return registry.wanted();
   }
 
   @Override
   public Map<String, WatchdogPromise> watchdogPromises() {
-    return watchdogs.toStore();
+    return watchdogs.promisesToPersist();
   }
 
   @Override
@@ -391,8 +397,8 @@ public final class Leadership implements WritingLeader {
   @Override
   public void committed() {
     term.whenSure(this::applyFailureTimeout);
-    voterChanges.consider();
-    registry.consider();
+    voterChanges.reevaluate();
+    registry.reevaluate();
     publish();
   }
 
@@ -427,16 +433,16 @@ public final class Leadership implements WritingLeader {
   }
 
   /** Returns whether this node is shutting down and its resources have stopped. */
-  public boolean departs() {
-    return registry.farewells().has(core.node());
+  public boolean isReadyToLeave() {
+    return registry.leaveRequests().has(core.node());
   }
 
   /**
    * Returns whether this node is shutting down, its resources have stopped, and another member may
    * take over.
    */
-  public boolean handsOver() {
-    return registry.farewells().mayGo();
+  public boolean isHandingOver() {
+    return registry.leaveRequests().canExit();
   }
 
   /** Ends the leadership. Pending configuration changes are rejected with {@code why}. */
@@ -445,7 +451,7 @@ public final class Leadership implements WritingLeader {
     term.end();
     dampening.end();
     core.out.cancel(Timers.HEARTBEAT);
-    core.witness.giveBack(epoch());
-    replication.refuseAll(Reply.Kind.NO_LEADER, why);
+    core.witness.relinquish(epoch());
+    replication.rejectAllQueued(Reply.Kind.NO_LEADER, why);
   }
 }

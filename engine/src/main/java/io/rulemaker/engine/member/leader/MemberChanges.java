@@ -32,7 +32,7 @@ final class MemberChanges {
   private final ControlLoop control;
   private final Replication replication;
   private final NodeRegistry registry;
-  private final AttendingExecutors executors;
+  private final RegisteredExecutors executors;
 
   MemberChanges(
       Core core,
@@ -40,7 +40,7 @@ final class MemberChanges {
       ControlLoop control,
       Replication replication,
       NodeRegistry registry,
-      AttendingExecutors executors) {
+      RegisteredExecutors executors) {
     this.core = core;
     this.term = term;
     this.control = control;
@@ -73,11 +73,11 @@ final class MemberChanges {
    * resources even though that change was lost, and it can be added again.
    */
   private boolean isExecutor(String name) {
-    Element nodes = control.cib().childOrNew("configuration").childOrNew("nodes");
+    Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
     boolean remote =
         nodes.children("node").stream()
             .anyMatch(node -> name.equals(node.get("uname")) && "remote".equals(node.get("type")));
-    return executors.has(name) || (remote && registry.mayRunSomething(name));
+    return executors.has(name) || (remote && registry.mayRunResources(name));
   }
 
   /** Starts removing a member, and replies to the client once the removal has started. */
@@ -94,7 +94,7 @@ final class MemberChanges {
       return;
     }
     replication.changeMembers(
-        members -> members.all().containsKey(name) ? members.removing(name) : members,
+        members -> members.all().containsKey(name) ? members.withMemberRemoving(name) : members,
         what,
         client);
   }
@@ -109,7 +109,7 @@ final class MemberChanges {
         return "[" + other + "] is being removed; try again when that is done";
       }
     }
-    if (isUnsure(name)) {
+    if (isStateUncertain(name)) {
       return "it is not known whether ["
           + name
           + "] is down, and its resources may run there; switch it off, and say so by 'rulemaker"
@@ -130,7 +130,7 @@ final class MemberChanges {
             + " would have no quorum; bring others back first, or remove those that are lost";
   }
 
-  private boolean isUnsure(String name) {
+  private boolean isStateUncertain(String name) {
     return !term.followers().has(name) && replication.named().contains(name);
   }
 
@@ -138,7 +138,7 @@ final class MemberChanges {
   boolean isDown(String name) {
     return core.votes.members().names(State.REMOVED).contains(name)
         && !term.followers().has(name)
-        && !isUnsure(name);
+        && !isStateUncertain(name);
   }
 
   /**
@@ -160,7 +160,7 @@ final class MemberChanges {
       }
       if (term.followers().isIntroduced(name) && !isShuttingDown(name)) {
         control.take(new Event.ShutdownRequested(name));
-      } else if (instance == null && !isUnsure(name)) {
+      } else if (instance == null && !isStateUncertain(name)) {
         String what = "member " + name + " was removed";
         replication.changeMembers(
             all -> all.all().size() > 1 ? all.without(name) : all, what, reply -> {});

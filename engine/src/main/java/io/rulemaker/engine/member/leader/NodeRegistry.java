@@ -1,7 +1,7 @@
 package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.UpNodes;
+import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.member.configuration.Replication;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.election.Takeover;
@@ -13,20 +13,20 @@ import java.util.TreeSet;
 
 /**
  * Tracks the nodes that may be running resources. The persisted CIB lists each of them ({@link
- * UpNodes}) from before its first action until it is known to be down. The next leader obtains that
- * CIB from a member of the quorum, so it learns of these nodes even if all members with a status
- * for them have failed.
+ * PossiblyActiveNodes}) from before its first action until it is known to be down. The next leader
+ * obtains that CIB from a member of the quorum, so it learns of these nodes even if all members
+ * with a status for them have failed.
  */
 final class NodeRegistry {
   private final Core core;
   private final Term term;
   private final ControlLoop control;
   private final Replication documents;
-  private final AttendingExecutors executors;
+  private final RegisteredExecutors executors;
   private final RegistrationBarrier barrier;
-  private final Farewells farewells;
+  private final LeaveRequestTracker leaveRequests;
   private final Set<String> executorsDown = new HashSet<>();
-  private List<String> lostBefore;
+  private List<String> previouslyLostNodes;
 
   /**
    * Starts with the nodes known to an earlier leader.
@@ -40,18 +40,18 @@ final class NodeRegistry {
       Term term,
       ControlLoop control,
       Replication documents,
-      AttendingExecutors executors,
-      UnsentOrders unsent,
+      RegisteredExecutors executors,
+      UnsentActions unsent,
       Takeover start,
-      LateOrders late) {
+      DeferredActionDispatcher late) {
     this.core = core;
     this.term = term;
     this.control = control;
     this.documents = documents;
     this.executors = executors;
     this.barrier = new RegistrationBarrier(core, term, control, documents, executors, unsent, late);
-    this.farewells = new Farewells(core, term, documents);
-    this.lostBefore = start.lost();
+    this.leaveRequests = new LeaveRequestTracker(core, term, documents);
+    this.previouslyLostNodes = start.lost();
   }
 
   /** Returns the barrier that defers actions for nodes that the CIB does not list yet. */
@@ -60,13 +60,13 @@ final class NodeRegistry {
   }
 
   /** Returns the tracker of departing nodes, which no longer have to be listed. */
-  Farewells farewells() {
-    return farewells;
+  LeaveRequestTracker leaveRequests() {
+    return leaveRequests;
   }
 
   /** Records that the controller has been informed of all lost nodes. */
   void begun() {
-    lostBefore = List.of();
+    previouslyLostNodes = List.of();
   }
 
   /** Returns the nodes that the CIB must currently list. */
@@ -78,8 +78,8 @@ final class NodeRegistry {
         names.add(name);
       }
     }
-    names.addAll(lostBefore);
-    names.removeIf(farewells::has);
+    names.addAll(previouslyLostNodes);
+    names.removeIf(leaveRequests::has);
     names.addAll(executors.names());
     for (String name : documents.named()) {
       boolean clear = core.votes(name) || names.contains(name) || executorsDown.contains(name);
@@ -91,7 +91,7 @@ final class NodeRegistry {
   }
 
   private boolean isConfigured(String executor) {
-    Element nodes = control.cib().childOrNew("configuration").childOrNew("nodes");
+    Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
     return nodes.children("node").stream().anyMatch(node -> executor.equals(node.get("uname")));
   }
 
@@ -112,7 +112,7 @@ final class NodeRegistry {
    * connected and is not known to be down. A configured connection is not sufficient, because that
    * machine may belong to another cluster.
    */
-  boolean mayRunSomething(String name) {
+  boolean mayRunResources(String name) {
     return core.votes(name) || executors.has(name) || documents.named().contains(name);
   }
 
@@ -122,25 +122,25 @@ final class NodeRegistry {
    */
   void forget(String node) {
     barrier.forget(node);
-    farewells.forget(node);
+    leaveRequests.forget(node);
   }
 
   /** Records that an executor is known to be running nothing. */
-  void executorIsDown(String node) {
+  void recordExecutorDown(String node) {
     executorsDown.add(node);
     barrier.forget(node);
   }
 
   /** Records that an executor has registered. */
-  void executorAttends(String node) {
+  void recordExecutorRegistered(String node) {
     executorsDown.remove(node);
   }
 
   /** Handles a follower's {@code Farewell}, which the follower repeats until it is dismissed. */
-  void farewell(String node, String instance) {
+  void handleLeaveRequest(String node, String instance) {
     if (instance.equals(term.followers().instance(node))) {
-      farewells.add(node);
-      consider();
+      leaveRequests.add(node);
+      reevaluate();
     }
   }
 
@@ -148,11 +148,11 @@ final class NodeRegistry {
    * Updates the node list in the CIB and releases whatever was waiting for it; call after each
    * change.
    */
-  void consider() {
-    if (term.surelyQuorate()) {
+  void reevaluate() {
+    if (term.hasConfirmedQuorum()) {
       documents.writeNodes();
     }
     barrier.release();
-    farewells.dismiss();
+    leaveRequests.dismiss();
   }
 }

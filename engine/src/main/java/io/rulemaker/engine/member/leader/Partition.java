@@ -6,7 +6,7 @@ import io.rulemaker.engine.member.MemberMessage.Heartbeat;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.configuration.Replication;
 import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.fencing.Fencings;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
 import io.rulemaker.engine.member.lease.LeaseGuard;
 import io.rulemaker.engine.member.lease.Term;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public record Partition(
     Term term,
     ControlLoop control,
     Replication replication,
-    Fencings fencings,
+    FencingCoordinator fencings,
     NodeRegistry registry,
     Runnable claimAgain) {
   /** Recomputes quorum after the followers or voters have changed. */
@@ -37,16 +37,16 @@ public record Partition(
   }
 
   /** Handles a response from the witness. */
-  public void witnessAnswered() {
+  public void handleWitnessResponse() {
     term.guard().answered();
     // After both members were rolled back, the witness accepts only a CIB from a later epoch.
     boolean rolledBack =
-        core.enough(term.followers().names()) && core.witness.keepsLaterHistory(term.epoch());
-    if (rolledBack || core.witness.isOutbid(term.epoch())) {
+        core.enough(term.followers().names()) && core.witness.hasNewerCibVersion(term.epoch());
+    if (rolledBack || core.witness.hasVotedInHigherEpoch(term.epoch())) {
       claimAgain.run();
       return;
     }
-    countAgain();
+    recountVotes();
     replication.proceed();
   }
 
@@ -56,20 +56,20 @@ public record Partition(
    */
   void confirmedDown() {
     if (registry.othersAreDown()) {
-      core.votes.learnSawAll();
-      countAgain();
+      core.votes.recordAllMembersSeen();
+      recountVotes();
     }
   }
 
   /** Recounts the votes, because a follower may have finished its recovery. */
-  void voteReturned() {
+  void handleVoteRestored() {
     if (!term.quorate() && core.enough(term.followers().names())) {
-      countAgain();
+      recountVotes();
       replication.proceed();
     }
   }
 
-  private void countAgain() {
+  private void recountVotes() {
     if (!term.quorate()) {
       count();
       if (term.quorate()) {
@@ -82,14 +82,14 @@ public record Partition(
    * Checks that a quorum has responded within the lease; otherwise another member may be leader by
    * now.
    */
-  public void checkFresh() {
+  public void checkLeaseValid() {
     if (term.quorate() && term.lasts()) {
       term.guard().check();
     }
   }
 
   /** Drops the followers that have been silent for too long. */
-  void dropSilent() {
+  void dropUnresponsive() {
     List<String> silent = term.guard().waits() ? List.of() : term.followers().silent();
     if (!silent.isEmpty()) {
       drop(silent);
@@ -104,22 +104,22 @@ public record Partition(
     if (!gone.isEmpty()) {
       drop(gone);
     }
-    term.followers().beat(term.surelyQuorate(), replication.order());
+    term.followers().beat(term.hasConfirmedQuorum(), replication.order());
   }
 
   /** Sends a vote request to a member whose current instance is not a follower. */
   public void sees(String node, String instance) {
     if (!instance.equals(term.followers().instance(node))) {
-      term.followers().forgetClaim(node);
+      term.followers().resetVoteRequestLimit(node);
       term.followers().claim(node, replication.order());
     }
   }
 
   /** Returns whether this leader must step down because of another leader's heartbeat. */
-  public boolean givesWayTo(Heartbeat other) {
-    return other.quorate() != term.surelyQuorate()
+  public boolean shouldYieldTo(Heartbeat other) {
+    return other.quorate() != term.hasConfirmedQuorum()
         ? other.quorate()
-        : term.followers().areFewerThan(other, term.quorate());
+        : term.followers().isOutrankedBy(other, term.quorate());
   }
 
   /** Removes a fenced node from the followers. */
@@ -136,7 +136,7 @@ public record Partition(
    */
   private void drop(List<String> nodes) {
     List<String> lost = new ArrayList<>(nodes);
-    lost.removeIf(registry.farewells()::has);
+    lost.removeIf(registry.leaveRequests()::has);
     List<String> left = new ArrayList<>(nodes);
     left.removeAll(lost);
     nodes.forEach(term.followers()::remove);
@@ -148,10 +148,11 @@ public record Partition(
       events.addAll(fencings.abandon(node, term.followers().names()));
     }
     LeaseGuard guard = term.guard();
-    guard.firstOfAll(events);
+    guard.enqueueFirst(events);
     if (!term.quorate()) {
-      guard.nothingToProve();
-      replication.refuseAll(Reply.Kind.NO_QUORUM, "the members in touch are not quorate any more");
+      guard.cancelRevalidation();
+      replication.rejectAllQueued(
+          Reply.Kind.NO_QUORUM, "the members in touch are not quorate any more");
     }
     boolean needsWitness = term.quorate() && !core.enough(term.followers().names());
     if (needsWitness || !lost.isEmpty()) {
@@ -162,6 +163,6 @@ public record Partition(
 
   private boolean witnessCouldRestoreQuorum() {
     return core.witness.isObservedRecently()
-        && core.enough(core.witness.withAny(term.followers().names()));
+        && core.enough(core.witness.withKnownWitness(term.followers().names()));
   }
 }

@@ -25,7 +25,7 @@ final class ProbedExecutors {
   private final Core core;
   private final long epoch;
   private final Controller controller;
-  private final AttendingExecutors executors;
+  private final RegisteredExecutors executors;
   private final StatusPublisher publisher;
 
   /** The instances that have been notified, by node. */
@@ -37,7 +37,7 @@ final class ProbedExecutors {
       Core core,
       long epoch,
       Controller controller,
-      AttendingExecutors executors,
+      RegisteredExecutors executors,
       StatusPublisher publisher) {
     this.core = core;
     this.epoch = epoch;
@@ -82,7 +82,7 @@ final class ProbedExecutors {
 
   private boolean isProbed(String name) {
     Node node = controller.decision().cluster().nodes.named(name);
-    boolean forgotten = publisher.lastTaken(name, executors.instance(name)) > 0;
+    boolean forgotten = publisher.lastProcessedReport(name, executors.instance(name)) > 0;
     return forgotten && node != null && node.online() && !node.unclean();
   }
 

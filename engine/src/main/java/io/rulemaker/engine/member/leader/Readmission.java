@@ -20,15 +20,15 @@ record Readmission(Core core, Term term, Replication replication, Partition part
     }
     core.votes.setRecovering(node, response.recovering());
     if (!response.recovering()) {
-      partition.voteReturned();
-    } else if (isDocumentComplete() && term.followers().quorumAnsweredSinceJoinOf(node)) {
+      partition.handleVoteRestored();
+    } else if (isDocumentComplete() && term.followers().hasQuorumRespondedSinceJoin(node)) {
       core.out.send(
           node, new MemberMessage.Readmit(term.epoch(), response.instance(), replication.order()));
     }
   }
 
   private boolean isDocumentComplete() {
-    return term.surelyQuorate()
+    return term.hasConfirmedQuorum()
         && replication.idle()
         && replication.order().writtenIn() == term.epoch();
   }

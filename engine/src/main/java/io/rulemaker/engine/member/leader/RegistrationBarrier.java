@@ -16,15 +16,15 @@ import java.util.TreeSet;
  * next leader could be unaware that the node may be running resources, and fail to fence it.
  */
 final class RegistrationBarrier {
-  private static final String NOT_NAMED = "no quorum has stored that this node is up";
+  private static final String NOT_REGISTERED = "no quorum has stored that this node is up";
 
   private final Core core;
   private final Term term;
   private final ControlLoop control;
   private final Replication documents;
-  private final AttendingExecutors executors;
-  private final UnsentOrders unsent;
-  private final LateOrders late;
+  private final RegisteredExecutors executors;
+  private final UnsentActions unsent;
+  private final DeferredActionDispatcher late;
   private final Map<String, List<PerformOperation>> held = new LinkedHashMap<>();
 
   /**
@@ -37,9 +37,9 @@ final class RegistrationBarrier {
       Term term,
       ControlLoop control,
       Replication documents,
-      AttendingExecutors executors,
-      UnsentOrders unsent,
-      LateOrders late) {
+      RegisteredExecutors executors,
+      UnsentActions unsent,
+      DeferredActionDispatcher late) {
     this.core = core;
     this.term = term;
     this.control = control;
@@ -67,9 +67,9 @@ final class RegistrationBarrier {
       held.computeIfAbsent(where, node -> new ArrayList<>()).add(order);
       return false;
     }
-    boolean begins = order.request().type().isBeginning();
+    boolean begins = order.request().type().isActivating();
     if (begins && !"ignore".equals(control.noQuorumPolicy())) {
-      unsent.refuse(order, NOT_NAMED);
+      unsent.refuse(order, NOT_REGISTERED);
       return false;
     }
     return true;
@@ -79,7 +79,7 @@ final class RegistrationBarrier {
   void release() {
     for (String node : List.copyOf(held.keySet())) {
       if (documents.isNamed(node) && !term.guard().waits()) {
-        held.remove(node).forEach(late::giveLate);
+        held.remove(node).forEach(late::dispatchDeferred);
       }
     }
   }
@@ -96,11 +96,11 @@ final class RegistrationBarrier {
    * before the controller withdraws the actions.
    */
   void quorumLost() {
-    takeBack().forEach(order -> unsent.refuse(order, NOT_NAMED));
+    takeBack().forEach(order -> unsent.refuse(order, NOT_REGISTERED));
   }
 
   /** Returns the executors that have deferred actions. */
-  Set<String> executorsWaitedFor() {
+  Set<String> executorsWithDeferredActions() {
     Set<String> names = new TreeSet<>(held.keySet());
     names.removeIf(core::votes);
     return names;

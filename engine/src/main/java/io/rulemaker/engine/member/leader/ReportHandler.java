@@ -21,14 +21,14 @@ public record ReportHandler(
     Term term,
     ControlLoop control,
     Executors executors,
-    AttendingExecutors attending,
+    RegisteredExecutors attending,
     FencingHandler fencings,
     StatusPublisher publisher) {
   /**
    * Records which of a follower's reports earlier leaders processed, so that they are not processed
    * again.
    */
-  void takenBefore(String node, Grant grant) {
+  void recordProcessedReports(String node, Grant grant) {
     publisher.took(new Taken(node, grant.instance(), grant.taken()));
   }
 
@@ -36,10 +36,10 @@ public record ReportHandler(
   List<Event> fresh(String node, List<Report> reports) {
     List<Event> events = new ArrayList<>();
     for (Report report : reports) {
-      if (report.number() > publisher.lastTaken(node, report.instance())) {
+      if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
         publisher.took(new Taken(node, report.instance(), report.number()));
         if (report.event() instanceof FencingFinished fencing) {
-          if (!fencings.takeForeign(fencing, report.about())) {
+          if (!fencings.recordInheritedFencing(fencing, report.about())) {
             continue;
           }
         }
@@ -60,9 +60,9 @@ public record ReportHandler(
           boolean next =
               known
                   && report.instance().equals(instance)
-                  && report.number() == publisher.lastTaken(node, report.instance()) + 1;
+                  && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
           if (!next) { // a duplicate, or an earlier report was lost, in which case both will be
-                       // resent
+            // resent
             if (attending.has(node) && !report.instance().equals(instance)) {
               // Another instance has registered for this node since, so the sender must register
               // again.
@@ -80,7 +80,7 @@ public record ReportHandler(
                 control.run(List.of(Attributes.evaluated(executors.took(report), control.cib())));
               }
             }
-            executors.acknowledgements().sendSoon(node);
+            executors.acknowledgements().scheduleAcknowledgement(node);
           } else if (report.event() instanceof FencingFinished fencing) {
             fencings.take(node, fencing, report.about());
           } else {

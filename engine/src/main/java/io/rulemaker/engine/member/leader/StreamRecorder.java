@@ -26,15 +26,15 @@ final class StreamRecorder {
    * How long a line is retained, and how long recording continues after the last client poll, in
    * ms.
    */
-  static final long KEPT_MS = 15_000;
+  static final long RETENTION_MS = 15_000;
 
-  private static final int MOST_LINES = 4_096;
-  private static final int PAGE_LINES = 64;
-  private static final int PAGE_DECISIONS = 8;
+  private static final int MAX_LINES = 4_096;
+  private static final int MAX_PAGE_LINES = 64;
+  private static final int MAX_PAGE_DECISIONS = 8;
 
   private final Core core;
   private final Controller controller;
-  private final PolicyChoice policies;
+  private final PolicySetSelector policies;
   private final long epoch;
   private final Deque<Line> lines = new ArrayDeque<>();
   private final List<Recording.Decided> decisions = new ArrayList<>();
@@ -48,7 +48,7 @@ final class StreamRecorder {
 
   private record Line(long number, long atMs, Recording what) {}
 
-  StreamRecorder(Core core, Controller controller, PolicyChoice policies, long epoch) {
+  StreamRecorder(Core core, Controller controller, PolicySetSelector policies, long epoch) {
     this.policies = policies;
     this.core = core;
     this.controller = controller;
@@ -58,16 +58,16 @@ final class StreamRecorder {
   /** Starts recording at the beginning of the leadership, before the first decision. */
   void begin() {
     askedMs = core.nowMs();
-    addBeginning(checkpoint());
+    addSegmentStart(checkpoint());
   }
 
   private boolean on() {
-    return core.nowMs() - askedMs <= KEPT_MS;
+    return core.nowMs() - askedMs <= RETENTION_MS;
   }
 
   private SegmentBegun checkpoint() {
-    int own = policies.next() == null ? 0 : core.ownRules();
-    return controller.checkpoint(core.wallMs()).withOwnPolicies(own);
+    int own = policies.next() == null ? 0 : core.userRuleCount();
+    return controller.checkpoint(core.wallMs()).withUserRuleCount(own);
   }
 
   /** Records that a decision is about to be made. */
@@ -78,7 +78,7 @@ final class StreamRecorder {
   }
 
   /** Records the start of a step. Any decision in progress is discarded. */
-  void stepping(List<Event> news) {
+  void recordStepStart(List<Event> news) {
     if (controller.decides()) {
       undecided();
     }
@@ -123,14 +123,14 @@ final class StreamRecorder {
     }
     if (beginning != null) {
       // The checkpoint already includes the changes that this step made before the decision.
-      addBeginning(beginning.decidingFor(decisions.get(0).causes()));
+      addSegmentStart(beginning.withDecisionCauses(decisions.get(0).causes()));
       add(new StepTaken(beganMs, List.of(), decisions));
     } else if (begun > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
       add(new StepTaken(beganMs, events, decisions));
     }
   }
 
-  private void addBeginning(SegmentBegun beginning) {
+  private void addSegmentStart(SegmentBegun beginning) {
     wanted = false;
     add(beginning);
     begun = last;
@@ -138,7 +138,7 @@ final class StreamRecorder {
 
   private void add(Recording what) {
     lines.add(new Line(++last, core.wallMs(), what));
-    while (lines.size() > MOST_LINES || lines.peek().atMs() < core.wallMs() - KEPT_MS) {
+    while (lines.size() > MAX_LINES || lines.peek().atMs() < core.wallMs() - RETENTION_MS) {
       lines.remove();
     }
   }
@@ -176,7 +176,7 @@ final class StreamRecorder {
    */
   private void beginAnew() {
     if (controller.idle()) {
-      addBeginning(checkpoint());
+      addSegmentStart(checkpoint());
     } else {
       wanted = true;
     }
@@ -187,10 +187,11 @@ final class StreamRecorder {
     long to = after;
     int heavy = 0;
     for (Line line : lines) {
-      if (line.number() > after && page.size() < PAGE_LINES && heavy < PAGE_DECISIONS) {
+      if (line.number() > after && page.size() < MAX_PAGE_LINES && heavy < MAX_PAGE_DECISIONS) {
         page.add(line.what());
         to = line.number();
-        heavy += line.what() instanceof StepTaken step ? step.decisions().size() : PAGE_DECISIONS;
+        heavy +=
+            line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
       }
     }
     return new Reply.Recorded(core.node(), epoch, to, page, settled && to == last);

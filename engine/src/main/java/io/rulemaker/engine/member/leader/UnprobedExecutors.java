@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class UnprobedExecutors {
   /** How long the probes on one executor may take, in leases. */
-  private static final int PROBING_LEASES = 5;
+  private static final int PROBE_TIMEOUT_LEASES = 5;
 
   private final Core core;
   private final Supplier<Element> cib;
@@ -43,7 +43,7 @@ final class UnprobedExecutors {
 
   /** Records that an executor has registered, which starts its probing deadline. */
   void attends(String node) {
-    untilMs.replace(node, core.nowMs() + PROBING_LEASES * core.leaseMs());
+    untilMs.replace(node, core.nowMs() + PROBE_TIMEOUT_LEASES * core.leaseMs());
   }
 
   /** Forgets a disconnected executor; fencing will stop whatever it runs. */
@@ -52,7 +52,7 @@ final class UnprobedExecutors {
   }
 
   /** Returns whether starts are waiting for an executor to be probed. */
-  boolean isWaitedFor(String node) {
+  boolean isProbeAwaited(String node) {
     return untilMs.containsKey(node);
   }
 

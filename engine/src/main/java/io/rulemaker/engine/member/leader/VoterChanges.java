@@ -42,21 +42,21 @@ final class VoterChanges {
   }
 
   /** Performs the next step, if one is due; call periodically and after each change. */
-  void consider() {
+  void reevaluate() {
     List<String> now = term.followers().names();
     if (!now.equals(present)) {
       present = now;
       sinceMs = core.nowMs();
     }
-    if (term.surelyQuorate() && !replication.idle()) {
+    if (term.hasConfirmedQuorum() && !replication.idle()) {
       return; // called again when that change completes
     }
-    Voters wanted = term.surelyQuorate() ? wanted() : null;
+    Voters wanted = term.hasConfirmedQuorum() ? wanted() : null;
     if (wanted != null) {
       replication.expect(wanted);
       return;
     }
-    if (term.surelyQuorate()) {
+    if (term.hasConfirmedQuorum()) {
       memberChanges.proceed();
     }
     List<Runnable> due = List.copyOf(waiting);
@@ -67,7 +67,7 @@ final class VoterChanges {
   /** Runs a callback once no voter change is due, or immediately if none can be made. */
   void whenSettled(Runnable work) {
     waiting.add(work);
-    consider();
+    reevaluate();
   }
 
   /** Returns the voters for the next step, or null if there is nothing to change. */
@@ -79,7 +79,7 @@ final class VoterChanges {
     Set<String> wanted =
         new TreeSet<>(core.votes.wanted(present, leaving(), core.nowMs() - sinceMs));
     wanted.removeAll(core.votes.members().names(Members.State.REMOVED));
-    boolean more = core.votes.oneOfTwo() && wanted.size() > 2;
+    boolean more = core.votes.usesTwoNodeQuorum() && wanted.size() > 2;
     if (more) {
       Set<String> others = core.votes.established();
       others.removeIf(memberChanges::isDown); // such a member must see another one before it acts
@@ -98,7 +98,7 @@ final class VoterChanges {
     if (wanted.isEmpty() || wanted.equals(voters.members())) {
       return null;
     }
-    Voters changed = voters.changedTo(wanted);
+    Voters changed = voters.beginChangeTo(wanted);
     // A change that the connected members cannot commit would block all other changes.
     return core.votes.enough(core.witness.with(present, term.epoch()), changed) ? changed : null;
   }

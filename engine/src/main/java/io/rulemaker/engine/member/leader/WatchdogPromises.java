@@ -45,14 +45,14 @@ final class WatchdogPromises {
     List<Event> events = new ArrayList<>();
     latest.forEach(
         (node, stored) -> {
-          WatchdogPromise promise = stored.covering(core.leaseMs());
+          WatchdogPromise promise = stored.extendedToLease(core.leaseMs());
           boolean covered =
               control
                   .controller()
                   .watchdogPromise(node)
                   .filter(known -> known.waitMs() >= promise.waitMs())
                   .isPresent();
-          if (!covered && core.votes(node) && !core.watchdogs.bothAreQuorate()) {
+          if (!covered && core.votes(node) && !core.watchdogs.canBothBeQuorate()) {
             events.add(
                 new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, promise.value(), true));
           }
@@ -61,7 +61,7 @@ final class WatchdogPromises {
   }
 
   /** Returns the promises that the next CIB must store, by node name. */
-  Map<String, WatchdogPromise> toStore() {
+  Map<String, WatchdogPromise> promisesToPersist() {
     if (control.controller().ignoresWatchdogs()) {
       latest.clear();
     }
@@ -83,15 +83,15 @@ final class WatchdogPromises {
    */
   void review() {
     promised(core.node(), core.watchdogs.promisedMs());
-    latest.replaceAll((node, promise) -> promise.covering(core.leaseMs()));
-    if (control.hasBegun() && !term.guard().waits()) {
+    latest.replaceAll((node, promise) -> promise.extendedToLease(core.leaseMs()));
+    if (control.hasStarted() && !term.guard().waits()) {
       for (String node : core.votes.members().names()) {
         update(
             node,
             recorded ->
                 recorded
                     .or(() -> lastKnown(node))
-                    .map(promise -> promise.covering(core.leaseMs())));
+                    .map(promise -> promise.extendedToLease(core.leaseMs())));
       }
     }
   }
@@ -102,20 +102,20 @@ final class WatchdogPromises {
    * @param committed whether the active configuration was committed in this leader's epoch
    * @return whether the followers need a new heartbeat
    */
-  boolean considerRelease(boolean committed) {
-    boolean released = committed && control.hasBegun() && control.controller().ignoresWatchdogs();
+  boolean maybeReleasePromises(boolean committed) {
+    boolean released = committed && control.hasStarted() && control.controller().ignoresWatchdogs();
     core.watchdogs.released(released);
     return term.followers().releaseWatchdogs(released);
   }
 
   /** A member may fail after it has rejoined and before it has repeated its promise. */
   private Optional<WatchdogPromise> lastKnown(String node) {
-    return Optional.ofNullable(core.watchdogs.bothAreQuorate() ? null : latest.get(node));
+    return Optional.ofNullable(core.watchdogs.canBothBeQuorate() ? null : latest.get(node));
   }
 
   /** Collects the promises of new followers now, before their first resources start. */
-  static void collectSoon(Core core) {
-    if (core.watchdogs.reliedUpon()) {
+  static void collectNewPromises(Core core) {
+    if (core.watchdogs.isReliedUpon()) {
       core.out.timer(Timers.HEARTBEAT, 1);
     }
   }
@@ -126,9 +126,9 @@ final class WatchdogPromises {
     }
     if (deviceMs > 0) {
       without.remove(node);
-    } else if (core.watchdogs.reliedUpon() && without.add(node)) {
+    } else if (core.watchdogs.isReliedUpon() && without.add(node)) {
       control.note(
-          core.watchdogs.bothAreQuorate()
+          core.watchdogs.canBothBeQuorate()
               ? "stonith-watchdog-timeout fences no node with two_node, because both nodes would"
                   + " have quorum: add a witness, a third member, or a fence device"
               : "["

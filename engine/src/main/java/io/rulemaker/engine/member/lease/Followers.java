@@ -26,8 +26,8 @@ public final class Followers {
   private final long epoch;
   private final Supplier<List<String>> fenced;
   private final Map<String, Follower> all = new TreeMap<>();
-  private final Map<String, Long> claimedAtMs = new HashMap<>();
-  private long lastBeatMs;
+  private final Map<String, Long> voteRequestedAtMs = new HashMap<>();
+  private long lastHeartbeatMs;
   private boolean watchdogsReleased;
 
   /** Responses to heartbeats sent before this time, in ms, do not confirm the lease. */
@@ -60,7 +60,7 @@ public final class Followers {
     this.core = core;
     this.fenced = fenced;
     this.epoch = epoch;
-    this.lastBeatMs = core.nowMs();
+    this.lastHeartbeatMs = core.nowMs();
   }
 
   /**
@@ -127,14 +127,14 @@ public final class Followers {
 
   /** Returns whether the followers that responded within the lease form a quorum. */
   boolean fresh() {
-    List<String> members = answeredSince(Math.max(revalidatedMs, core.nowMs() - core.leaseMs()));
+    List<String> members = respondedSince(Math.max(revalidatedMs, core.nowMs() - core.leaseMs()));
     return core.enough(members)
-        || (core.witness.isProven() && core.enough(core.witness.with(members, epoch)));
+        || (core.witness.isReconfirmed() && core.enough(core.witness.with(members, epoch)));
   }
 
   /** Returns whether all followers have responded since {@link #revalidate}. */
-  boolean allAnswered() {
-    return answeredSince(revalidatedMs).size() == all.size();
+  boolean haveAllResponded() {
+    return respondedSince(revalidatedMs).size() == all.size();
   }
 
   /**
@@ -149,11 +149,11 @@ public final class Followers {
   /**
    * Returns whether a quorum has responded to a heartbeat that was sent after a follower joined.
    */
-  public boolean quorumAnsweredSinceJoinOf(String node) {
-    return core.enough(core.witness.with(answeredSince(all.get(node).addedMs + 1), epoch));
+  public boolean hasQuorumRespondedSinceJoin(String node) {
+    return core.enough(core.witness.with(respondedSince(all.get(node).addedMs + 1), epoch));
   }
 
-  private List<String> answeredSince(long sinceMs) {
+  private List<String> respondedSince(long sinceMs) {
     List<String> names = new ArrayList<>();
     all.forEach(
         (name, follower) -> {
@@ -171,11 +171,11 @@ public final class Followers {
    */
   public List<String> silent() {
     long sinceMs = core.nowMs() - core.leaseMs() * 3 / 2;
-    if (lastBeatMs < core.nowMs() - core.leaseMs() || core.lease.changedMs() > sinceMs) {
+    if (lastHeartbeatMs < core.nowMs() - core.leaseMs() || core.lease.changedMs() > sinceMs) {
       return List.of();
     }
     List<String> silent = new ArrayList<>(all.keySet());
-    silent.removeAll(answeredSince(sinceMs));
+    silent.removeAll(respondedSince(sinceMs));
     silent.removeIf(name -> all.get(name).addedMs >= sinceMs);
     return silent;
   }
@@ -185,7 +185,7 @@ public final class Followers {
    * follower.
    */
   public void beat(boolean quorate, DocumentOrder order) {
-    lastBeatMs = core.nowMs();
+    lastHeartbeatMs = core.nowMs();
     core.out.broadcast(sign(quorate, order));
     if (core.disk.promised() > epoch) {
       return; // votes for this epoch would be lost to the re-election that is in progress
@@ -225,9 +225,9 @@ public final class Followers {
 
   /** Sends a vote request to a member, at most once per quarter of a lease. */
   public void claim(String node, DocumentOrder order) {
-    long last = claimedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
+    long last = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
     if (core.nowMs() - last >= core.leaseMs() / 4 || core.nowMs() < last) {
-      claimedAtMs.put(node, core.nowMs());
+      voteRequestedAtMs.put(node, core.nowMs());
       core.out.send(node, new Claim(epoch, order, core.status.epoch(), core.status.number()));
     }
   }
@@ -237,13 +237,13 @@ public final class Followers {
    * leaders with quorum, the one with the later epoch wins, since some members have left the
    * earlier one. Without quorum, the one with more followers wins, and the epoch breaks a tie.
    */
-  public boolean areFewerThan(Heartbeat other, boolean quorate) {
+  public boolean isOutrankedBy(Heartbeat other, boolean quorate) {
     int others = other.followers().size();
     return quorate || others == all.size() ? other.epoch() > epoch : others > all.size();
   }
 
   /** Resets the vote request rate limit for a node, because a new instance is running there. */
-  public void forgetClaim(String node) {
-    claimedAtMs.remove(node);
+  public void resetVoteRequestLimit(String node) {
+    voteRequestedAtMs.remove(node);
   }
 }

@@ -28,8 +28,8 @@ public final class LeaseGuard {
   private final Consumer<List<Event>> run;
   private final Runnable caughtUp;
   private final Supplier<DocumentOrder> order;
-  private final Deque<Runnable> parked = new ArrayDeque<>();
-  private final List<Event> parkedNews = new ArrayList<>();
+  private final Deque<Runnable> deferredWork = new ArrayDeque<>();
+  private final List<Event> deferredEvents = new ArrayList<>();
   private boolean suspended;
   private boolean frozen;
   private boolean deciding;
@@ -65,8 +65,8 @@ public final class LeaseGuard {
     return suspended || frozen;
   }
 
-  public boolean nothingWaits() {
-    return parked.isEmpty() && parkedNews.isEmpty();
+  public boolean hasNoDeferredWork() {
+    return deferredWork.isEmpty() && deferredEvents.isEmpty();
   }
 
   /** Records that a decision is being computed. */
@@ -84,15 +84,15 @@ public final class LeaseGuard {
   /** Runs a callback now, or once the lease is confirmed and no decision is being computed. */
   public void whenSure(Runnable work) {
     if (waits() || deciding) {
-      parked.add(work);
+      deferredWork.add(work);
     } else {
       work.run();
     }
   }
 
   /** Queues events about lost nodes ahead of all other deferred work. */
-  public void firstOfAll(List<Event> news) {
-    parkedNews.addAll(news);
+  public void enqueueFirst(List<Event> news) {
+    deferredEvents.addAll(news);
   }
 
   /**
@@ -101,7 +101,7 @@ public final class LeaseGuard {
    */
   public void check() {
     boolean far = core.witness.address() != null;
-    suspendUnlessFresh(far ? core.leaseMs() : core.leaseMs() / 2);
+    suspendIfLeaseExpired(far ? core.leaseMs() : core.leaseMs() / 2);
   }
 
   /**
@@ -111,14 +111,14 @@ public final class LeaseGuard {
    */
   public void revalidate() {
     followers.revalidate();
-    suspendUnlessFresh(core.leaseMs());
+    suspendIfLeaseExpired(core.leaseMs());
   }
 
-  private void suspendUnlessFresh(long timeoutMs) {
+  private void suspendIfLeaseExpired(long timeoutMs) {
     if (!waits() && !isConfirmed()) {
       suspended = true;
       followers.beat(false, order.get());
-      core.out.timer(Timers.PROVE, timeoutMs);
+      core.out.timer(Timers.CONFIRM_LEASE, timeoutMs);
     }
   }
 
@@ -132,7 +132,7 @@ public final class LeaseGuard {
   }
 
   /** Stops waiting for responses, since a leader without quorum has no lease to confirm. */
-  public void nothingToProve() {
+  public void cancelRevalidation() {
     suspended = false;
   }
 
@@ -145,24 +145,24 @@ public final class LeaseGuard {
     if (waits()) {
       return;
     }
-    core.out.cancel(Timers.PROVE);
+    core.out.cancel(Timers.CONFIRM_LEASE);
     if (deciding && decided == null) {
       return;
     }
     Runnable whatFollows = decided;
     deciding = false;
     decided = null;
-    if (!parkedNews.isEmpty()) {
-      List<Event> news = List.copyOf(parkedNews);
-      parkedNews.clear();
+    if (!deferredEvents.isEmpty()) {
+      List<Event> news = List.copyOf(deferredEvents);
+      deferredEvents.clear();
       run.accept(news);
     } else if (whatFollows != null) {
       whatFollows.run();
     }
-    while (!waits() && !deciding && !parked.isEmpty()) {
-      parked.remove().run();
+    while (!waits() && !deciding && !deferredWork.isEmpty()) {
+      deferredWork.remove().run();
     }
-    if (nothingWaits()) {
+    if (hasNoDeferredWork()) {
       caughtUp.run();
     }
   }
@@ -182,7 +182,7 @@ public final class LeaseGuard {
   }
 
   private boolean isConfirmed() {
-    return quorate.getAsBoolean() ? followers.fresh() : followers.allAnswered();
+    return quorate.getAsBoolean() ? followers.fresh() : followers.haveAllResponded();
   }
 
   /**
@@ -195,8 +195,8 @@ public final class LeaseGuard {
 
   /** Ends the leadership and discards all deferred work. */
   public void end() {
-    parked.clear();
-    parkedNews.clear();
-    core.out.cancel(Timers.PROVE);
+    deferredWork.clear();
+    deferredEvents.clear();
+    core.out.cancel(Timers.CONFIRM_LEASE);
   }
 }

@@ -65,7 +65,7 @@ public final class Term {
   }
 
   /** Returns whether the followers form a quorum and a quorum has responded within the lease. */
-  public boolean surelyQuorate() {
+  public boolean hasConfirmedQuorum() {
     return quorate && !guard.waits();
   }
 

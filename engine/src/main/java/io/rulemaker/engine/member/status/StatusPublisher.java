@@ -8,7 +8,7 @@ import io.rulemaker.engine.member.MemberMessage.StatusUpdate;
 import io.rulemaker.engine.member.MemberMessage.Taken;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.status.StatusReplica.NodeEntry;
-import io.rulemaker.engine.survive.Survival;
+import io.rulemaker.engine.survive.ResilienceSummary;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public final class StatusPublisher {
   private final Map<String, Taken> taken = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
   private Element root = new Element("root");
-  private boolean takenChanged;
+  private boolean processedReportsChanged;
   private List<Reply.Fencing> fencings;
   private Reply.Findings findings;
 
@@ -42,14 +42,14 @@ public final class StatusPublisher {
    * the other members.
    */
   public void took(Taken report) {
-    if (report.number() > lastTaken(report.node(), report.instance())) {
+    if (report.number() > lastProcessedReport(report.node(), report.instance())) {
       taken.put(report.node(), report);
-      takenChanged = true;
+      processedReportsChanged = true;
     }
   }
 
   /** Returns the number of the last processed report of an instance, or 0 if there is none. */
-  public long lastTaken(String node, String instance) {
+  public long lastProcessedReport(String node, String instance) {
     Taken last = taken.get(node);
     return last != null && last.instance().equals(instance) ? last.number() : 0;
   }
@@ -69,7 +69,7 @@ public final class StatusPublisher {
   }
 
   /** Records the predicted impact of each failure. */
-  public void survival(Survival news) {
+  public void survival(ResilienceSummary news) {
     findings = known().with(news);
   }
 
@@ -107,7 +107,7 @@ public final class StatusPublisher {
     notes.clear();
     fencings = null;
     findings = null;
-    takenChanged = false;
+    processedReportsChanged = false;
     told.apply(update);
   }
 
@@ -127,9 +127,9 @@ public final class StatusPublisher {
             && update.notes().isEmpty()
             && update.fencings() == null
             && update.findings() == null
-            && !takenChanged
+            && !processedReportsChanged
             && settled == told.settled()
-            && update.root().sameAs(root);
+            && update.root().contentEquals(root);
     if (nothing) {
       return null;
     }
@@ -150,7 +150,7 @@ public final class StatusPublisher {
     }
     Element tickets = cib.child("status").child("tickets");
     boolean sameTickets =
-        tickets == null || (told.tickets() != null && told.tickets().sameAs(tickets));
+        tickets == null || (told.tickets() != null && told.tickets().contentEquals(tickets));
     return new StatusUpdate(
         epoch,
         told.number() + 1,
@@ -178,14 +178,14 @@ public final class StatusPublisher {
     now.forEach(
         (id, history) -> {
           Element old = known == null ? null : known.histories.get(id);
-          if (old == null || !old.sameAs(history)) {
+          if (old == null || !old.contentEquals(history)) {
             changed.add(history.copy());
           }
         });
     if (known != null) {
       known.histories.keySet().stream().filter(id -> !now.containsKey(id)).forEach(forgotten::add);
     }
-    boolean sameHead = known != null && known.head != null && known.head.sameAs(head);
+    boolean sameHead = known != null && known.head != null && known.head.contentEquals(head);
     boolean sameAttributes = known != null && same(known.attributes, attributes);
     if (sameHead && sameAttributes && changed.isEmpty() && forgotten.isEmpty()) {
       return null;
@@ -212,7 +212,7 @@ public final class StatusPublisher {
   }
 
   private static boolean same(Element one, Element other) {
-    return one == null || other == null ? one == other : one.sameAs(other);
+    return one == null || other == null ? one == other : one.contentEquals(other);
   }
 
   private static Map<String, Element> historiesOf(Element state) {

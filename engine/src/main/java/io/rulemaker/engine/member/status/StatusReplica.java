@@ -105,7 +105,7 @@ public final class StatusReplica {
     return nodes.get(name);
   }
 
-  NodeEntry nodeOrNew(String name) {
+  NodeEntry getOrCreateNode(String name) {
     return nodes.computeIfAbsent(name, n -> new NodeEntry());
   }
 
@@ -127,7 +127,7 @@ public final class StatusReplica {
     findings = copy.findings();
     notes.addAll(copy.notes());
     for (NodeCopy node : copy.nodes()) {
-      NodeEntry entry = nodeOrNew(node.name());
+      NodeEntry entry = getOrCreateNode(node.name());
       entry.head = node.head();
       entry.attributes = node.attributes();
       entry.stampEpoch = node.stampEpoch();
@@ -167,7 +167,7 @@ public final class StatusReplica {
   }
 
   private void apply(NodeChange change) {
-    NodeEntry entry = nodeOrNew(change.head().get("uname"));
+    NodeEntry entry = getOrCreateNode(change.head().get("uname"));
     entry.head = change.head();
     entry.attributes = change.attributes();
     entry.stampEpoch = change.stampEpoch();
@@ -199,7 +199,7 @@ public final class StatusReplica {
     if (stored.adminEpoch() != known.adminEpoch() || stored.epoch() != known.epoch()) {
       stored.writeTo(cib); // otherwise an old configuration would appear to be the newest
     }
-    Element status = cib.childOrNew("status");
+    Element status = cib.getOrCreateChild("status");
     nodes.values().forEach(entry -> status.add(stateOf(entry.copy())));
     if (tickets != null) {
       status.add(tickets.copy());

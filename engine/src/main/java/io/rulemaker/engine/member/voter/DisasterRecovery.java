@@ -5,7 +5,7 @@ import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.election.Following;
+import io.rulemaker.engine.member.election.FollowedLeader;
 import io.rulemaker.engine.member.leader.Leadership;
 import java.util.function.Consumer;
 
@@ -28,9 +28,9 @@ record DisasterRecovery(Core core, Role role) {
       return;
     }
     role.resign("an operator requested disaster recovery");
-    core.heardOf(core.highestEpoch() + SKIPPED_EPOCHS);
+    core.observeEpoch(core.highestEpoch() + SKIPPED_EPOCHS);
     long epoch = core.nextEpoch();
-    core.heardOf(epoch);
+    core.observeEpoch(epoch);
     core.disk.promise(epoch, problem -> {});
     core.disk.keep(epoch, core.disk.durable().cib(), problem -> {});
     core.disk.endRecovery(problem -> client.accept(stored(epoch, problem)));
@@ -50,14 +50,15 @@ record DisasterRecovery(Core core, Role role) {
             new MemberMessage.Readmit(epoch, announcement.instance(), DocumentOrder.OLDEST));
       }
     }
-    core.votes.learnSawAll(); // the operator has confirmed that the absent members are down
+    core.votes
+        .recordAllMembersSeen(); // the operator has confirmed that the absent members are down
     role.seek();
     return new Reply.Done("Recovered from the configuration of " + core.node());
   }
 
   private Reply refusal() {
     Leadership leading = role.leading();
-    Following following = role.follower().following();
+    FollowedLeader following = role.follower().following();
     if (leading != null ? leading.quorate() : following != null && following.quorate()) {
       return invalid("the cluster has quorum, and restored members catch up automatically.");
     }
@@ -77,14 +78,14 @@ record DisasterRecovery(Core core, Role role) {
     if (core.witness.isHeldByAnother()) {
       return temporary("another member holds the vote of the witness, so it may be running.");
     }
-    return newerDocument(leading);
+    return rejectIfNewerCibExists(leading);
   }
 
   /**
    * Returns a rejection unless this member is known to have the newest CIB of all connected
    * members.
    */
-  private Reply newerDocument(Leadership leading) {
+  private Reply rejectIfNewerCibExists(Leadership leading) {
     for (String member : core.others()) {
       if (leading != null && leading.term().followers().has(member)) {
         continue; // a leader's CIB is at least as new as those of its followers
@@ -103,8 +104,8 @@ record DisasterRecovery(Core core, Role role) {
   private boolean couldBeQuorate() {
     QuorumCounter afterwards = new QuorumCounter(core.policies, core.settings.quorum());
     afterwards.expect(core.votes.members(), core.votes.voters());
-    afterwards.learnSawAll();
-    return afterwards.enough(core.witness.withAny(core.view()));
+    afterwards.recordAllMembersSeen();
+    return afterwards.enough(core.witness.withKnownWitness(core.view()));
   }
 
   private static Reply invalid(String why) {

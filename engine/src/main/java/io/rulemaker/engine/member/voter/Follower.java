@@ -7,7 +7,7 @@ import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.election.Following;
+import io.rulemaker.engine.member.election.FollowedLeader;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.port.ExitCode;
 import io.rulemaker.engine.port.Message;
@@ -19,7 +19,7 @@ import io.rulemaker.engine.port.OperationResult;
  */
 final class Follower {
   private final Core core;
-  private final MissedCopies missed;
+  private final ReplicaLagMonitor missed;
 
   /**
    * The member that last received this member's vote; null if none did or if that member is lost.
@@ -29,10 +29,10 @@ final class Follower {
   /**
    * That member as the leader, from the first heartbeat that lists this follower; null until then.
    */
-  private Following following;
+  private FollowedLeader following;
 
   /** The quorate leader that this member followed until it voted for its re-election; or null. */
-  private Following incumbent;
+  private FollowedLeader incumbent;
 
   private boolean departing;
 
@@ -41,11 +41,11 @@ final class Follower {
 
   Follower(Core core) {
     this.core = core;
-    this.missed = new MissedCopies(core);
+    this.missed = new ReplicaLagMonitor(core);
   }
 
   /** Returns the leader that this member follows, or null if there is none. */
-  Following following() {
+  FollowedLeader following() {
     return following;
   }
 
@@ -53,7 +53,7 @@ final class Follower {
    * Returns the leader whose rivals this member denies its vote; null if there is none. The lease
    * of a leader continues during its re-election, so that a flapping member cannot take over then.
    */
-  Following loyalTo() {
+  FollowedLeader supportedLeader() {
     boolean reelecting =
         incumbent != null
             && core.nowMs() <= incumbent.untilMs()
@@ -79,13 +79,13 @@ final class Follower {
    * unaware.
    */
   void grant(String claimant) {
-    Following before = loyalTo();
+    FollowedLeader before = supportedLeader();
     incumbent =
         before != null && before.quorate() && before.leader().equals(claimant) ? before : null;
     granted = claimant;
     following = null;
     departing = false;
-    core.out.cancel(Timers.FAREWELL);
+    core.out.cancel(Timers.LEAVE_REQUEST);
   }
 
   /** Waits for another heartbeat, because the leader no longer lists this member as a follower. */
@@ -115,13 +115,13 @@ final class Follower {
     boolean fenced = beat.fenced().contains(core.node());
     core.watchdogs.released(beat.watchdogsReleased() && !fenced);
     long untilMs = core.nowMs() + core.leaseMs();
-    following = new Following(leader, beat.epoch(), untilMs, beat.quorate(), fenced);
+    following = new FollowedLeader(leader, beat.epoch(), untilMs, beat.quorate(), fenced);
     incumbent = null;
     core.out.timer(Timers.LEASE, core.leaseMs() + 1);
     if (beat.sawAll() && DocumentOrder.of(core.disk.durable()).compareTo(beat.document()) >= 0) {
       // Requires the newest configuration: with quorum on its own, this member would otherwise
       // continue from a stale one.
-      core.votes.learnSawAll();
+      core.votes.recordAllMembersSeen();
     }
     core.out.send(
         leader,
@@ -135,9 +135,11 @@ final class Follower {
     core.witness.poll();
     missed.compare(leader, beat);
     if (departing) {
-      sayFarewell(); // repeated until the leader dismisses this node
+      sendLeaveRequest(); // repeated until the leader dismisses this node
     }
-    core.reports.toSend(core.nowMs(), core.leaseMs() / 2).forEach(r -> core.out.send(leader, r));
+    core.reports
+        .dueForResend(core.nowMs(), core.leaseMs() / 2)
+        .forEach(r -> core.out.send(leader, r));
   }
 
   /**
@@ -172,9 +174,9 @@ final class Follower {
     } else if (message instanceof Effect.LetLeave order && order.epoch() == epoch) {
       if (!departing) {
         departing = true;
-        core.out.timer(Timers.FAREWELL, 2 * core.leaseMs());
+        core.out.timer(Timers.LEAVE_REQUEST, 2 * core.leaseMs());
       }
-      sayFarewell();
+      sendLeaveRequest();
     } else if (message instanceof MemberMessage.Dismissed word && word.epoch() == epoch) {
       return departing && word.instance().equals(core.settings.instance());
     }
@@ -196,7 +198,7 @@ final class Follower {
     }
   }
 
-  private void sayFarewell() {
+  private void sendLeaveRequest() {
     core.out.send(
         following.leader(),
         new MemberMessage.Farewell(following.epoch(), core.settings.instance()));

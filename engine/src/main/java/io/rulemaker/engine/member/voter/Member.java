@@ -17,11 +17,11 @@ import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.core.EpochFilter;
 import io.rulemaker.engine.member.election.Candidacy;
-import io.rulemaker.engine.member.election.Following;
-import io.rulemaker.engine.member.election.Seniority;
+import io.rulemaker.engine.member.election.ElectionTimer;
+import io.rulemaker.engine.member.election.FollowedLeader;
 import io.rulemaker.engine.member.leader.CommandHandler;
-import io.rulemaker.engine.member.leader.Commands;
 import io.rulemaker.engine.member.leader.Leadership;
+import io.rulemaker.engine.member.leader.PendingCommands;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.port.MemberDocument;
@@ -33,7 +33,7 @@ import java.util.List;
 /**
  * A cluster member as a pure state machine that maps an input and the time to outputs.
  *
- * <p>A member is the leader ({@link Leadership}), a follower ({@link Following}), or without a
+ * <p>A member is the leader ({@link Leadership}), a follower ({@link FollowedLeader}), or without a
  * leader and possibly a candidate ({@link Candidacy}). No two leaders of a cluster ever have the
  * same epoch, and a member rejects epochs lower than the one it promised, so a quorum follows at
  * most one of any two leaders.
@@ -42,8 +42,8 @@ import java.util.List;
  */
 public final class Member implements Participant {
   private final Core core;
-  private final Commands commands;
-  private final Seniority seniority;
+  private final PendingCommands commands;
+  private final ElectionTimer electionTimer;
   private final Role role;
   private final MessageHandler messages;
   private final EpochFilter epochs;
@@ -56,9 +56,9 @@ public final class Member implements Participant {
   public Member(MemberSettings settings, PolicySet policies, MemberDocument document) {
     this.core = new Core(settings, policies, document);
     this.epochs = new EpochFilter(core.out);
-    this.commands = new Commands(core);
-    this.seniority = new Seniority(core);
-    this.role = new Role(core, commands, seniority);
+    this.commands = new PendingCommands(core);
+    this.electionTimer = new ElectionTimer(core);
+    this.role = new Role(core, commands, electionTimer);
     this.messages = new MessageHandler(core, commands, role);
   }
 
@@ -74,7 +74,7 @@ public final class Member implements Participant {
     StatusReplica known = member.core.status;
     new StatusPublisher(known, 1).begin(cib, known.copy(), true);
     if (Booleans.isTrue(cib.get("have-quorum"))) {
-      member.core.votes.learnSawAll();
+      member.core.votes.recordAllMembersSeen();
     }
     return member;
   }
@@ -101,12 +101,12 @@ public final class Member implements Participant {
 
   private Standing standing(long nowMs) {
     Leadership leading = role.leading();
-    Following following = role.follower().following();
+    FollowedLeader following = role.follower().following();
     boolean fenced;
     boolean quorate;
     if (leading != null) {
       fenced = leading.fencings().targets().contains(core.node());
-      quorate = nowMs - core.nowMs() <= core.leaseMs() && leading.term().surelyQuorate();
+      quorate = nowMs - core.nowMs() <= core.leaseMs() && leading.term().hasConfirmedQuorum();
     } else {
       fenced = following != null && following.fenced();
       quorate = following != null && following.untilMs() >= nowMs && following.quorate();
@@ -131,7 +131,7 @@ public final class Member implements Participant {
   private void advance(MemberInput input) {
     role.check();
     take(input);
-    role.checkOut();
+    role.finishStep();
     core.alerts.look();
   }
 
@@ -158,11 +158,11 @@ public final class Member implements Participant {
       }
     } else if (input instanceof MemberInput.WitnessAnswered news) {
       if (role.follower().following() != null) {
-        core.witness.returnAbandonedVote(news.answer());
+        core.witness.releaseAbandonedVote(news.answer());
       }
       if (epochs.accepts("the witness", news.answer(), EpochFilter.voterLimit(core.highestEpoch()))
           && core.witness.answered(news.answer())) {
-        role.witnessAnswered();
+        role.handleWitnessResponse();
       }
     } else if (input instanceof MemberInput.WatchdogArmed armed) {
       core.watchdogs.armed(armed.timeoutMs());
@@ -178,11 +178,11 @@ public final class Member implements Participant {
       core.policiesLoaded(news);
       role.ifLeading(leader -> leader.control().policiesChanged());
     } else if (input instanceof MemberInput.PoliciesChecked answer) {
-      core.policiesChecked(answer);
+      core.handlePoliciesChecked(answer);
     } else if (input instanceof MemberInput.ShadowDecided news) {
-      role.ifLeading(leader -> leader.shadowDecided(news));
+      role.ifLeading(leader -> leader.handleShadowDecision(news));
     } else if (input instanceof MemberInput.SurvivalFound news) {
-      role.ifLeading(leader -> leader.survivalFound(news));
+      role.ifLeading(leader -> leader.handleSurvivalResult(news));
     } else if (input instanceof MemberInput.Happened happened) {
       happened(happened);
     } else if (input instanceof MemberInput.Asked asked) {
@@ -212,7 +212,7 @@ public final class Member implements Participant {
     core.alerts.operation(happened.event());
     MemberMessage.Report report = core.reports.add(happened.event(), about, core.nowMs());
     Leadership leading = role.leading();
-    Following following = role.follower().following();
+    FollowedLeader following = role.follower().following();
     if (leading != null) {
       leading.reports().take(core.node(), report);
     } else if (following != null) {
@@ -222,7 +222,7 @@ public final class Member implements Participant {
 
   private void asked(long request, Command command) {
     Leadership leading = role.leading();
-    Following following = role.follower().following();
+    FollowedLeader following = role.follower().following();
     if (command instanceof Command.Query) {
       Voting voting = new Voting(role.recovery().members(), core.witness.verdict());
       core.out.add(
@@ -234,16 +234,18 @@ public final class Member implements Participant {
           .run(reply -> core.out.add(new MemberOutput.Answer(request, reply)));
       return;
     }
-    if (command.asksToLeave(core.node()) && core.isRecovering() && !role.follower().isBound()) {
+    if (command.requestsShutdownOf(core.node())
+        && core.isRecovering()
+        && !role.follower().isBound()) {
       // It cannot elect itself to stop its resources, and a leader may never appear.
       core.out.add(new MemberOutput.Answer(request, new Reply.Done(core.node() + " exits")));
       boolean neverConfigured = core.disk.durable().writtenIn() == 0;
       role.leave(neverConfigured && core.runsNothing(), "it is recovering and has no leader");
       return;
     }
-    if (command.asksToLeave(core.node())) {
+    if (command.requestsShutdownOf(core.node())) {
       core.leave();
-      core.out.timer(Timers.ESCALATION, seniority.escalationMs());
+      core.out.timer(Timers.ESCALATION, electionTimer.escalationMs());
     }
     if (leading != null) {
       commands.handle(request, command, new CommandHandler(core, leading));

@@ -3,14 +3,14 @@ package io.rulemaker.engine.member.voter;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.leader.Commands;
-import io.rulemaker.engine.member.leader.FromFollowers;
+import io.rulemaker.engine.member.leader.FollowerMessageHandler;
 import io.rulemaker.engine.member.leader.Leadership;
+import io.rulemaker.engine.member.leader.PendingCommands;
 import io.rulemaker.engine.port.Message;
 import java.util.List;
 
 /** Routes each message from another node to the responsible component of this member. */
-record MessageHandler(Core core, Commands commands, Role role) {
+record MessageHandler(Core core, PendingCommands commands, Role role) {
   /**
    * Handles a message. From a non-voting node, only the messages that executors may send are
    * accepted.
@@ -18,19 +18,19 @@ record MessageHandler(Core core, Commands commands, Role role) {
   void take(String sender, Message message) {
     Leadership leading = role.leading();
     if (!core.votes(sender)
-        && !(core.executors().contains(sender) && MemberMessage.mayComeFromExecutors(message))) {
+        && !(core.executors().contains(sender) && MemberMessage.isAllowedFromExecutor(message))) {
       if (message instanceof MemberMessage.Heartbeat) {
         // If the sender has become a member, another member will reply with the new list; if it was
         // removed, it learns that now.
-        core.sayHello(core.others());
-        core.sayHello(List.of(sender));
+        core.broadcastHello(core.others());
+        core.broadcastHello(List.of(sender));
       }
     } else if (rejectsFenced(sender, message)) {
       return;
     } else if (message instanceof MemberMessage.Hello hello) {
       hello(sender, hello);
     } else if (message instanceof MemberMessage.Claim claim) {
-      core.heardOf(claim.epoch());
+      core.observeEpoch(claim.epoch());
       if (core.view()
           .contains(sender)) { // otherwise the candidate retries once they see each other
         role.claimed(sender, claim);
@@ -44,13 +44,13 @@ record MessageHandler(Core core, Commands commands, Role role) {
     } else if (message instanceof MemberMessage.Heartbeat beat) {
       heartbeat(sender, beat);
     } else if (message instanceof MemberMessage.Recovering announcement) {
-      role.recovery().announced(sender, announcement);
+      role.recovery().handleAnnouncement(sender, announcement);
     } else if (message instanceof MemberMessage.Readmit readmission) {
-      role.recovery().readmitted(readmission);
+      role.recovery().handleReadmission(readmission);
     } else if (message instanceof MemberMessage.Resign resignation) {
       if (role.follower().following() != null
           && role.follower().isBoundTo(sender, resignation.epoch())) {
-        role.loseLeader();
+        role.handleLeaderLoss();
       }
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(core.settings.instance())) {
@@ -59,9 +59,9 @@ record MessageHandler(Core core, Commands commands, Role role) {
     } else if (message instanceof MemberMessage.Answered answer) {
       commands.answered(answer);
     } else if (leading != null) {
-      new FromFollowers(core, commands, leading).take(sender, message);
+      new FollowerMessageHandler(core, commands, leading).take(sender, message);
     } else if (message instanceof MemberMessage.Attend) {
-      core.sayHello(List.of(sender)); // the sender's member list is out of date
+      core.broadcastHello(List.of(sender)); // the sender's member list is out of date
     } else if (role.follower().take(sender, message)) {
       role.leave(true, "its resources are gone");
     }
@@ -92,11 +92,11 @@ record MessageHandler(Core core, Commands commands, Role role) {
 
   private void hello(String sender, MemberMessage.Hello hello) {
     core.instances.put(sender, hello.instance());
-    core.heardOf(hello.promised());
+    core.observeEpoch(hello.promised());
     if (core.learn(hello)) {
-      core.sayHello(List.of(sender));
+      core.broadcastHello(List.of(sender));
     }
-    if (role.leavesAsRemoved()) {
+    if (role.shutDownIfRemoved()) {
       return;
     }
     if (role.candidacy().lasts()) {
@@ -119,7 +119,7 @@ record MessageHandler(Core core, Commands commands, Role role) {
   }
 
   private void denied(String sender, MemberMessage.Deny denial) {
-    core.heardOf(denial.promised());
+    core.observeEpoch(denial.promised());
     Leadership leading = role.leading();
     if (role.candidacy().lasts()) {
       role.candidacy().take(sender, denial);
@@ -127,19 +127,18 @@ record MessageHandler(Core core, Commands commands, Role role) {
         && denial.epoch() == leading.epoch()
         && denial.promised() > leading.epoch()
         && denial.leader() == null) {
-      role
-          .campaignToAdmit(); // the sender has no leader and has promised a higher epoch that no
-                              // member leads
+      role.campaignToAdmit(); // the sender has no leader and has promised a higher epoch that no
+      // member leads
     }
   }
 
   private void heartbeat(String sender, MemberMessage.Heartbeat beat) {
-    core.heardOf(beat.epoch());
+    core.observeEpoch(beat.epoch());
     if (role.leading() != null) {
-      if (role.leading().partition().givesWayTo(beat)) {
+      if (role.leading().partition().shouldYieldTo(beat)) {
         role.candidacy()
             .abandon(); // otherwise both would keep winning in turn, each with an earlier vote
-                        // request
+        // request
         role.resign(sender + " leads more members");
       }
     } else if (role.follower().isBoundTo(sender, beat.epoch())) {

@@ -46,14 +46,14 @@ final class Recovery {
           core.others(), new MemberMessage.Recovering(core.settings.instance(), stored()));
       core.out.timer(Timers.RECOVERY, core.leaseMs());
       core.witness.poll();
-      endIfAllDisksAreNew();
+      bootstrapIfAllDisksEmpty();
     }
   }
 
   /** Processes the announcement of another member. */
-  void announced(String sender, MemberMessage.Recovering message) {
+  void handleAnnouncement(String sender, MemberMessage.Recovering message) {
     announcements.put(sender, new Announcement(message, core.nowMs()));
-    endIfAllDisksAreNew();
+    bootstrapIfAllDisksEmpty();
   }
 
   /** Returns another member's recent announcement, or null if it is not known to be recovering. */
@@ -76,15 +76,15 @@ final class Recovery {
    * Processes a vote request. Ends recovery if no leader has ever written the CIB of either member,
    * which means that the cluster is new.
    */
-  void voteRequested(MemberMessage.Claim request) {
+  void handleVoteRequest(MemberMessage.Claim request) {
     if (isNew(request.document()) && isNew(DocumentOrder.of(core.disk.wanted()))) {
       end();
     }
   }
 
   /** Processes the permission to vote again. */
-  void readmitted(MemberMessage.Readmit message) {
-    core.heardOf(message.epoch());
+  void handleReadmission(MemberMessage.Readmit message) {
+    core.observeEpoch(message.epoch());
     if (message.instance().equals(core.settings.instance())
         && stored().compareTo(message.document()) >= 0) {
       end();
@@ -95,15 +95,15 @@ final class Recovery {
    * Bootstraps a new cluster if all members have empty disks. A majority is not enough, because the
    * others may hold the cluster's history.
    */
-  private void endIfAllDisksAreNew() {
+  private void bootstrapIfAllDisksEmpty() {
     if (core.isMember()
         && isNew(stored())
-        && core.votes.established().stream().allMatch(this::hasNewDisk)) {
+        && core.votes.established().stream().allMatch(this::hasEmptyDisk)) {
       end();
     }
   }
 
-  private boolean hasNewDisk(String member) {
+  private boolean hasEmptyDisk(String member) {
     MemberMessage.Recovering announcement = announcementOf(member);
     return member.equals(core.node()) || (announcement != null && isNew(announcement.document()));
   }

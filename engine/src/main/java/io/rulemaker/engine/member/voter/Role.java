@@ -12,13 +12,13 @@ import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.core.Invariant;
 import io.rulemaker.engine.member.election.Candidacy;
 import io.rulemaker.engine.member.election.Election;
-import io.rulemaker.engine.member.election.Following;
-import io.rulemaker.engine.member.election.Seniority;
-import io.rulemaker.engine.member.election.StalledLeader;
+import io.rulemaker.engine.member.election.ElectionTimer;
+import io.rulemaker.engine.member.election.FollowedLeader;
+import io.rulemaker.engine.member.election.StalledLeaderDetector;
 import io.rulemaker.engine.member.election.Takeover;
-import io.rulemaker.engine.member.election.Vote;
-import io.rulemaker.engine.member.leader.Commands;
+import io.rulemaker.engine.member.election.VoteRequestHandler;
 import io.rulemaker.engine.member.leader.Leadership;
+import io.rulemaker.engine.member.leader.PendingCommands;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.MemberDocument;
@@ -33,16 +33,16 @@ import java.util.function.Consumer;
  */
 final class Role {
   /** How long an isolated member waits before it applies no-quorum-policy, in leases. */
-  private static final int CUT_OFF_LEASES = 2;
+  private static final int ISOLATION_TIMEOUT_LEASES = 2;
 
   private final Core core;
-  private final Commands commands;
-  private final Seniority seniority;
-  private final Vote vote;
+  private final PendingCommands commands;
+  private final ElectionTimer electionTimer;
+  private final VoteRequestHandler vote;
   private final Follower follower;
   private final Candidacy candidacy;
   private final Recovery recovery;
-  private final StalledLeader stalledLeader;
+  private final StalledLeaderDetector stalledLeader;
   private Leadership leading;
   private boolean gone;
 
@@ -55,14 +55,14 @@ final class Role {
   /**
    * Creates the role of a member without a leader; the search for one starts with the first view.
    */
-  Role(Core core, Commands commands, Seniority seniority) {
+  Role(Core core, PendingCommands commands, ElectionTimer electionTimer) {
     this.core = core;
     this.commands = commands;
-    this.seniority = seniority;
-    this.vote = new Vote(core);
+    this.electionTimer = electionTimer;
+    this.vote = new VoteRequestHandler(core);
     this.follower = new Follower(core);
     this.recovery = new Recovery(core, this::seek);
-    this.stalledLeader = new StalledLeader(core);
+    this.stalledLeader = new StalledLeaderDetector(core);
     this.candidacy =
         new Candidacy(core, this::lead, () -> resign("not all members are ready to follow"));
   }
@@ -106,20 +106,20 @@ final class Role {
    * leader.
    */
   void check() {
-    Following following = follower.following();
+    FollowedLeader following = follower.following();
     if (following != null && core.nowMs() > following.untilMs()) {
 
-      loseLeader();
+      handleLeaderLoss();
     }
-    ifLeading(lead -> lead.partition().checkFresh());
+    ifLeading(lead -> lead.partition().checkLeaseValid());
   }
 
   /**
    * Runs at the end of a step: checks the invariants, and lets a departing leader exit once its
    * resources have stopped.
    */
-  void checkOut() {
-    Following following = follower.following();
+  void finishStep() {
+    FollowedLeader following = follower.following();
     long promised = core.disk.promised();
     Invariant.holds(
         !follower.isBound() || (leading == null && !candidacy.lasts()),
@@ -130,16 +130,16 @@ final class Role {
     Invariant.holds(
         leading == null || leading.epoch() == promised || leading.term().guard().waits(),
         "a leader that promised a later epoch does nothing");
-    if (leading != null && leading.handsOver()) {
+    if (leading != null && leading.isHandingOver()) {
       leave(true, "its resources are gone");
     }
   }
 
-  void witnessAnswered() {
+  void handleWitnessResponse() {
     if (candidacy.lasts()) {
-      candidacy.witnessAnswered();
+      candidacy.handleWitnessResponse();
     } else {
-      ifLeading(lead -> lead.partition().witnessAnswered());
+      ifLeading(lead -> lead.partition().handleWitnessResponse());
     }
   }
 
@@ -168,20 +168,20 @@ final class Role {
     if (!turned && core.view().equals(voters) && !core.executors().equals(executors)) {
       List<String> came = new ArrayList<>(core.executors());
       came.removeAll(executors);
-      core.sayHello(came); // they may not have the newest member list
+      core.broadcastHello(came); // they may not have the newest member list
       ifLeading(lead -> lead.executors().viewed());
       return; // only the set of executors changed
     }
     regrouped = false;
     if (turned) {
-      core.setCutOff(view.cutOff());
+      core.setIsolated(view.cutOff());
       candidacy.abandon();
       resign(core.cutOff() ? "it is cut off from the others" : "it is in touch again");
     }
-    core.sayHello();
-    Following following = follower.following();
+    core.broadcastHello();
+    FollowedLeader following = follower.following();
     if (following != null && !members.contains(following.leader())) {
-      loseLeader();
+      handleLeaderLoss();
     }
     if (leading != null) {
       leading.partition().viewed();
@@ -205,14 +205,14 @@ final class Role {
         }
       }
       case Timers.RECOVERY -> recovery.announce();
-      case Timers.CLAIM -> candidacy.timeIsOver();
-      case Timers.PROVE -> {
+      case Timers.VOTE_REQUEST -> candidacy.onTimeout();
+      case Timers.CONFIRM_LEASE -> {
         if (leading != null && leading.term().guard().timeOut()) {
           resign("no quorum answered in time");
         }
       }
-      case Timers.FAREWELL -> {
-        if (follower.departing() || (leading != null && leading.departs())) {
+      case Timers.LEAVE_REQUEST -> {
+        if (follower.departing() || (leading != null && leading.isReadyToLeave())) {
           leave(true, "its resources are gone, and no leader confirmed that it may go");
         }
       }
@@ -224,7 +224,7 @@ final class Role {
   /** Starts or continues following a leader whose heartbeat lists this member. */
   void follow(String leader, MemberMessage.Heartbeat beat) {
     if (follower.following() == null) {
-      seniority.foundLeader();
+      electionTimer.recordLeaderFound();
       candidacy.over();
       if (core.leaving()) {
         core.out.send(
@@ -236,7 +236,7 @@ final class Role {
     follower.answer(leader, beat);
     regrouped &= !beat.quorate();
     if (stalledLeader.shouldCampaign(leader, beat) && !follower.departing()) {
-      loseLeader();
+      handleLeaderLoss();
       claim();
     }
   }
@@ -245,7 +245,7 @@ final class Role {
   void dropped() {
     if (follower.following() != null) {
       follower.dropped();
-      core.sayHello(); // prompts a candidate that this member rejected to retry
+      core.broadcastHello(); // prompts a candidate that this member rejected to retry
 
       core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
       commands.leaderLost();
@@ -255,21 +255,21 @@ final class Role {
   /** Handles a vote request. After granting it, the member waits for the candidate's heartbeat. */
   void claimed(String sender, MemberMessage.Claim claim) {
     boolean leadsQuorum =
-        leading != null && (leading.term().surelyQuorate() || candidacy.isReelection());
-    Following following = follower.loyalTo();
-    String objection = vote.objection(sender, claim, leadsQuorum, following);
-    if (objection != null) {
+        leading != null && (leading.term().hasConfirmedQuorum() || candidacy.isReelection());
+    FollowedLeader following = follower.supportedLeader();
+    String findRejectionReason = vote.findRejectionReason(sender, claim, leadsQuorum, following);
+    if (findRejectionReason != null) {
       String known = following == null ? null : following.leader();
-      vote.deny(sender, claim, leading != null ? core.node() : known, objection);
+      vote.deny(sender, claim, leading != null ? core.node() : known, findRejectionReason);
       return;
     }
     resign(sender + " leads");
     candidacy.abandon();
-    seniority.restart();
+    electionTimer.restart();
     follower.grant(sender);
     commands.leaderLost();
     core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
-    recovery.voteRequested(claim);
+    recovery.handleVoteRequest(claim);
     vote.grant(sender, claim);
   }
 
@@ -278,7 +278,8 @@ final class Role {
    */
   void seek() {
     if (leading == null && !candidacy.lasts() && !follower.isBound()) {
-      long delayMs = core.cutOff() ? CUT_OFF_LEASES * core.leaseMs() : seniority.delayMs();
+      long delayMs =
+          core.cutOff() ? ISOLATION_TIMEOUT_LEASES * core.leaseMs() : electionTimer.delayMs();
       if (delayMs == 0) {
         claim();
       } else {
@@ -292,18 +293,18 @@ final class Role {
    * suspended.
    */
   void claim() {
-    seniority.restart();
+    electionTimer.restart();
     if (candidacy.lasts() || follower.following() != null || !core.view().contains(core.node())) {
       return;
     }
     if (!core.isMember() || core.isRecovering()) {
       return; // wait to be added or readmitted
     }
-    if (core.cutOff() && seniority.ignoresQuorum()) {
+    if (core.cutOff() && electionTimer.ignoresQuorum()) {
       return; // as leader it would start resources that other members run; its own keep running
       // without a leader
     }
-    boolean leadsQuorum = leading != null && leading.term().surelyQuorate();
+    boolean leadsQuorum = leading != null && leading.term().hasConfirmedQuorum();
     ifLeading(lead -> lead.term().guard().freeze());
     candidacy.begin(leadsQuorum ? leading.term().followers().names() : List.of());
   }
@@ -314,7 +315,7 @@ final class Role {
    */
   void campaignToAdmit() {
     List<String> waits = leading.fencings().watchdogTargets();
-    if (!leading.term().surelyQuorate() || Collections.disjoint(waits, interruptedWaits)) {
+    if (!leading.term().hasConfirmedQuorum() || Collections.disjoint(waits, interruptedWaits)) {
       interruptedWaits = waits;
       claim();
     }
@@ -346,7 +347,7 @@ final class Role {
     MemberDocument newest = Takeover.newest(core, won.grants());
     List<String> asked = core.view();
     core.adopt(newest.cib(), DocumentOrder.of(newest));
-    if (leavesAsRemoved()) {
+    if (shutDownIfRemoved()) {
       return;
     }
     if (!asked.containsAll(core.view()) || !core.view().containsAll(won.grants().keySet())) {
@@ -356,7 +357,7 @@ final class Role {
     if (leading != null) {
       endLeadership("it had to be elected anew");
     }
-    seniority.foundLeader();
+    electionTimer.recordLeaderFound();
     Takeover start = new Takeover(core, won.grants());
     leading = new Leadership(core, won, start, this::claim);
     leading.begin(start, won.grants());
@@ -364,7 +365,7 @@ final class Role {
   }
 
   /** Shuts down if this node was removed from the cluster; returns whether it was. */
-  boolean leavesAsRemoved() {
+  boolean shutDownIfRemoved() {
     if (core.wasRemoved()) {
       leave(core.runsNothing(), "it was removed from the cluster");
     }
@@ -390,10 +391,10 @@ final class Role {
   }
 
   /** Stops following a lost leader and looks for a new one. */
-  void loseLeader() {
-    seniority.lost(follower.following().leader());
+  void handleLeaderLoss() {
+    electionTimer.lost(follower.following().leader());
     follower.unbind();
-    core.sayHello(); // prompts a candidate that this member rejected to retry
+    core.broadcastHello(); // prompts a candidate that this member rejected to retry
     core.out.cancel(Timers.LEASE);
     commands.leaderLost();
     if (follower.departing()) {

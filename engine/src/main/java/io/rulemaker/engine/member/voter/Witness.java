@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * persists the ballot.
  */
 public final class Witness {
-  private Ballot ballot;
+  private WitnessState ballot;
   private long heldUntilMs;
 
   /**
@@ -28,18 +28,18 @@ public final class Witness {
    * @param leaseMs the maximum time for which the holder may still rely on the vote, in ms
    * @param kept the version of the last configuration committed with this vote
    */
-  public record Ballot(
+  public record WitnessState(
       String witness, long epoch, String holder, long leaseMs, DocumentOrder kept) {
-    public Ballot {
+    public WitnessState {
       Require.name(witness, "witness");
       Require.epoch(epoch, "epoch");
-      Require.notNegative(leaseMs, "leaseMs");
+      Require.nonNegative(leaseMs, "leaseMs");
       Require.present(kept, "kept");
     }
 
     /** Returns the ballot of a witness that has never voted. */
-    public static Ballot blank(String witness) {
-      return new Ballot(witness, 0, null, 0, new DocumentOrder(0, 0, 0, 0));
+    public static WitnessState blank(String witness) {
+      return new WitnessState(witness, 0, null, 0, new DocumentOrder(0, 0, 0, 0));
     }
   }
 
@@ -49,7 +49,7 @@ public final class Witness {
    *
    * @param nowMs monotonic time in ms, from the same clock as in {@link #answer}
    */
-  public Witness(Ballot ballot, long nowMs) {
+  public Witness(WitnessState ballot, long nowMs) {
     this.ballot = ballot;
     this.heldUntilMs = nowMs + ballot.leaseMs();
   }
@@ -60,13 +60,13 @@ public final class Witness {
    * @param disk persists a ballot; if it throws, the exception propagates and the vote is not
    *     granted
    */
-  public VoteAnswer answer(AskVote ask, long nowMs, Consumer<Ballot> disk) {
+  public VoteAnswer answer(AskVote ask, long nowMs, Consumer<WitnessState> disk) {
     Refusal refusal = refusal(ask, nowMs);
     if (refusal == null) {
       // The holder may miss this response and rely on an earlier, longer lease.
       boolean shortens = ask.leaseMs() > 0 && nowMs + ask.leaseMs() < heldUntilMs;
       boolean keepsLease = shortens || ask.leaseMs() == 0;
-      Ballot next = given(ask, keepsLease ? ballot.leaseMs() : ask.leaseMs());
+      WitnessState next = given(ask, keepsLease ? ballot.leaseMs() : ask.leaseMs());
       if (!next.equals(ballot)) {
         disk.accept(next);
         ballot = next;
@@ -84,19 +84,19 @@ public final class Witness {
         ballot.kept());
   }
 
-  private Ballot given(AskVote ask, long leaseMs) {
+  private WitnessState given(AskVote ask, long leaseMs) {
     boolean newer = ask.keep() != null && ask.keep().compareTo(ballot.kept()) > 0;
-    return new Ballot(
+    return new WitnessState(
         ballot.witness(), ask.epoch(), ask.node(), leaseMs, newer ? ask.keep() : ballot.kept());
   }
 
   /** Returns the persisted ballot. */
-  public Ballot ballot() {
+  public WitnessState ballot() {
     return ballot;
   }
 
   private Refusal refusal(AskVote ask, long nowMs) {
-    if (EpochFilter.highestIn(ask) > EpochFilter.voterLimit(ballot.epoch())) {
+    if (EpochFilter.highestEpochIn(ask) > EpochFilter.voterLimit(ballot.epoch())) {
       return Refusal.IMPLAUSIBLE;
     }
     if (!ask.node().equals(ballot.holder()) && nowMs < heldUntilMs) {

@@ -23,9 +23,9 @@ class HousekeepingTest {
     Element cib = new Element("cib");
     try {
       TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
-      Housekeeping.complete(cib.childOrNew("configuration"), List.of("n1"), false, "c");
+      Housekeeping.complete(cib.getOrCreateChild("configuration"), List.of("n1"), false, "c");
       TimeZone.setDefault(TimeZone.getTimeZone("America/Lima"));
-      Housekeeping.complete(cib.childOrNew("configuration"), List.of("n1"), false, "c");
+      Housekeeping.complete(cib.getOrCreateChild("configuration"), List.of("n1"), false, "c");
       assertEquals(ZoneId.of("Asia/Tokyo"), decidedIn(cib));
       assertEquals(ZoneId.of("America/Lima"), decidedIn(new Element("cib")), "nobody said it");
     } finally {

@@ -13,7 +13,11 @@ import java.util.List;
  * @param violations the failed checks; the test stops at the first fault that causes any
  */
 public record FailoverResult(
-    Setup setup, List<Outage> outages, int acknowledged, int lost, List<String> violations) {
+    FailoverSetup setup,
+    List<Outage> outages,
+    int acknowledged,
+    int lost,
+    List<String> violations) {
 
   /** The longest time without an acknowledged write between a fault and full recovery. */
   public record Outage(Fault fault, long milliseconds) {}

@@ -17,7 +17,7 @@ public enum Fault {
   /** The cluster service is stopped by SIGSTOP, while its resources keep running. */
   FROZEN_SERVICE;
 
-  private static final int FLAPS = 3;
+  private static final int FLAP_COUNT = 3;
 
   /** Returns whether the fault lasts until the cluster has fenced a node. */
   boolean isPersistent() {
@@ -34,8 +34,8 @@ public enum Fault {
   }
 
   private static void flap(Lab lab, String host, Random random) throws LabException {
-    long detectionMs = Guests.LOSS_DETECTION.toMillis();
-    for (int i = 0; i < FLAPS; i++) {
+    long detectionMs = Guests.FAILURE_DETECTION_TIMEOUT.toMillis();
+    for (int i = 0; i < FLAP_COUNT; i++) {
       lab.network().unplug(host);
       Lab.pause(random.nextLong(detectionMs / 2, 2 * detectionMs));
       lab.network().plug(host);

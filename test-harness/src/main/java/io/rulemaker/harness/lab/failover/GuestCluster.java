@@ -31,12 +31,12 @@ final class GuestCluster implements AutoCloseable {
       "op_defaults timeout=90s\nrsc_defaults resource-stickiness=100\n";
 
   private final Lab lab;
-  private final Setup setup;
+  private final FailoverSetup setup;
   private final boolean fencing;
   private final RulemakerStack stack = new RulemakerStack();
   private LabWitness witness;
 
-  GuestCluster(Lab lab, Setup setup, boolean fencing) {
+  GuestCluster(Lab lab, FailoverSetup setup, boolean fencing) {
     this.lab = lab;
     this.setup = setup;
     this.fencing = fencing;
@@ -59,7 +59,7 @@ final class GuestCluster implements AutoCloseable {
       lab.script(member.name(), "lab-service enable; systemctl start --no-block rulemaker");
     }
     await("the cluster forms", this::isSettled);
-    if (setup == Setup.WATCHDOG) {
+    if (setup == FailoverSetup.WATCHDOG) {
       enableWatchdogFencing(first);
     }
     String properties = fencing ? "" : "property stonith-enabled=false\n";

@@ -25,7 +25,7 @@ final class WriteHistory {
    * A period in which one server process was certainly accepting writes: from its first
    * acknowledgement until its last acknowledged write was sent.
    */
-  record Tenure(String host, long fromMs, long toMs) {}
+  record WriterPeriod(String host, long fromMs, long toMs) {}
 
   private final AtomicLong ids = new AtomicLong();
   private final List<Write> writes = new ArrayList<>();
@@ -53,24 +53,24 @@ final class WriteHistory {
   }
 
   /** Returns the tenure of each server process on these hosts, the oldest first. */
-  List<Tenure> tenures(List<String> hosts) {
-    Map<String, Tenure> tenures = new LinkedHashMap<>();
+  List<WriterPeriod> writerPeriods(List<String> hosts) {
+    Map<String, WriterPeriod> writerPeriods = new LinkedHashMap<>();
     for (Write write : to(hosts)) {
-      tenures.merge(
+      writerPeriods.merge(
           write.host() + " " + write.server(),
-          new Tenure(write.host(), write.acknowledgedMs(), write.sentMs()),
-          (first, next) -> new Tenure(first.host(), first.fromMs(), next.toMs()));
+          new WriterPeriod(write.host(), write.acknowledgedMs(), write.sentMs()),
+          (first, next) -> new WriterPeriod(first.host(), first.fromMs(), next.toMs()));
     }
-    return List.copyOf(tenures.values());
+    return List.copyOf(writerPeriods.values());
   }
 
   /** Describes each case of a server that accepted a write after its successor had accepted one. */
-  List<String> twoWriters(List<String> hosts) {
+  List<String> findConcurrentWriters(List<String> hosts) {
     List<String> violations = new ArrayList<>();
-    List<Tenure> tenures = tenures(hosts);
-    for (int i = 0; i < tenures.size(); i++) {
-      Tenure earlier = tenures.get(i);
-      for (Tenure later : tenures.subList(i + 1, tenures.size())) {
+    List<WriterPeriod> writerPeriods = writerPeriods(hosts);
+    for (int i = 0; i < writerPeriods.size(); i++) {
+      WriterPeriod earlier = writerPeriods.get(i);
+      for (WriterPeriod later : writerPeriods.subList(i + 1, writerPeriods.size())) {
         if (earlier.toMs() > later.fromMs()) {
           violations.add(
               "%s accepted a write %d ms after %s had taken over"

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param configuration the configuration, in crmsh syntax
  * @param about the content of {@code application.yml}
  */
-public record Application(String name, String configuration, About about) {
+public record Application(String name, String configuration, ApplicationDescriptor about) {
   private static final String DESCRIPTION = "application.yml";
 
   /** Generates the configuration of an application. */
@@ -62,7 +62,7 @@ public record Application(String name, String configuration, About about) {
    * @param write run on the client to make the application store data; optional
    * @param check run on the client; succeeds if the application responds and has the stored data
    */
-  public record About(
+  public record ApplicationDescriptor(
       String title,
       Map<String, String> recipe,
       List<String> packages,
@@ -77,7 +77,7 @@ public record Application(String name, String configuration, About about) {
       Change change,
       String write,
       String check) {
-    public About {
+    public ApplicationDescriptor {
       recipe = recipe == null ? Map.of() : new LinkedHashMap<>(recipe);
       packages = packages == null ? List.of() : List.copyOf(packages);
       needs = needs == null ? List.of() : List.copyOf(needs);
@@ -93,7 +93,8 @@ public record Application(String name, String configuration, About about) {
   }
 
   /**
-   * A parameter change. The new value also replaces the old one in the commands of {@link About}.
+   * A parameter change. The new value also replaces the old one in the commands of {@link
+   * ApplicationDescriptor}.
    */
   public record Change(String resource, String parameter, String from, String to) {}
 
@@ -101,8 +102,9 @@ public record Application(String name, String configuration, About about) {
   public static Application read(Path folder, Recipes recipes) throws LabException {
     Path description = folder.resolve(DESCRIPTION);
     try {
-      About about =
-          new ObjectMapper(new YAMLFactory()).readValue(description.toFile(), About.class);
+      ApplicationDescriptor about =
+          new ObjectMapper(new YAMLFactory())
+              .readValue(description.toFile(), ApplicationDescriptor.class);
       if (!about.isComplete()) {
         throw new LabException(
             "[" + description + "] needs [active], [moves], [fault], [change] and [check]");
@@ -157,7 +159,7 @@ public record Application(String name, String configuration, About about) {
   }
 
   /** Returns a command with the old value of the changed parameter replaced by the new one. */
-  String renewed(String command) {
+  String withNewParameterValue(String command) {
     return command.replace(about.change().from(), about.change().to());
   }
 }

@@ -23,18 +23,18 @@ public final class Life {
   private static final long LIMIT_MS = 60_000;
 
   /** How long the expected state must persist, in ms. */
-  private static final long LASTING_MS = 1_000;
+  private static final long STABLE_PERIOD_MS = 1_000;
 
   private static final long LOOK_MS = 100;
 
   /** How long to wait for the expected state before running the repair command, in ms. */
-  private static final long REPAIR_MS = 10_000;
+  private static final long REPAIR_DELAY_MS = 10_000;
 
   private final WebCluster cluster;
   private final Lab lab;
   private final ClusterStack stack;
   private final Application application;
-  private final Application.About about;
+  private final Application.ApplicationDescriptor about;
   private final Consumer<String> progress;
   private final Evidence evidence;
   private final Map<String, Set<String>> before = new HashMap<>();
@@ -70,11 +70,11 @@ public final class Life {
   }
 
   /** Runs all steps, stopping early if the application no longer runs anywhere. */
-  public LifeResult run() throws LabException {
-    LifeResult result = new LifeResult(application.name());
+  public LifecycleResult run() throws LabException {
+    LifecycleResult result = new LifecycleResult(application.name());
     prepare();
     for (LifeStep step : LifeStep.values()) {
-      LifeResult.Outcome outcome = live(step);
+      LifecycleResult.Outcome outcome = live(step);
       result.steps().put(step, outcome);
       progress.accept("%s, %s: %s".formatted(application.name(), step.title(), outcome));
       if (outcome.fault() != null) {
@@ -93,18 +93,19 @@ public final class Life {
       if (about.prepare() != null) {
         lab.script(host.name(), about.prepare());
       }
-      before.put(host.name(), HostView.traces(lab, host.name()));
+      before.put(host.name(), HostInspector.listArtifacts(lab, host.name()));
     }
   }
 
-  private LifeResult.Outcome live(LifeStep step) throws LabException {
+  private LifecycleResult.Outcome live(LifeStep step) throws LabException {
     long begin = System.currentTimeMillis();
     int switched = lab.powerLog().size();
     mayFail = step == LifeStep.DAEMON_KILLED || step == LifeStep.POWER_OFF;
     try {
       act(step);
     } catch (LabException e) {
-      return new LifeResult.Outcome(System.currentTimeMillis() - begin, e.getMessage(), place());
+      return new LifecycleResult.Outcome(
+          System.currentTimeMillis() - begin, e.getMessage(), place());
     }
     boolean repaired = about.repair() == null;
     long rightMs = 0;
@@ -112,7 +113,7 @@ public final class Life {
       long now = System.currentTimeMillis();
       String fault = fault(step);
       if (fault == null) {
-        Lab.pause(LASTING_MS);
+        Lab.pause(STABLE_PERIOD_MS);
         fault = fault(step);
       }
       if (fault == null && mayFail) {
@@ -128,9 +129,9 @@ public final class Life {
           fault = "a healthy host was fenced: " + power.get(switched);
         }
         long endMs = fault == null && rightMs > 0 ? rightMs : now;
-        return new LifeResult.Outcome(endMs - begin, fault, place());
+        return new LifecycleResult.Outcome(endMs - begin, fault, place());
       }
-      if (!repaired && now > begin + REPAIR_MS) {
+      if (!repaired && now > begin + REPAIR_DELAY_MS) {
         repaired = repair();
       }
       Lab.pause(LOOK_MS);
@@ -143,10 +144,10 @@ public final class Life {
    */
   private boolean repair() throws LabException {
     String place = place();
-    if (place.isEmpty() || !cluster.isAllSettled()) {
+    if (place.isEmpty() || !cluster.areAllConverged()) {
       return false;
     }
-    lab.script(other(place), application.renewed(about.repair()));
+    lab.script(other(place), application.withNewParameterValue(about.repair()));
     stack.cleanUp(lab, place);
     return true;
   }
@@ -159,10 +160,10 @@ public final class Life {
       case CHANGED -> {
         Application.Change change = about.change();
         stack.setParameter(lab, any, change.resource(), change.parameter(), change.to());
-        commands.replaceAll((key, command) -> application.renewed(command));
-        check = application.renewed(check);
+        commands.replaceAll((key, command) -> application.withNewParameterValue(command));
+        check = application.withNewParameterValue(check);
       }
-      case DAEMON_KILLED -> lab.script(place, application.renewed(about.fault()));
+      case DAEMON_KILLED -> lab.script(place, application.withNewParameterValue(about.fault()));
       case STANDBY -> {
         standby = place;
         stack.standby(lab, any, standby, true);
@@ -201,12 +202,12 @@ public final class Life {
    * its members.
    */
   private String place() throws LabException {
-    Set<String> signs =
+    Set<String> keepaliveListener =
         about.active().containsKey(about.moves()) ? Set.of(about.moves()) : about.active().keySet();
     Set<String> places = new TreeSet<>();
     for (LabHost host : lab.plan().hosts()) {
       try {
-        if (HostView.successes(lab, host.name(), commands).containsAll(signs)) {
+        if (HostInspector.successes(lab, host.name(), commands).containsAll(keepaliveListener)) {
           places.add(host.name());
         }
       } catch (LabException e) {
@@ -224,12 +225,12 @@ public final class Life {
    */
   private String fault(LifeStep step) {
     try {
-      if (!cluster.isAllSettled()) {
+      if (!cluster.areAllConverged()) {
         return "the cluster does not settle";
       }
       Map<String, Set<String>> shown = new LinkedHashMap<>();
       for (LabHost host : lab.plan().hosts()) {
-        shown.put(host.name(), HostView.successes(lab, host.name(), commands));
+        shown.put(host.name(), HostInspector.successes(lab, host.name(), commands));
       }
       for (LabHost host : lab.plan().hosts()) {
         ReportedStatus status = ReportedStatus.read(stack.status(lab, host.name()));
@@ -238,7 +239,7 @@ public final class Life {
           return fault + " (status of " + host.name() + ")";
         }
       }
-      return step == LifeStep.DELETED ? leftOnHosts() : answer(step);
+      return step == LifeStep.DELETED ? findLeftoverArtifacts() : answer(step);
     } catch (LabException e) {
       return e.getMessage();
     }
@@ -266,13 +267,13 @@ public final class Life {
     if (!mayFail && !status.failures().isEmpty()) {
       return "failed: " + status.failures().get(0);
     }
-    return notReady(status);
+    return findReadinessProblem(status);
   }
 
   /**
    * Describes a node attribute that shows that the application is not ready; null if there is none.
    */
-  private String notReady(ReportedStatus status) {
+  private String findReadinessProblem(ReportedStatus status) {
     for (LabHost host : lab.plan().hosts()) {
       for (Map.Entry<String, String> wanted : about.attributes().entrySet()) {
         String value = status.attribute(host.name(), wanted.getKey());
@@ -314,10 +315,11 @@ public final class Life {
         .orElse(null);
   }
 
-  private String leftOnHosts() throws LabException {
+  private String findLeftoverArtifacts() throws LabException {
     for (LabHost host : lab.plan().hosts()) {
       Collection<String> left =
-          HostView.added(before.get(host.name()), HostView.traces(lab, host.name()));
+          HostInspector.added(
+              before.get(host.name()), HostInspector.listArtifacts(lab, host.name()));
       if (!left.isEmpty()) {
         return "left on " + host.name() + ": " + String.join("; ", left);
       }

@@ -1,6 +1,6 @@
 package io.rulemaker.harness.lab.trial;
 
-import io.rulemaker.harness.lab.LabEvidence;
+import io.rulemaker.harness.lab.LabDiagnostics;
 import io.rulemaker.harness.lab.LabException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +20,9 @@ public record Evidence(WebCluster cluster, Path folder) {
    */
   public String keep(String what) {
     try {
-      Path own = unused(folder, what);
-      new LabEvidence(cluster.lab()).keep(own, cluster.stack().questions(), cluster.stack().logs());
+      Path own = nextUnusedPath(folder, what);
+      new LabDiagnostics(cluster.lab())
+          .keep(own, cluster.stack().questions(), cluster.stack().logs());
       return "evidence is in [" + own + "]";
     } catch (LabException e) {
       // Continue the test: its results matter more than the diagnostics.
@@ -32,7 +33,7 @@ public record Evidence(WebCluster cluster, Path folder) {
   /**
    * Returns the first path of the form {@code what-N} in {@code folder} that does not exist yet.
    */
-  static Path unused(Path folder, String what) {
+  static Path nextUnusedPath(Path folder, String what) {
     return IntStream.iterate(1, number -> number + 1)
         .mapToObj(number -> folder.resolve(what + "-" + number))
         .filter(path -> Files.notExists(path))

@@ -21,11 +21,11 @@ final class ExecutorConnections {
     for (LabHost executor : executors) {
       String name = executor.name();
       configuration
-          .childOrNew("nodes")
+          .getOrCreateChild("nodes")
           .add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
       Element connection =
           configuration
-              .childOrNew("resources")
+              .getOrCreateChild("resources")
               .add(
                   new Element("primitive")
                       .set("id", name)

@@ -30,7 +30,7 @@ public final class PacemakerStack implements ClusterStack {
    * A wrapper that works around {@code crm_attribute} 2.1.5 parsing "-v" as the value of "-p" when
    * agents pass {@code -p -v -INFINITY}. Without it, the PostgreSQL agent never starts.
    */
-  private static final String PROMOTION =
+  private static final String PROMOTION_WRAPPER =
       """
       #!/bin/sh
       case "$1 $2" in
@@ -59,7 +59,7 @@ public final class PacemakerStack implements ClusterStack {
       lab.write(host.name(), "/etc/corosync/corosync.conf", "644", text);
       lab.write(host.name(), "/var/lib/lab/service", "755", SERVICE);
       lab.run(host.name(), "mv", "/usr/sbin/crm_attribute", "/usr/sbin/crm_attribute.packaged");
-      lab.write(host.name(), "/usr/sbin/crm_attribute", "755", PROMOTION);
+      lab.write(host.name(), "/usr/sbin/crm_attribute", "755", PROMOTION_WRAPPER);
     }
   }
 

@@ -17,7 +17,7 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.TemporaryFolder;
+import io.rulemaker.transport.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +33,10 @@ import java.util.stream.IntStream;
 public final class RulemakerStack implements ClusterStack {
   private static final String SETTINGS = "/etc/rulemaker/node.yaml";
   private static final int PORT = 7800;
-  private static final long ANSWER_MS = 15_000;
+  private static final long RESPONSE_TIMEOUT_MS = 15_000;
   private static final int ATTEMPTS = 5;
   private static final long LOOK_MS = 1_000;
-  private static final String MARK = "lab-mark";
+  private static final String MARKER_PROPERTY = "lab-mark";
   private static final String LOG = "/var/log/rulemaker/service.log";
 
   /**
@@ -61,7 +61,7 @@ public final class RulemakerStack implements ClusterStack {
   private final String brokerClassPath;
   private final int brokers;
   private final boolean watchdogs;
-  private final boolean witnessed;
+  private final boolean witnessEnabled;
   private LabBrokers running;
   private LabWitness witness;
 
@@ -94,8 +94,8 @@ public final class RulemakerStack implements ClusterStack {
   }
 
   private RulemakerStack(
-      String brokerClassPath, int brokers, boolean watchdogs, boolean witnessed) {
-    this.witnessed = witnessed;
+      String brokerClassPath, int brokers, boolean watchdogs, boolean witnessEnabled) {
+    this.witnessEnabled = witnessEnabled;
     this.brokerClassPath = brokerClassPath;
     this.brokers = brokers;
     this.watchdogs = watchdogs;
@@ -104,7 +104,9 @@ public final class RulemakerStack implements ClusterStack {
   @Override
   public String name() {
     if (watchdogs) {
-      return "Rulemaker with watchdogs" + (witnessed ? ", a witness" : "") + " and no fence device";
+      return "Rulemaker with watchdogs"
+          + (witnessEnabled ? ", a witness" : "")
+          + " and no fence device";
     }
     return brokers == 0
         ? "Rulemaker, defaults"
@@ -133,7 +135,7 @@ public final class RulemakerStack implements ClusterStack {
 
   @Override
   public boolean hasWitness() {
-    return witnessed;
+    return witnessEnabled;
   }
 
   @Override
@@ -161,8 +163,8 @@ public final class RulemakerStack implements ClusterStack {
     if (brokers > 0) {
       running = LabBrokers.start(lab, brokerClassPath, brokers);
     }
-    witness = witnessed ? new LabWitness(lab) : null;
-    try (TemporaryFolder folder = new TemporaryFolder()) {
+    witness = witnessEnabled ? new LabWitness(lab) : null;
+    try (TemporaryDirectory folder = new TemporaryDirectory()) {
       Path shared = folder.file("cluster.key");
       ClusterKey.generate(shared);
       for (LabHost host : lab.plan().hosts()) {
@@ -198,7 +200,7 @@ public final class RulemakerStack implements ClusterStack {
       text.append("quorum:\n  two_node: true\n");
     }
     if (lab.plan().hasGuests()) {
-      text.append("loss-detection: " + Guests.LOSS_DETECTION.toSeconds() + "s\n");
+      text.append("loss-detection: " + Guests.FAILURE_DETECTION_TIMEOUT.toSeconds() + "s\n");
     }
     if (watchdogs) {
       text.append("watchdog: /dev/watchdog\nwatchdog-timeout: 5s\n");
@@ -207,7 +209,7 @@ public final class RulemakerStack implements ClusterStack {
   }
 
   /** Replaces the fence devices with watchdog fencing. */
-  private void relyOnWatchdogs(Element configuration) {
+  private void useWatchdogFencing(Element configuration) {
     configuration.child("resources").children("primitive").stream()
         .filter(primitive -> "stonith".equals(primitive.get("class")))
         .forEach(Element::detach);
@@ -257,7 +259,7 @@ public final class RulemakerStack implements ClusterStack {
       element.detach();
       ExecutorConnections.add(element, lab.plan().executors());
       if (watchdogs) {
-        relyOnWatchdogs(element);
+        useWatchdogFencing(element);
       }
     } catch (CibException e) {
       throw new LabException(e.getMessage(), e);
@@ -267,7 +269,7 @@ public final class RulemakerStack implements ClusterStack {
     // idempotent.
     Optional<Reply> reply = Optional.empty();
     for (int attempt = 0; attempt < ATTEMPTS && !isDone(reply); attempt++) {
-      reply = ask(lab, host, change, ANSWER_MS);
+      reply = ask(lab, host, change, RESPONSE_TIMEOUT_MS);
     }
     if (!isDone(reply)) {
       String why =
@@ -382,18 +384,18 @@ public final class RulemakerStack implements ClusterStack {
     String version = cib.get("admin_epoch") + "." + cib.get("epoch");
     Command change =
         new Command.ChangeConfiguration(version, configuration, "marked " + value, "lab");
-    return isDone(ask(lab, host, change, ANSWER_MS));
+    return isDone(ask(lab, host, change, RESPONSE_TIMEOUT_MS));
   }
 
   /** Returns the nvpair that holds the marker value, creating it if necessary. */
   private static Element nvpair(Element configuration) {
     Element options = configuration.child("crm_config").child("cluster_property_set");
     for (Element pair : options.children()) {
-      if (MARK.equals(pair.get("name"))) {
+      if (MARKER_PROPERTY.equals(pair.get("name"))) {
         return pair;
       }
     }
-    return options.add(new Element("nvpair").set("id", "lab-mark").set("name", MARK));
+    return options.add(new Element("nvpair").set("id", "lab-mark").set("name", MARKER_PROPERTY));
   }
 
   @Override

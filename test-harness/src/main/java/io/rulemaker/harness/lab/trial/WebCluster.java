@@ -128,17 +128,17 @@ public final class WebCluster implements AutoCloseable {
   }
 
   /** Waits until every powered-on host has joined and the cluster is idle. */
-  public void awaitSettled(long limitMs) throws LabException {
+  public void awaitConverged(long limitMs) throws LabException {
     await("the cluster settles", limitMs, () -> isSettled(on()));
   }
 
   /** Waits until all hosts are powered on and form one idle cluster. */
-  public void awaitAllSettled(long limitMs) throws LabException {
-    await("every host is back and the cluster settles", limitMs, this::isAllSettled);
+  public void awaitAllConverged(long limitMs) throws LabException {
+    await("every host is back and the cluster settles", limitMs, this::areAllConverged);
   }
 
   /** Returns whether all hosts are powered on and form one idle cluster. */
-  public boolean isAllSettled() throws LabException {
+  public boolean areAllConverged() throws LabException {
     return on().size() == lab.plan().hosts().size() && isSettled(on());
   }
 

@@ -21,8 +21,8 @@ class FailoverLabTest {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
 
   @ParameterizedTest
-  @EnumSource(Setup.class)
-  void survivesEachFault(Setup setup) throws LabException {
+  @EnumSource(FailoverSetup.class)
+  void survivesEachFault(FailoverSetup setup) throws LabException {
     FailoverResult result = run(setup, List.of(Fault.values()), true);
 
     assertEquals(List.of(), result.violations());
@@ -32,26 +32,26 @@ class FailoverLabTest {
 
   @Test
   void detectsTwoWritersAndLostWritesAfterPartitionWithoutFencing() throws LabException {
-    FailoverResult result = run(Setup.DRBD, List.of(Fault.PARTITION), false);
+    FailoverResult result = run(FailoverSetup.DRBD, List.of(Fault.PARTITION), false);
 
     String report = String.join("\n", result.lines());
     assertTrue(report.contains("Two writers"), report);
     assertTrue(result.lost() > 0, report);
   }
 
-  private static FailoverResult run(Setup setup, List<Fault> faults, boolean fencing)
+  private static FailoverResult run(FailoverSetup setup, List<Fault> faults, boolean fencing)
       throws LabException {
     Path packages = CHECKOUT.resolve(GuestImage.DEFAULT_PACKAGES);
     assumeTrue(GuestImage.whyNot().isEmpty(), () -> GuestImage.whyNot().orElseThrow());
     assumeTrue(LabRequirements.has("mariadb"), "mariadb-client is not installed");
     assumeTrue(Files.isDirectory(packages), "there are no packages: run ./package");
-    FailoverTrial.Options options =
-        new FailoverTrial.Options(
+    FailoverTestRun.Options options =
+        new FailoverTestRun.Options(
             GuestImage.build(packages),
             List.of(CHECKOUT.resolve("rulemaker").toString()),
             faults,
             fencing,
             Path.of("target", "evidence"));
-    return FailoverTrial.run(setup, options, System.out::println);
+    return FailoverTestRun.run(setup, options, System.out::println);
   }
 }

@@ -23,7 +23,8 @@ class WriteHistoryTest {
     write("a", "first", 150, 160);
 
     assertEquals(
-        List.of("a accepted a write 40 ms after b had taken over"), history.twoWriters(HOSTS));
+        List.of("a accepted a write 40 ms after b had taken over"),
+        history.findConcurrentWriters(HOSTS));
   }
 
   @Test
@@ -32,7 +33,7 @@ class WriteHistoryTest {
     write("a", "first", 20, 500);
     write("b", "first", 100, 110);
 
-    assertEquals(List.of(), history.twoWriters(HOSTS));
+    assertEquals(List.of(), history.findConcurrentWriters(HOSTS));
   }
 
   @Test
@@ -41,7 +42,7 @@ class WriteHistoryTest {
     write("b", "first", 100, 110);
     write("a", "second", 150, 160);
 
-    assertEquals(List.of(), history.twoWriters(HOSTS));
+    assertEquals(List.of(), history.findConcurrentWriters(HOSTS));
   }
 
   @Test

@@ -115,7 +115,8 @@ class AdoptLabTest {
   void adoptsAndHandsBackClusterWithoutDowntime() throws LabException {
     Map<String, String> before = whatRuns();
     assertTrue(before.toString().contains("192.168.1.26/24"), before.toString());
-    try (WebWatch client = new WebWatch(lab, lab.plan().address(26), 10, WebWatch.PATIENT_MS)) {
+    try (WebMonitor client =
+        new WebMonitor(lab, lab.plan().address(26), 10, WebMonitor.LONG_REQUEST_TIMEOUT_MS)) {
       WebCluster.await("a page", LIMIT_MS, () -> client.pageSince(0).isPresent());
       long begin = System.currentTimeMillis();
       adopt(first, "--check");

@@ -9,9 +9,9 @@ import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.harness.lab.LabRequirements;
 import io.rulemaker.harness.lab.life.Application;
-import io.rulemaker.harness.lab.life.Catalogue;
+import io.rulemaker.harness.lab.life.ApplicationCatalog;
 import io.rulemaker.harness.lab.life.LabRecipes;
-import io.rulemaker.harness.lab.life.LifeResult;
+import io.rulemaker.harness.lab.life.LifecycleResult;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,8 @@ class ApplicationsLabTest {
   @Test
   void hostsReachRequestedStateAfterEachLifecycleStep() throws LabException {
     assumeTrue(LabRequirements.whyNot().isEmpty(), () -> LabRequirements.whyNot().orElseThrow());
-    Catalogue catalogue = Catalogue.read(CATALOGUE, new LabRecipes(LabPlan.numbered(2)));
+    ApplicationCatalog catalogue =
+        ApplicationCatalog.read(CATALOGUE, new LabRecipes(LabPlan.numbered(2)));
     List<Application> quick = catalogue.choose(List.of("web"));
     quick.forEach(
         application -> assumeTrue(application.whyNot().isEmpty(), application.whyNot()::toString));
@@ -33,11 +34,11 @@ class ApplicationsLabTest {
     long process = ProcessHandle.current().pid();
     LabPlan plan =
         new LabPlan("life" + process, LabPlan.numbered(2), 256, LiveCluster.program(), process);
-    List<LifeResult> results =
+    List<LifecycleResult> results =
         catalogue.live(quick, plan, new RulemakerStack(), System.out::println, EVIDENCE);
     assertEquals(quick.size(), results.size());
     assertTrue(
-        results.stream().allMatch(LifeResult::isFlawless),
-        () -> LifeResult.table(results, List.of()));
+        results.stream().allMatch(LifecycleResult::hasPassedAllSteps),
+        () -> LifecycleResult.table(results, List.of()));
   }
 }

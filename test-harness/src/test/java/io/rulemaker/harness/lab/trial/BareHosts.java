@@ -67,6 +67,6 @@ final class BareHosts {
 
   /** Copies a file to {@code /shared}, which all hosts see. */
   static void share(Lab lab, Path file, String name) throws IOException {
-    Files.copy(file, lab.hostFolder("").resolveSibling("shared").resolve(name));
+    Files.copy(file, lab.hostDirectory("").resolveSibling("shared").resolve(name));
   }
 }

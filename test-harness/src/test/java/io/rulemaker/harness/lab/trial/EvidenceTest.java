@@ -12,10 +12,10 @@ class EvidenceTest {
   @Test
   void neverReusesExistingDirectory(@TempDir Path folder) throws Exception {
     Path all = folder.resolve("all");
-    assertEquals(all.resolve("stuck-1"), Evidence.unused(all, "stuck"));
+    assertEquals(all.resolve("stuck-1"), Evidence.nextUnusedPath(all, "stuck"));
     Files.createDirectories(all.resolve("stuck-1"));
     Files.createDirectories(all.resolve("stuck-2"));
-    assertEquals(all.resolve("stuck-3"), Evidence.unused(all, "stuck"));
-    assertEquals(all.resolve("lost-1"), Evidence.unused(all, "lost"));
+    assertEquals(all.resolve("stuck-3"), Evidence.nextUnusedPath(all, "stuck"));
+    assertEquals(all.resolve("lost-1"), Evidence.nextUnusedPath(all, "lost"));
   }
 }

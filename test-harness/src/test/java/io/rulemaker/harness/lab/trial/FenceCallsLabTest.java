@@ -176,12 +176,12 @@ class FenceCallsLabTest {
 
   private void reset(boolean unfenced) throws LabException, CibException {
     configure("property stonith-enabled=false\n");
-    cluster.awaitAllSettled(LIMIT_MS);
+    cluster.awaitAllConverged(LIMIT_MS);
     for (String host : unfenced ? HOSTS : List.<String>of()) {
       cluster.lab().run(host, "attrd_updater", "-n", "#node-unfenced", "-D");
     }
     cluster.lab().script("node1", "rm -rf /shared/calls /shared/keys /shared/reservation");
-    cluster.awaitAllSettled(LIMIT_MS);
+    cluster.awaitAllConverged(LIMIT_MS);
   }
 
   private void configure(String text) throws LabException, CibException {
@@ -195,7 +195,7 @@ class FenceCallsLabTest {
 
   private void awaitApp(String host) throws LabException {
     WebCluster.await("app runs on " + host, LIMIT_MS, () -> runsApp(host));
-    cluster.awaitSettled(LIMIT_MS);
+    cluster.awaitConverged(LIMIT_MS);
   }
 
   /**

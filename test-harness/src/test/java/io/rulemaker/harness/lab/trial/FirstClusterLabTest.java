@@ -128,7 +128,8 @@ class FirstClusterLabTest {
   }
 
   private void measure(String what, List<Typed> commands) throws LabException {
-    try (WebWatch client = new WebWatch(lab, "10.0.0.100", 10, WebWatch.PATIENT_MS)) {
+    try (WebMonitor client =
+        new WebMonitor(lab, "10.0.0.100", 10, WebMonitor.LONG_REQUEST_TIMEOUT_MS)) {
       Typist typist = new Typist(lab);
       long begin = System.currentTimeMillis();
       long page = 0;

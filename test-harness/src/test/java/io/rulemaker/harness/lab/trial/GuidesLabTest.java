@@ -103,7 +103,7 @@ class GuidesLabTest {
   }
 
   private void follow(List<Typed> commands, String testedHost) throws LabException {
-    try (AddressWatch watch = new AddressWatch(lab, ADDRESS)) {
+    try (AddressMonitor watch = new AddressMonitor(lab, ADDRESS)) {
       int powerEvents = lab.powerLog().size();
       Typist typist = new Typist(lab);
       String previous = "";
@@ -129,7 +129,7 @@ class GuidesLabTest {
           "the address on another host",
           LIMIT_MS,
           () -> watch.holders().stream().anyMatch(host -> !host.equals(active)));
-      assertEquals(List.of(), watch.doubleHoldings(0));
+      assertEquals(List.of(), watch.findOverlappingOwners(0));
     }
   }
 

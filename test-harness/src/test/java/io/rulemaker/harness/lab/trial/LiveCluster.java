@@ -133,7 +133,7 @@ final class LiveCluster implements AutoCloseable {
   /** Waits until every powered-on host has joined and the cluster is idle. */
   void settle() throws LabException {
     try {
-      cluster.awaitSettled(LIMIT_MS);
+      cluster.awaitConverged(LIMIT_MS);
     } catch (LabException e) {
       fail(e.getMessage() + "\n" + account());
     }

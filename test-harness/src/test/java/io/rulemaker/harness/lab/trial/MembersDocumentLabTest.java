@@ -67,7 +67,7 @@ class MembersDocumentLabTest {
     lab.write("s1", "/tmp/web.crm", "644", CONFIGURATION);
     settle(3);
     type("s1# rulemaker configure load /tmp/web.crm");
-    try (WebWatch client = new WebWatch(lab, PAGE, 10, WebWatch.PATIENT_MS)) {
+    try (WebMonitor client = new WebMonitor(lab, PAGE, 10, WebMonitor.LONG_REQUEST_TIMEOUT_MS)) {
       WebCluster.await("a page", LIMIT_MS, () -> client.pageSince(0).isPresent());
       long begin = System.currentTimeMillis();
       changeMembers();

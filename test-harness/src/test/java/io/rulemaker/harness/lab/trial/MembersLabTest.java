@@ -32,7 +32,7 @@ class MembersLabTest {
       """;
 
   private LiveCluster cluster;
-  private WebWatch watch;
+  private WebMonitor watch;
 
   /** Runs a command that invites a host, and makes that host join. */
   private void join(String asked, String invite, String host) throws LabException {
@@ -93,7 +93,7 @@ class MembersLabTest {
       hosts.configure(
           WebConfiguration.web(hosts.address(), true).replace("</configuration>", KEPT));
       hosts.command("node1", "property", "set", "stonith-action=off");
-      try (WebWatch client = new WebWatch(hosts.lab(), hosts.address(), EVERY_MS)) {
+      try (WebMonitor client = new WebMonitor(hosts.lab(), hosts.address(), EVERY_MS)) {
         watch = client;
         replaceAll();
       }

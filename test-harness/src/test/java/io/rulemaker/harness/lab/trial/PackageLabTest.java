@@ -34,7 +34,7 @@ class PackageLabTest {
       """;
 
   /** A command that lists the files installed or created by the package, found by name. */
-  private static final String TRACES =
+  private static final String LIST_ARTIFACTS_SCRIPT =
       "find /etc /run /usr /var/lib /var/log /var/cache/rulemaker -name '*rulemaker*'"
           + " ! -path '/var/lib/containers/*' 2> /dev/null | sort";
 
@@ -59,7 +59,7 @@ class PackageLabTest {
   void leavesNoFilesAfterPurge() throws LabException, IOException {
     bareHosts(1);
     String host = lab.plan().hosts().get(0).name();
-    String before = lab.script(host, TRACES);
+    String before = lab.script(host, LIST_ARTIFACTS_SCRIPT);
     lab.run(host, "dpkg", "--install", "/shared/after.deb");
     lab.script(
         host,
@@ -83,7 +83,7 @@ class PackageLabTest {
         crm_simulate -sL
         """);
     lab.run(host, "dpkg", "--purge", "rulemaker-commands", "rulemaker");
-    assertEquals(before, lab.script(host, TRACES));
+    assertEquals(before, lab.script(host, LIST_ARTIFACTS_SCRIPT));
     assertEquals("", lab.script(host, "pgrep -a java || true"));
   }
 
@@ -136,7 +136,8 @@ class PackageLabTest {
     lab.write(first, "/tmp/web.crm", "644", CONFIGURATION.formatted(lab.plan().address(26)));
     settle();
     lab.run(first, "rulemaker", "configure", "load", "/tmp/web.crm");
-    try (WebWatch client = new WebWatch(lab, lab.plan().address(26), 10, WebWatch.PATIENT_MS)) {
+    try (WebMonitor client =
+        new WebMonitor(lab, lab.plan().address(26), 10, WebMonitor.LONG_REQUEST_TIMEOUT_MS)) {
       WebCluster.await("a page", LIMIT_MS, () -> client.pageSince(0).isPresent());
       long begin = System.currentTimeMillis();
       lab.run(first, "rulemaker", "property", "set", "maintenance-mode=true");

@@ -46,7 +46,7 @@ class SafetyWarningsLabTest {
       cluster.await(
           "node3 is degraded",
           () -> health("node3").equals("degraded: data-directory-unwritable\n200"));
-      lab.faults().emptyDisk(leader);
+      lab.faults().freeDiskSpace(leader);
       awaitNoWarnings();
 
       assertEquals(0, lab.attempt("node2", "rulemaker", "fence", "check").exitCode());

@@ -25,14 +25,14 @@ import org.junit.jupiter.api.TestReporter;
 class SurviveLabTest {
   private static final String SERVER = "httpd";
   private static final long STOPPED_MS = 15_000;
-  private static final long STEADY_MS = 2_000;
+  private static final long STEADY_PERIOD_MS = 2_000;
   private static final int ASK_EVERY_MS = 10;
 
   /** Tolerance for rounding: the report gives whole seconds. */
   private static final double ROUNDED = 0.5;
 
   private static LiveCluster cluster;
-  private static WebWatch client;
+  private static WebMonitor client;
   private final List<String> wrong = new ArrayList<>();
 
   /** A fault to inject into the cluster. */
@@ -52,7 +52,7 @@ class SurviveLabTest {
     // A short monitor interval reduces the variance of the failure detection time.
     cluster.configure(
         WebConfiguration.web(cluster.address(), true).replace("\"10s\"", "\"500ms\""));
-    client = new WebWatch(cluster.lab(), cluster.address(), ASK_EVERY_MS);
+    client = new WebMonitor(cluster.lab(), cluster.address(), ASK_EVERY_MS);
   }
 
   @AfterAll
@@ -107,10 +107,11 @@ class SurviveLabTest {
     } else {
       double said = forecast.path("away").path(SERVER).asDouble();
       cluster.await("the page is missed", () -> client.lost(begin) > 0);
-      cluster.await("the page is back", () -> isSteady(System.currentTimeMillis() - STEADY_MS));
+      cluster.await(
+          "the page is back", () -> isSteady(System.currentTimeMillis() - STEADY_PERIOD_MS));
       cluster.settle();
       double measured =
-          client.longestOutage(begin).map(WebWatch.Outage::milliseconds).orElse(0L) / 1000.0;
+          client.longestOutage(begin).map(WebMonitor.Outage::milliseconds).orElse(0L) / 1000.0;
       what = "away for " + said + " s, really " + measured + " s";
       right = said + ROUNDED >= measured / 2 && said - ROUNDED <= measured * 2;
     }

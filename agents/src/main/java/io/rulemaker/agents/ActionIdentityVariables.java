@@ -1,0 +1,25 @@
+package io.rulemaker.agents;
+
+import io.rulemaker.engine.control.Effect.PerformOperation;
+import io.rulemaker.engine.port.OperationRequest;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Identifies to an agent the action that it is executing: {@code OCF_RESKEY_CRM_meta_epoch} is the
+ * leader's epoch, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its
+ * transition (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a
+ * new action.
+ */
+public final class ActionIdentityVariables {
+  private ActionIdentityVariables() {}
+
+  /** Returns the action's request with the epoch and transition key added as meta attributes. */
+  public static OperationRequest marked(PerformOperation order) {
+    OperationRequest request = order.request();
+    Map<String, String> meta = new HashMap<>(request.meta());
+    meta.put("epoch", String.valueOf(order.epoch()));
+    meta.put("transition_key", order.key().toString());
+    return request.with(request.agent(), request.parameters(), meta);
+  }
+}

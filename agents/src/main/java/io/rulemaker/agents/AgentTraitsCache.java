@@ -1,0 +1,58 @@
+package io.rulemaker.agents;
+
+import io.rulemaker.agents.metadata.AgentMetadata;
+import io.rulemaker.agents.metadata.AgentMetadata.Parameter;
+import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.engine.port.AgentParameterTraits;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Reads and caches the parameters that each agent declares (L-25). An agent without usable metadata
+ * is queried again on the next call, because it may have been installed in the meantime.
+ */
+final class AgentTraitsCache {
+  private final AgentMetadataSource metadata;
+  private final Map<AgentId, CompletableFuture<AgentParameterTraits>> known =
+      new ConcurrentHashMap<>();
+
+  AgentTraitsCache(AgentMetadataSource metadata) {
+    this.metadata = metadata;
+  }
+
+  /**
+   * Returns the traits of an agent; the future completes with null if the agent provides no usable
+   * metadata.
+   */
+  CompletableFuture<AgentParameterTraits> of(AgentId agent) {
+    CompletableFuture<AgentParameterTraits> cached = known.get(agent);
+    if (cached != null) {
+      return cached;
+    }
+    CompletableFuture<AgentParameterTraits> asked =
+        metadata.of(agent).handle((found, problem) -> problem == null ? traits(found) : null);
+    return asked.whenComplete(
+        (found, problem) -> {
+          if (found != null) {
+            known.put(agent, asked);
+          }
+        });
+  }
+
+  private static AgentParameterTraits traits(AgentMetadata agent) {
+    boolean reloads = agent.offers("reload-agent");
+    return new AgentParameterTraits(
+        reloads ? nonReloadableParameters(agent) : null,
+        agent.parameters().stream().filter(Parameter::secret).map(Parameter::name).toList());
+  }
+
+  private static List<String> nonReloadableParameters(AgentMetadata agent) {
+    return agent.parameters().stream()
+        .filter(parameter -> !parameter.reloadable())
+        .map(Parameter::name)
+        .sorted()
+        .toList();
+  }
+}

@@ -1,0 +1,62 @@
+package io.rulemaker.agents;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Extracts the explanation of a failure from an agent's standard error. The exit reason that agents
+ * print is often generic, while an earlier error message gives the actual cause.
+ */
+final class ExitReasonExtractor {
+  /** Matches the error level in {@code ocf_log} output, where it follows a timestamp. */
+  private static final Pattern ERROR = Pattern.compile("\\b(?:ERROR|CRIT|crit|FATAL):\\s*(.+)");
+
+  private ExitReasonExtractor() {}
+
+  /**
+   * Returns all exit reasons or, failing that, the last error, because agents validate first and
+   * fail later. For a failed operation that printed both, they are combined.
+   *
+   * @param failed whether the operation failed; if not, only exit reasons are considered
+   * @return a single line; empty if the agent printed no explanation
+   */
+  static String of(String errors, boolean failed) {
+    String reason = "";
+    String error = "";
+    String other = "";
+    boolean usage = false;
+    for (String raw : (Iterable<String>) errors.lines()::iterator) {
+      String line = raw.strip();
+      int at = line.indexOf(AgentEnvironment.REASON_PREFIX);
+      Matcher marked = ERROR.matcher(line);
+      usage |= line.toLowerCase(Locale.ROOT).startsWith("usage:");
+      if (at >= 0) {
+        String next = line.substring(at + AgentEnvironment.REASON_PREFIX.length()).strip();
+        reason = reason.isEmpty() || next.contains(reason) ? next : joined(reason, next);
+      } else if (marked.find()) {
+        error = marked.group(1).strip();
+      } else if (!usage && !line.isEmpty()) {
+        other = line;
+      }
+    }
+    if (!failed || error.isEmpty() && !reason.isEmpty()) {
+      return reason;
+    }
+    if (error.isEmpty()) {
+      return other;
+    }
+    boolean same = reason.isEmpty() || error.contains(reason) || reason.contains(error);
+    return same ? longer(error, reason) : String.join(": ", List.of(reason, error));
+  }
+
+  /** Joins two reasons: the first one is often the cause, the last one its consequence. */
+  private static String joined(String reason, String next) {
+    return reason.contains(next) ? reason : reason + "; " + next;
+  }
+
+  private static String longer(String one, String other) {
+    return one.length() >= other.length() ? one : other;
+  }
+}

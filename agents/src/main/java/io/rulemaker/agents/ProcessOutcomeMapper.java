@@ -1,0 +1,79 @@
+package io.rulemaker.agents;
+
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.engine.port.ExecutionStatus;
+import io.rulemaker.engine.port.ExitCode;
+import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.engine.port.OperationResult;
+import java.util.List;
+
+/** Converts the outcome of an agent process into an operation result. */
+final class ProcessOutcomeMapper {
+  private static final int MAX_REASON_LENGTH = 512;
+
+  /**
+   * System error messages that mean a program can never be started; other errors may be transient.
+   */
+  private static final List<String> PERMANENT_ERRORS =
+      List.of(
+          "Argument list too long",
+          "No such file or directory",
+          "Permission denied",
+          "Exec format error",
+          "File name too long");
+
+  private ProcessOutcomeMapper() {}
+
+  private static boolean lasts(String problem) {
+    return PERMANENT_ERRORS.stream().anyMatch(problem::contains);
+  }
+
+  /**
+   * Returns the operation result for a process outcome.
+   *
+   * @param exitCode the exit code mapped to an OCF code; ignored if the process timed out
+   * @param reason the agent's exit reason; empty if there is none
+   */
+  static OperationResult result(
+      OperationRequest request, ProcessOutcome outcome, int exitCode, String reason) {
+    return switch (outcome.ending()) {
+      case EXITED ->
+          new OperationResult(
+              exitCode, ExecutionStatus.DONE, bounded(reason), text(outcome), outcome.elapsedMs());
+      case TIMED_OUT ->
+          new OperationResult(
+              ExitCode.ERROR,
+              ExecutionStatus.TIMEOUT,
+              "the agent did not end within [" + request.timeoutMs() + " ms] and was killed",
+              text(outcome),
+              outcome.elapsedMs());
+      case NOT_STARTED ->
+          lasts(outcome.errors())
+              ? notInstalled(bounded("the agent cannot be run: " + outcome.errors()))
+              : OperationResult.failed(
+                  ExitCode.ERROR,
+                  ExecutionStatus.ERROR,
+                  bounded("the agent could not be run: " + outcome.errors()));
+    };
+  }
+
+  /** Returns the result for an agent that does not exist. */
+  static OperationResult notInstalled(String reason) {
+    return OperationResult.failed(ExitCode.NOT_INSTALLED, ExecutionStatus.NOT_INSTALLED, reason);
+  }
+
+  /** Returns the agent's standard output followed by its standard error. */
+  private static String text(ProcessOutcome outcome) {
+    if (outcome.errors().isEmpty() || outcome.output().isEmpty()) {
+      return outcome.output() + outcome.errors();
+    }
+    String newline = outcome.output().endsWith("\n") ? "" : "\n";
+    return outcome.output() + newline + outcome.errors();
+  }
+
+  private static String bounded(String reason) {
+    return reason.length() <= MAX_REASON_LENGTH
+        ? reason
+        : reason.substring(0, MAX_REASON_LENGTH) + "…";
+  }
+}

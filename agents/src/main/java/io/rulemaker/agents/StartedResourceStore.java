@@ -1,0 +1,35 @@
+package io.rulemaker.agents;
+
+import io.rulemaker.engine.port.OperationRequest;
+import java.util.List;
+
+/**
+ * Persists how resources were started on this node across service restarts. The store is empty
+ * after a reboot, because no resource is running then. Operations wait for its methods, so an
+ * implementation must not block on disk I/O, and it must log its own errors.
+ */
+public interface StartedResourceStore {
+  /** A store that persists nothing. */
+  StartedResourceStore NONE =
+      new StartedResourceStore() {
+        @Override
+        public List<OperationRequest> load() {
+          return List.of();
+        }
+
+        @Override
+        public void keep(OperationRequest started) {}
+
+        @Override
+        public void forget(String resource) {}
+      };
+
+  /** Returns all stored requests. */
+  List<OperationRequest> load();
+
+  /** Stores the start request of a resource, replacing any previous entry. */
+  void keep(OperationRequest started);
+
+  /** Removes a resource that was stopped. */
+  void forget(String resource);
+}

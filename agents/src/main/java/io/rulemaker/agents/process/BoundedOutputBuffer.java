@@ -1,0 +1,49 @@
+package io.rulemaker.agents.process;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Collects the output of a child process up to a limit. The excess is read and discarded, so that a
+ * verbose agent neither blocks on a full pipe nor exhausts this process's memory.
+ */
+final class BoundedOutputBuffer {
+  private final int limitBytes;
+  private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+  private final byte[] buffer = new byte[8192];
+  private boolean truncated;
+
+  BoundedOutputBuffer(int limitBytes) {
+    this.limitBytes = limitBytes;
+  }
+
+  /**
+   * Reads the available bytes without blocking. Does not wait for the end of the stream, because a
+   * daemon started by the agent may keep the pipe open indefinitely.
+   */
+  synchronized void readAvailable(InputStream in) throws IOException {
+    int available = in.available();
+    while (available > 0) {
+      int read = in.read(buffer, 0, Math.min(available, buffer.length));
+      if (read < 0) {
+        return;
+      }
+      keep(read);
+      available = in.available();
+    }
+  }
+
+  private void keep(int count) {
+    int room = limitBytes - kept.size();
+    kept.write(buffer, 0, Math.min(room, count));
+    truncated |= count > room;
+  }
+
+  /** Returns the text collected so far, with a note if it was truncated. */
+  synchronized String text() {
+    String text = kept.toString(StandardCharsets.UTF_8);
+    return truncated ? text + "\n[output cut after " + limitBytes + " bytes]" : text;
+  }
+}

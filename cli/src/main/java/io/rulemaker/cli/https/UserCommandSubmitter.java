@@ -1,0 +1,65 @@
+package io.rulemaker.cli.https;
+
+import io.rulemaker.cli.channel.LiveClient;
+import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.live.LiveConnection;
+import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.Reply;
+import java.util.List;
+
+/**
+ * Submits a user's commands to the member, attributing changes to that user and recording how to
+ * undo them.
+ */
+final class UserCommandSubmitter implements LiveConnection {
+  private final MemberCommandSubmitter asking;
+  private final User user;
+  private List<String> undo = List.of();
+
+  UserCommandSubmitter(MemberCommandSubmitter asking, User user) {
+    this.asking = asking;
+    this.user = user;
+  }
+
+  @Override
+  public Reply ask(Command command) throws CommandFailure {
+    String who = user.name() + " over https";
+    Reply reply =
+        StateCache.ask(
+            asking, user.name(), ApiCommandHandler.signed(command, who), LiveClient.TIMEOUT_MS);
+    if (reply == null) {
+      throw new CommandFailure(
+          ExitCodes.NOT_CONNECTED,
+          "the member did not answer in time; whether it was done is unknown");
+    }
+    if (reply instanceof Reply.Done && undo.isEmpty()) {
+      undo = undoCommand(command);
+    }
+    return reply;
+  }
+
+  /**
+   * Returns the command that undoes the first change and all later ones; empty if nothing was
+   * changed.
+   */
+  List<String> undo() {
+    return undo;
+  }
+
+  private static List<String> undoCommand(Command command) {
+    if (command instanceof Command.ChangeConfiguration change && change.expected() != null) {
+      return List.of("configure", "undo", change.expected());
+    }
+    if (command instanceof Command.Happen happen
+        && happen.event() instanceof Event.TicketChanged ticket) {
+      String verb =
+          ticket.granted() != null
+              ? ticket.granted() ? "revoke" : "grant"
+              : ticket.standby() ? "activate" : "standby";
+      return List.of("ticket", verb, ticket.ticket());
+    }
+    return List.of();
+  }
+}

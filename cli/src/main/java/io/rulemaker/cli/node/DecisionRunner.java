@@ -1,0 +1,195 @@
+package io.rulemaker.cli.node;
+
+import io.rulemaker.engine.ClusterSnapshot;
+import io.rulemaker.engine.Decision;
+import io.rulemaker.engine.Scheduler;
+import io.rulemaker.engine.SchedulerSession;
+import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.engine.member.MemberOutput;
+import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.engine.trial.OscillationDetector;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.transport.DaemonThread;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Computes decisions on a dedicated thread, so that the member keeps running if a decision fails or
+ * hangs. The thread caches what it has parsed for the next decision. Shortly before the deadline,
+ * user rules are signaled to stop and report where they were. A thread that misses the deadline is
+ * abandoned, together with its cache, and replaced.
+ */
+final class DecisionRunner implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DecisionRunner.class);
+
+  /**
+   * The number of timer checks until the deadline. A process pause of any length counts as one
+   * check.
+   */
+  private static final int CHECKS_PER_PERIOD = 10;
+
+  private final Policies policies;
+  private final long deadlineMs;
+  private final TaskTimer timers;
+  private final Consumer<MemberInput> answers;
+  private Worker worker;
+
+  /** Looks up user policies by name. */
+  @FunctionalInterface
+  interface Policies {
+    PolicySet get(String name) throws PolicyException;
+  }
+
+  /**
+   * Creates the decision runner.
+   *
+   * @param deadlineMs the time limit for one decision, in ms
+   * @param answers receives each decision, or the reason why it failed
+   */
+  DecisionRunner(
+      Policies policies, long deadlineMs, TaskTimer timers, Consumer<MemberInput> answers) {
+    this.policies = policies;
+    this.deadlineMs = deadlineMs;
+    this.timers = timers;
+    this.answers = answers;
+  }
+
+  /** Starts computing a decision, abandoning any that is still in progress. */
+  synchronized void begin(MemberOutput.Decide wish) {
+    if (worker != null && worker.open != null) {
+      worker.open = null; // its result is no longer needed
+      worker.abandon();
+      worker = null;
+    }
+    if (worker == null) {
+      worker = new Worker();
+      worker.thread.start();
+    }
+    worker.open = wish;
+    worker.over = false;
+    worker.pendingRequests.add(wish);
+    look(worker, wish, CHECKS_PER_PERIOD);
+  }
+
+  private void look(Worker on, MemberOutput.Decide wish, int looksLeft) {
+    timers.after(
+        deadlineMs / CHECKS_PER_PERIOD,
+        () -> {
+          if (looksLeft == 1) {
+            expired(on, wish);
+            return;
+          }
+          synchronized (this) {
+            if (on.open == wish) {
+              on.over = looksLeft == 2;
+              look(on, wish, looksLeft - 1);
+            }
+          }
+        });
+  }
+
+  private void expired(Worker late, MemberOutput.Decide wish) {
+    synchronized (this) {
+      if (late.open != wish) {
+        return;
+      }
+      late.open = null;
+      worker = null;
+    }
+    String why = "no decision within " + deadlineMs / 1000.0 + " s";
+    late.abandon();
+    LOG.error("{}; abandoning the decision thread, which may keep running until it finishes", why);
+    answers.accept(new MemberInput.Undecided(wish.question(), why));
+  }
+
+  /** Marks a decision as finished and returns whether its result is still needed. */
+  private synchronized boolean ended(Worker by, MemberOutput.Decide wish) {
+    boolean awaited = by.open == wish;
+    if (awaited) {
+      by.open = null;
+    }
+    return awaited;
+  }
+
+  @Override
+  public synchronized void close() {
+    if (worker != null) {
+      worker.abandon();
+    }
+  }
+
+  /** A decision thread and the state that it caches between decisions. */
+  private final class Worker {
+    final BlockingQueue<MemberOutput.Decide> pendingRequests = new LinkedBlockingQueue<>();
+    final Thread thread = new DaemonThread(this::run, "decisions");
+
+    /**
+     * The decision request in progress, or null if the worker is idle. Guarded by the enclosing
+     * instance.
+     */
+    MemberOutput.Decide open;
+
+    /** Whether user rules must stop. */
+    volatile boolean over;
+
+    /** The kernel thread ID, or null if unknown. */
+    private volatile String number;
+
+    private PolicySet used;
+    private SchedulerSession session;
+
+    private void run() {
+      number = ThreadPriority.computes();
+      try {
+        while (!Thread.interrupted()) {
+          MemberOutput.Decide wish = pendingRequests.take();
+          MemberInput answer = answer(wish);
+          if (ended(this, wish)) {
+            answers.accept(answer);
+          }
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt(); // the worker was abandoned
+      }
+    }
+
+    private MemberInput answer(MemberOutput.Decide wish) {
+      try {
+        Decision decision = decide(wish.snapshot(), policies.get(wish.policies()));
+        return new MemberInput.Decided(wish.question(), decision);
+      } catch (PolicyException e) {
+        return new MemberInput.Undecided(wish.question(), String.join("; ", e.problems()));
+      } catch (PolicyFailure e) {
+        session = null;
+        return new MemberInput.Undecided(wish.question(), e.getMessage());
+      } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+        session = null;
+        LOG.error("Internal error while computing a decision", e);
+        return new MemberInput.Undecided(wish.question(), "internal error: " + e);
+      }
+    }
+
+    private Decision decide(ClusterSnapshot snapshot, PolicySet current) {
+      if (session == null || current != used) {
+        session = new SchedulerSession(new Scheduler(current.stoppedWhen(() -> over)));
+        used = current;
+      }
+      Decision decision = session.decide(snapshot);
+      OscillationDetector.check(snapshot, decision);
+      return decision;
+    }
+
+    void abandon() {
+      over = true;
+      thread.interrupt();
+      if (number != null) {
+        ThreadPriority.abandon(number);
+      }
+    }
+  }
+}

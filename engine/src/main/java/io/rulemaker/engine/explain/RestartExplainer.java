@@ -1,0 +1,109 @@
+package io.rulemaker.engine.explain;
+
+import io.rulemaker.engine.model.Action;
+import io.rulemaker.engine.model.Clone;
+import io.rulemaker.engine.model.Link;
+import io.rulemaker.engine.model.Node;
+import io.rulemaker.engine.model.Primitive;
+import io.rulemaker.engine.model.Resource;
+import io.rulemaker.engine.value.Task;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Explains why running resources restart on their node. */
+final class RestartExplainer {
+  private final TransitionOutcome outcome;
+
+  RestartExplainer(TransitionOutcome outcome) {
+    this.outcome = outcome;
+  }
+
+  /** Returns why each primitive of a resource restarts on a node; empty if none does. */
+  List<String> of(Resource resource, Node node) {
+    Set<String> why = new LinkedHashSet<>();
+    for (Primitive primitive : resource.primitives()) {
+      for (Action start : primitive.plan.actionsCreatedFor(Task.START)) {
+        if (start.node() == node && isAgain(primitive, start)) {
+          why.add(primitive.id + " " + reason(primitive, start));
+          addNonInterleavedNote(primitive, node, why);
+        }
+      }
+    }
+    return List.copyOf(why);
+  }
+
+  /** Describes the restarts that would not happen if the clone were interleaved. */
+  List<String> describeAvoidableRestarts(Resource resource) {
+    Set<String> why = new LinkedHashSet<>();
+    for (Primitive primitive : resource.primitives()) {
+      for (Action start : primitive.plan.actionsCreatedFor(Task.START)) {
+        if (isAgain(primitive, start)) {
+          addNonInterleavedNote(primitive, start.node(), why);
+        }
+      }
+    }
+    return List.copyOf(why);
+  }
+
+  private boolean isAgain(Primitive primitive, Action start) {
+    return outcome.has(start) && primitive.seen.activeOn.contains(start.node());
+  }
+
+  private static String reason(Primitive primitive, Action start) {
+    if (primitive.hasFailed()) {
+      return "failed and is recovered";
+    }
+    String reason = start.reason();
+    for (Action stop : primitive.plan.actionsCreatedFor(Task.STOP)) {
+      reason = reason == null ? stop.reason() : reason;
+    }
+    return "must start again" + (reason == null ? "" : ": " + reason);
+  }
+
+  /**
+   * Adds a note if a non-interleaved clone restarts only because another clone changes on other
+   * nodes.
+   */
+  private void addNonInterleavedNote(Primitive primitive, Node node, Set<String> why) {
+    Clone clone = primitive.enclosingClone();
+    if (clone == null || clone.settings.interleave()) {
+      return;
+    }
+    for (Action start : clone.plan.actionsCreatedFor(Task.START)) {
+      for (Link input : start.inputs) {
+        if (input.other.resource instanceof Clone first
+            && first != clone
+            && outcome.has(input.other)) {
+          Set<String> changed = changed(first);
+          if (!changed.isEmpty() && !changed.contains(node.name)) {
+            why.add(
+                "["
+                    + first.id
+                    + "] changes on "
+                    + String.join(", ", changed)
+                    + " only: with interleave=true, "
+                    + clone.id
+                    + " would not restart elsewhere");
+          }
+        }
+      }
+    }
+  }
+
+  /** Returns the nodes where an instance of a clone is started, stopped, promoted or demoted. */
+  private Set<String> changed(Clone clone) {
+    Set<String> nodes = new TreeSet<>();
+    for (Primitive primitive : clone.primitives()) {
+      for (Task task : List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)) {
+        for (Action action : primitive.plan.actionsCreatedFor(task)) {
+          if (outcome.has(action) && action.node() != null) {
+            nodes.add(action.node().name);
+          }
+        }
+      }
+    }
+    return nodes;
+  }
+}

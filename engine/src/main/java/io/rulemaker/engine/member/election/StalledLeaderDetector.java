@@ -1,0 +1,61 @@
+package io.rulemaker.engine.member.election;
+
+import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.MemberMessage.Heartbeat;
+import io.rulemaker.engine.member.core.Core;
+import java.util.List;
+
+/**
+ * Detects that this member follows a leader that makes no progress, although this member can reach
+ * a quorum that would. The leader either has no quorum, or cannot commit because its own disk
+ * fails. It would otherwise keep its followers forever.
+ */
+public final class StalledLeaderDetector {
+  /** How long the leader may be stalled, in leases. */
+  private static final long WAIT_LEASES = 3;
+
+  /** The wait doubles with each attempt, because connected members may be unable to vote. */
+  private static final int MAX_DOUBLINGS = 5;
+
+  private final Core core;
+  private Heartbeat stalledAt;
+  private long sinceMs;
+  private int attempts;
+
+  public StalledLeaderDetector(Core core) {
+    this.core = core;
+  }
+
+  /** Processes a heartbeat of the leader, and returns whether this member should campaign now. */
+  public boolean shouldCampaign(String leader, Heartbeat beat) {
+    if (!canReplaceLeader(leader, beat)) {
+      attempts = beat.quorate() ? 0 : attempts;
+      stalledAt = null;
+      return false;
+    }
+    if (stalledAt == null
+        || stalledAt.epoch() != beat.epoch()
+        || !stalledAt.document().equals(beat.document())) {
+      stalledAt = beat;
+      sinceMs = core.nowMs();
+    }
+    long waitMs = (WAIT_LEASES * core.leaseMs()) << Math.min(attempts, MAX_DOUBLINGS);
+    if (core.nowMs() - sinceMs < waitMs) {
+      return false;
+    }
+    attempts++;
+    return true;
+  }
+
+  private boolean canReplaceLeader(String leader, Heartbeat beat) {
+    if (beat.followers().containsAll(core.view()) || core.isRecovering() || !core.isMember()) {
+      return false;
+    }
+    if (!beat.quorate()) {
+      return !core.enough(beat.followers()) && core.enough(core.view());
+    }
+    boolean uncommitted = DocumentOrder.of(core.disk.durable()).compareTo(beat.document()) > 0;
+    List<String> rest = core.view().stream().filter(member -> !member.equals(leader)).toList();
+    return uncommitted && core.enough(rest);
+  }
+}

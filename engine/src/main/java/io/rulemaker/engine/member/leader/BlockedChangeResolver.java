@@ -1,0 +1,95 @@
+package io.rulemaker.engine.member.leader;
+
+import io.rulemaker.engine.control.Effect.FenceNode;
+import io.rulemaker.engine.fence.FencingDigest;
+import io.rulemaker.engine.member.configuration.BlockedChange;
+import io.rulemaker.engine.member.configuration.Replication;
+import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.lease.Term;
+import io.rulemaker.engine.port.FencingRequest;
+import java.util.List;
+
+/**
+ * Resolves configuration changes that are blocked by a failing fencing.
+ *
+ * <p>With {@code two_node}, a member writes nothing until its lost peer is fenced: the peer may
+ * also have quorum, and one of two diverging configurations would be lost. If the fence device is
+ * misconfigured, the change that fixes it would deadlock. The failed fencing is therefore retried
+ * with the devices of the proposed configuration, which exists only in memory. If that succeeds,
+ * this member is the only writer and commits the change as usual; otherwise the change is rejected.
+ */
+final class BlockedChangeResolver {
+  private final Core core;
+  private final Term term;
+  private final ControlLoop control;
+  private final Replication replication;
+  private final FencingCoordinator fencings;
+  private boolean retrying;
+
+  BlockedChangeResolver(
+      Core core,
+      Term term,
+      ControlLoop control,
+      Replication replication,
+      FencingCoordinator fencings) {
+    this.core = core;
+    this.term = term;
+    this.control = control;
+    this.replication = replication;
+    this.fencings = fencings;
+  }
+
+  /** Handles the oldest blocked change, unless a first attempt to fence the peer may still work. */
+  void check() {
+    if (retrying || replication.idle() || replication.isSoleWriter()) {
+      return;
+    }
+    for (String peer : core.votes.established()) {
+      FencingRequest failed = fencings.lastFailed(peer);
+      if (!term.followers().has(peer) && (failed != null || isNoFencingExpected())) {
+        replication.blocked().ifPresent(change -> resolve(change, peer, failed));
+        return;
+      }
+    }
+  }
+
+  private boolean isNoFencingExpected() {
+    return control.controller().idle()
+        && !control.controller().needsDecisionRetry()
+        && fencings.targets().isEmpty();
+  }
+
+  private void resolve(BlockedChange change, String peer, FencingRequest failed) {
+    String blocked =
+        "node ["
+            + peer
+            + "] is lost and not fenced, so it may be changing the configuration, too. ";
+    String confirm =
+        "if you have verified that it is powered off, run 'rulemaker fence confirm "
+            + peer
+            + " --force'";
+    if (failed == null) {
+      change
+          .refusal()
+          .accept(blocked + "Run 'rulemaker fence node " + peer + "' first; or, " + confirm);
+    } else if (FencingDigest.of(change.proposed())
+        .equals(FencingDigest.of(replication.inForce()))) {
+      change.refusal().accept(blocked + "Fix its fence device first; or, " + confirm);
+    } else {
+      retrying = true;
+      fencings.retry(
+          new FenceNode(null, term.epoch(), failed),
+          change.proposed(),
+          term.instance(peer),
+          result -> {
+            retrying = false;
+            if (!result.succeeded()) {
+              String reason = "Fencing failed with the changed devices, too: " + result.reason();
+              change.refusal().accept(blocked + reason + ". Correct the change; or, " + confirm);
+            }
+          });
+      control.take(List.of());
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.rulemaker.engine.member.voter;
+
+import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.core.Core;
+
+/**
+ * Requests the configuration or status from the leader if its heartbeats have advertised a newer
+ * version for a full lease. A message may have been lost, or may have arrived before this member
+ * became a follower. Without this, a missed status update would go unnoticed until the next one,
+ * which may be much later.
+ */
+final class ReplicaLagMonitor {
+  private final Core core;
+  private final Lag configuration = new Lag();
+  private final Lag status = new Lag();
+
+  ReplicaLagMonitor(Core core) {
+    this.core = core;
+  }
+
+  /** Compares this member's versions with those advertised in a leader's heartbeat. */
+  void compare(String leader, MemberMessage.Heartbeat beat) {
+    if (configuration.isDue(DocumentOrder.of(core.disk.wanted()).compareTo(beat.document()) < 0)) {
+      core.out.send(
+          leader, new MemberMessage.StoredBy(beat.epoch(), 0, "it missed the newest one"));
+    }
+    boolean has = core.status.epoch() == beat.epoch() && core.status.number() >= beat.status();
+    if (status.isDue(beat.status() != 0 && !has)) {
+      core.out.send(leader, new MemberMessage.Resync(beat.epoch()));
+    }
+  }
+
+  /** Tracks how long the local configuration or status has lagged behind the leader's. */
+  private final class Lag {
+    private long sinceMs = Long.MAX_VALUE;
+
+    /**
+     * Returns whether to send a request now: this member has been behind for a lease since the last
+     * one.
+     */
+    boolean isDue(boolean behind) {
+      sinceMs = behind ? Math.min(sinceMs, core.nowMs()) : Long.MAX_VALUE;
+      boolean due = behind && core.nowMs() - sinceMs >= core.leaseMs();
+      sinceMs = due ? core.nowMs() : sinceMs;
+      return due;
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.rulemaker.engine.pcs;
+
+import io.rulemaker.engine.admin.ConfigurationEdit;
+import io.rulemaker.engine.admin.EditException;
+import io.rulemaker.engine.cib.Element;
+import java.util.List;
+
+/** Implements {@code pcs stonith level …}: the devices that fence a node, level by level. */
+final class PcsFencingLevels {
+  private final ConfigurationEdit edit;
+  private final PcsArguments words;
+
+  PcsFencingLevels(ConfigurationEdit edit, PcsArguments words) {
+    this.edit = edit;
+    this.words = words;
+  }
+
+  /**
+   * Executes {@code stonith level add N NODE DEVICE…}, {@code level remove N [NODE]} or {@code
+   * clear}.
+   */
+  String carryOut() throws EditException {
+    String verb = words.next("add, remove or clear");
+    Element topology = edit.result().getOrCreateChild("fencing-topology");
+    if (verb.equals("clear")) {
+      words.take("target");
+      String target = words.has() ? words.next("the node") : null;
+      topology.removeChildren(level -> target == null || target.equals(level.get("target")));
+      return "no fencing levels" + (target == null ? "" : " for " + target);
+    }
+    String index = words.next("the number of the level");
+    words.take("target");
+    String target = words.has() ? words.next("the node") : null;
+    if (!verb.equals("add")) {
+      topology.removeChildren(
+          level ->
+              index.equals(level.get("index"))
+                  && (target == null || target.equals(level.get("target"))));
+      return "no fencing level " + index + (target == null ? "" : " for " + target);
+    }
+    words.take("stonith");
+    List<String> used = List.of(String.join(",", words.rest()).split(","));
+    for (String device : used) {
+      edit.tree().resource(device);
+    }
+    String id = "fl-" + String.valueOf(target).replaceAll("[^\\w.-]", "-") + "-" + index;
+    Element level = topology.add(new Element("fencing-level").set("id", edit.tree().unusedId(id)));
+    if (target != null && target.startsWith("regexp%")) {
+      level.set("target-pattern", target.substring("regexp%".length()));
+    } else if (target != null && target.startsWith("attrib%") && target.indexOf('=') > 0) {
+      level.set("target-attribute", target.substring("attrib%".length(), target.indexOf('=')));
+      level.set("target-value", target.substring(target.indexOf('=') + 1));
+    } else {
+      level.set("target", target);
+    }
+    level.set("index", index).set("devices", String.join(",", used));
+    return target + " is fenced by " + String.join(", ", used) + " at level " + index;
+  }
+}

@@ -1,0 +1,77 @@
+package io.rulemaker.engine.report;
+
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
+import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.model.Node;
+import io.rulemaker.engine.model.Primitive;
+import io.rulemaker.engine.model.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists problems that require operator intervention, one line each with a suggested fix. */
+public final class OperatorHints {
+  private OperatorHints() {}
+
+  /** Returns the hints for the current state of a cluster. */
+  public static List<String> of(Cluster cluster) {
+    List<String> hints = new ArrayList<>();
+    if (cluster.options().fencingEnabled
+        && !cluster.fencingAvailable()
+        && !cluster.resources.isEmpty()) {
+      hints.add(
+          "Nothing is started or stopped: fencing is enabled without any fence device; "
+              + FenceDeviceCoverage.NO_DEVICE_REMEDY);
+    }
+    OutOfService.of(cluster).ifPresent(out -> hints.add(out.problem() + ": " + out.advice()));
+    for (Node node : cluster.nodes) {
+      if (node.shuttingDown() && node.online()) {
+        node.active.forEach(resource -> addBlockerHint(node, resource, hints));
+      }
+    }
+    for (Resource top : cluster.resources) {
+      top.primitives().forEach(resource -> addMultipleActiveHint(resource, hints));
+    }
+    return hints;
+  }
+
+  private static void addBlockerHint(Node node, Primitive resource, List<String> hints) {
+    if (resource.isBlocked() || !resource.isManaged()) {
+      hints.add(
+          node.name
+              + " wants to leave, but is held by ["
+              + resource.id
+              + "], which is "
+              + (resource.isManaged() ? "blocked" : "not managed")
+              + " there: stop it by hand, then 'rulemaker resource cleanup "
+              + resource.id
+              + " "
+              + node.name
+              + "'");
+    }
+  }
+
+  private static void addMultipleActiveHint(Primitive resource, List<String> hints) {
+    boolean migrates =
+        resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
+    // Leftover instances of a deleted clone do not count as multiple active.
+    if (resource.seen.activeOn.size() < 2
+        || resource.seen.removed()
+        || migrates
+        || resource.config
+            .fenceDevice() // the leader uses the device before its previous host is fenced
+        || resource.config.remoteConnection()) {
+      return;
+    }
+    boolean unit =
+        List.of("systemd", "lsb", "service").contains(resource.config.agent().agentClass());
+    hints.add(
+        "["
+            + resource.id
+            + "] ran on "
+            + resource.seen.activeOn
+            + " at once: perhaps its service is enabled at boot; 'systemctl disable "
+            + (unit ? resource.config.agent().type() : "UNIT")
+            + "' on each node leaves it to the cluster"
+            + (unit ? "" : " ('systemctl list-unit-files --state=enabled' names the units)"));
+  }
+}

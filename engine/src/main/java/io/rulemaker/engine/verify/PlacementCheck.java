@@ -1,0 +1,166 @@
+package io.rulemaker.engine.verify;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.fence.FenceDeviceCoverage;
+import io.rulemaker.engine.model.Clone;
+import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.model.Node;
+import io.rulemaker.engine.model.Resource;
+import io.rulemaker.engine.model.Role;
+import io.rulemaker.engine.value.Score;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/** Checks that each resource is allowed to run on some node and that each node can be fenced. */
+final class PlacementCheck {
+  private final Cluster cluster;
+  private final ResourceNames names;
+  private final Map<Resource, Map<String, Element>> wanted = new HashMap<>();
+  private final Map<Resource, Map<String, Element>> banned = new HashMap<>();
+  private final Set<Resource> allowed = new HashSet<>();
+
+  PlacementCheck(Cluster cluster, ResourceNames names) {
+    this.cluster = cluster;
+    this.names = names;
+  }
+
+  void check(Element constraints) {
+    if (constraints != null) {
+      constraints.children("rsc_location").forEach(this::read);
+    }
+    checkContradictions();
+    for (Resource resource : cluster.resources) {
+      if (!resource.config.internal()) {
+        nowhere(resource);
+        management(resource);
+      }
+    }
+    if (cluster.options().fencingEnabled) {
+      FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
+      for (Node node : cluster.nodes) {
+        if (reach.isUnfenceable(node)) {
+          cluster.warn(
+              cluster.document.section("nodes"),
+              "no fence device reaches node ["
+                  + node.name
+                  + "]: when it is lost, what it may run starts nowhere else",
+              reach.remedy(node));
+        }
+      }
+    }
+  }
+
+  private void read(Element location) {
+    List<Resource> resources = named(location);
+    boolean ruled = location.child("rule") != null;
+    int score = cluster.options().score(location.get("score", "0")).orElse(0);
+    if (ruled || score >= 0) {
+      allowed.addAll(resources);
+    }
+    String node = location.get("node");
+    boolean anyRole = !Role.parse(location.get("role")).orElse(Role.STARTED).above(Role.STARTED);
+    if (!ruled && node != null && anyRole && Math.abs(score) >= Score.INFINITY) {
+      Map<Resource, Map<String, Element>> strict = score > 0 ? wanted : banned;
+      for (Resource resource : resources) {
+        strict.computeIfAbsent(resource, r -> new HashMap<>()).put(node, location);
+      }
+    }
+  }
+
+  private List<Resource> named(Element location) {
+    List<Resource> resources = new ArrayList<>(names.resources(location.get("rsc", "")));
+    for (Element written : location.children("resource_set")) {
+      Element set = cluster.document.resolve(written);
+      if (set != null) {
+        set.children("resource_ref").forEach(r -> resources.addAll(names.resources(r.id())));
+      }
+    }
+    String pattern = location.get("rsc-pattern");
+    if (pattern != null) {
+      cluster.resources.stream().filter(r -> matches(pattern, r.id)).forEach(resources::add);
+    }
+    return resources;
+  }
+
+  private static boolean matches(String pattern, String id) {
+    boolean inverted = pattern.startsWith("!");
+    try {
+      return Pattern.compile(inverted ? pattern.substring(1) : pattern).matcher(id).find()
+          != inverted;
+    } catch (PatternSyntaxException e) {
+      return true; // reported by ConstraintCheck
+    }
+  }
+
+  private void checkContradictions() {
+    banned.forEach(
+        (resource, nodes) ->
+            nodes.forEach(
+                (node, ban) -> {
+                  Element wish = wanted.getOrDefault(resource, Map.of()).get(node);
+                  if (wish != null) {
+                    cluster.warn(
+                        ban,
+                        "it bans ["
+                            + resource.id
+                            + "] from ["
+                            + node
+                            + "], where ["
+                            + wish.id()
+                            + "] wants it: the ban wins",
+                        "remove one of the two");
+                  }
+                }));
+  }
+
+  private void nowhere(Resource resource) {
+    Map<String, Element> bans = banned.getOrDefault(resource, Map.of());
+    boolean everywhere = cluster.nodes.size() > 0;
+    for (Node node : cluster.nodes) {
+      everywhere &= bans.containsKey(node.name);
+    }
+    if (everywhere) {
+      cluster.warn(
+          resource.config.definition(),
+          "constraints ban [" + resource.id + "] from every node: it runs nowhere",
+          "remove one of them");
+    } else if (!cluster.options().symmetric && !isAllowed(resource)) {
+      cluster.warn(
+          resource.config.definition(),
+          "symmetric-cluster is false, and no location constraint lets ["
+              + resource.id
+              + "] run anywhere",
+          "add a location constraint with a score of at least 0, or set symmetric-cluster=true");
+    }
+  }
+
+  private boolean isAllowed(Resource resource) {
+    return allowed.contains(resource) || resource.children().stream().anyMatch(this::isAllowed);
+  }
+
+  /**
+   * Warns about a managed child of an unmanaged parent, which is neither started nor fully
+   * unmanaged.
+   */
+  private void management(Resource resource) {
+    if (resource.config.managed() || cluster.options().maintenanceMode) {
+      return;
+    }
+    List<? extends Resource> parts =
+        resource instanceof Clone clone ? clone.instances.subList(0, 1) : resource.children();
+    for (Resource part : parts) {
+      if (part.config.managed()) {
+        cluster.warn(
+            part.config.definition(),
+            "it is managed, but its parent [" + resource.id + "] is not: it is not started",
+            "manage " + resource.id);
+      }
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.rulemaker.fencing;
+
+import io.rulemaker.engine.port.FencingRequest;
+import io.rulemaker.engine.port.FencingResult;
+import io.rulemaker.engine.port.FencingResult.Outcome;
+import io.rulemaker.engine.port.TaskTimer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
+
+/**
+ * Fences a node with a sequence of devices that must all succeed (L-31).
+ *
+ * <p>A reboot by a single device that lacks the {@code reboot} action is performed as {@code off}
+ * only. A reboot by several devices is performed as {@code off} on all of them followed by {@code
+ * on}. Unfencing devices are not switched on, because that would restore storage access to a node
+ * that may still be running. A failure of {@code on} is ignored, because the target runs no
+ * resources by then.
+ */
+final class DeviceSequence {
+  private final DeviceActions actions;
+  private final TaskTimer timers;
+  private final DoubleSupplier chance;
+
+  DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier chance) {
+    this.actions = actions;
+    this.timers = timers;
+    this.chance = chance;
+  }
+
+  /**
+   * Fences the target; succeeds only if every device succeeded.
+   *
+   * @param onTarget whether this node is the target
+   */
+  CompletableFuture<FencingResult> fence(
+      List<FenceDevice> devices, FencingRequest request, boolean onTarget) {
+    return action(devices, request.action())
+        .thenCompose(
+            action ->
+                Futures.filter(devices, device -> actions.runsOnTarget(device, action))
+                    .thenCompose(
+                        bound ->
+                            bound.isEmpty() || onTarget
+                                ? run(devices, request, action)
+                                : done(mustRunOnTargetFailure(bound, action, request.target()))));
+  }
+
+  /**
+   * Returns the failure to report when devices must run on the target but this node is not the
+   * target.
+   */
+  static FencingResult mustRunOnTargetFailure(
+      List<FenceDevice> devices, String action, String target) {
+    return new FencingResult(
+        Outcome.NO_DEVICE,
+        "[%s] of device [%s] must run on [%s] itself, which is not an online member"
+            .formatted(action, names(devices), target),
+        null,
+        devices.stream().map(FenceDevice::id).toList());
+  }
+
+  private CompletableFuture<String> action(List<FenceDevice> devices, String requested) {
+    if (!requested.equals("reboot")) {
+      return CompletableFuture.completedFuture(requested);
+    }
+    FenceDevice first = devices.get(0);
+    return devices.size() > 1
+        ? CompletableFuture.completedFuture("off")
+        : actions
+            .offers(first, first.actionName("reboot"))
+            .thenApply(can -> can ? "reboot" : "off");
+  }
+
+  private CompletableFuture<FencingResult> run(
+      List<FenceDevice> devices, FencingRequest request, String action) {
+    boolean cycles = request.action().equals("reboot") && devices.size() > 1;
+    return all(devices, 0, request, action)
+        .thenCompose(
+            off -> cycles && off.succeeded() ? powerOnAfterOff(devices, request, off) : done(off));
+  }
+
+  private CompletableFuture<FencingResult> all(
+      List<FenceDevice> devices, int index, FencingRequest request, String action) {
+    FenceDevice device = devices.get(index);
+    return delay(device, request, index == 0)
+        .thenCompose(now -> actions.perform(device, action, request.target(), request.timeoutMs()))
+        .thenCompose(
+            result -> {
+              if (!result.succeeded()) {
+                return done(new FencingResult(Outcome.FAILED, result.reason(), device.id()));
+              }
+              return index + 1 < devices.size()
+                  ? all(devices, index + 1, request, action)
+                  : done(new FencingResult(Outcome.DONE, "", names(devices)));
+            });
+  }
+
+  /** Waits for the device's delay and, before the first device, also for the request's delay. */
+  private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request, boolean first) {
+    long requestedMs = first ? request.delayMs() : Math.min(0, request.delayMs());
+    long delayMs =
+        request.unfences()
+            ? 0
+            : device.delayMs(request.target(), requestedMs, chance.getAsDouble());
+    if (delayMs == 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    timers.after(delayMs, () -> over.complete(null));
+    return over;
+  }
+
+  private CompletableFuture<FencingResult> powerOnAfterOff(
+      List<FenceDevice> devices, FencingRequest request, FencingResult off) {
+    return Futures.filter(devices, this::restoresPower)
+        .thenCompose(
+            power ->
+                Futures.inSequence(
+                    power,
+                    device -> actions.perform(device, "on", request.target(), request.timeoutMs())))
+        .thenApply(on -> off);
+  }
+
+  private CompletableFuture<Boolean> restoresPower(FenceDevice device) {
+    if (device.actionName("reboot").equals("off")) {
+      return CompletableFuture.completedFuture(
+          false); // the device is configured to leave the node off
+    }
+    return actions
+        .unfences(device)
+        .thenCombine(actions.runsOnTarget(device, "on"), (unfences, bound) -> !unfences && !bound);
+  }
+
+  private static CompletableFuture<FencingResult> done(FencingResult result) {
+    return CompletableFuture.completedFuture(result);
+  }
+
+  static String names(List<FenceDevice> devices) {
+    return String.join("+", devices.stream().map(FenceDevice::id).toList());
+  }
+}

@@ -1,0 +1,96 @@
+package io.rulemaker.rules.language;
+
+import io.rulemaker.rules.demand.OnFailDemand;
+import io.rulemaker.rules.demand.OrderDemand;
+import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.rules.observe.FailureReaction;
+import io.rulemaker.rules.observe.QuorumPosture;
+import io.rulemaker.rules.observe.Requirement;
+import java.util.List;
+import java.util.Map;
+
+/** The allowed values of string arguments in conclusions, by conclusion type and parameter. */
+final class AllowedValues {
+  private static final List<String> ACTIONS = List.of("start", "stop", "promote", "demote");
+
+  private static final List<String> ON_FAIL =
+      List.of(
+          "ignore",
+          "block",
+          "stop",
+          "restart",
+          "standby",
+          "fence",
+          "demote",
+          "migrate",
+          "restart-container");
+
+  private static final List<String> QUORUM = List.of("stop", "freeze", "ignore", "demote", "fence");
+
+  /** The allowed values in conclusions of user rules, matched case-insensitively. */
+  static final Map<String, List<String>> USER_RULE_VALUES =
+      Map.of(
+          word(OnFailDemand.class, "onFail"),
+          ON_FAIL,
+          word(OnFailDemand.class, "operation"),
+          List.of(
+              "monitor",
+              "start",
+              "stop",
+              "promote",
+              "demote",
+              "migrate_to",
+              "migrate_from",
+              "notify",
+              "reload",
+              "reload-agent"),
+          word(QuorumDemand.class, "policy"),
+          QUORUM,
+          word(OrderDemand.class, "firstAction"),
+          ACTIONS,
+          word(OrderDemand.class, "thenAction"),
+          ACTIONS,
+          word(OrderDemand.class, "kind"),
+          List.of("Mandatory", "Optional", "Serialize"));
+
+  /**
+   * The allowed values in conclusions of built-in rules. Values copied from the configuration are
+   * not checked.
+   */
+  private static final Map<String, List<String>> BUILT_IN_RULE_VALUES =
+      Map.ofEntries(
+          Map.entry(
+              word(FailureReaction.class, "reaction"),
+              List.of(
+                  "ignore",
+                  "block",
+                  "stop",
+                  "restart",
+                  "standby",
+                  "fence",
+                  "demote",
+                  "migrate",
+                  "reset-remote",
+                  "restart-container")),
+          Map.entry(word(QuorumPosture.class, "policy"), QUORUM),
+          Map.entry(
+              word(Requirement.class, "requires"),
+              List.of("nothing", "quorum", "fencing", "unfencing")));
+
+  private AllowedValues() {}
+
+  /** Returns the lookup key for a parameter of a conclusion type. */
+  static String word(Class<?> conclusion, String parameter) {
+    return conclusion.getSimpleName() + "." + parameter;
+  }
+
+  /**
+   * Returns the allowed values of a parameter, or null if it accepts any string.
+   *
+   * @param written whether the value is a literal rather than computed
+   */
+  static List<String> of(String word, boolean written) {
+    List<String> ofBuiltIn = written ? BUILT_IN_RULE_VALUES.get(word) : null;
+    return ofBuiltIn != null ? ofBuiltIn : USER_RULE_VALUES.get(word);
+  }
+}

@@ -1,0 +1,372 @@
+package io.rulemaker.rules.language;
+
+import io.rulemaker.rules.language.Syntax.Binary;
+import io.rulemaker.rules.language.Syntax.Call;
+import io.rulemaker.rules.language.Syntax.Cast;
+import io.rulemaker.rules.language.Syntax.Choice;
+import io.rulemaker.rules.language.Syntax.Element;
+import io.rulemaker.rules.language.Syntax.Expression;
+import io.rulemaker.rules.language.Syntax.Literal;
+import io.rulemaker.rules.language.Syntax.Member;
+import io.rulemaker.rules.language.Syntax.Name;
+import io.rulemaker.rules.language.Syntax.New;
+import io.rulemaker.rules.language.Syntax.Unary;
+import io.rulemaker.rules.language.Syntax.Values;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** Type-checks the expressions of one rule against the vocabulary and compiles them. */
+final class ExpressionCompiler {
+  /** Size limits that bound compile time and stack depth, far above what real policies need. */
+  private static final int MAX_PARTS = 2000;
+
+  private static final int MAX_DEPTH = 300;
+
+  private final TypeResolver vocabulary;
+  private final CallCompiler calls;
+  private final ComparisonCompiler comparisonCompiler;
+  private final ArithmeticCompiler arithmeticCompiler;
+
+  /**
+   * The size and depth of the current expression, including the definitions of the names that it
+   * uses.
+   */
+  private int parts;
+
+  private int depth;
+
+  /**
+   * Creates a compiler for the expressions of one rule.
+   *
+   * @param guarded whether the rule validates strings before it uses them as numbers
+   * @param warnings receives each warning with its line number
+   */
+  ExpressionCompiler(
+      TypeResolver vocabulary, boolean guarded, BiConsumer<Integer, String> warnings) {
+    this.vocabulary = vocabulary;
+    this.calls = new CallCompiler(this, guarded, warnings);
+    this.comparisonCompiler = new ComparisonCompiler(this, calls, warnings);
+    this.arithmeticCompiler = new ArithmeticCompiler(this, warnings);
+  }
+
+  /** Compiles a condition, which must be boolean. */
+  CompiledExpression condition(Expression expression, Scope scope, Frame frame) {
+    CompiledExpression code = compile(expression, scope, frame);
+    if (!code.type().fits(Type.BOOLEAN)) {
+      throw new Refusal(
+          expression.line(),
+          "["
+              + ExpressionFormatter.shown(expression)
+              + "] is "
+              + code.type()
+              + " and no condition; "
+              + comparison(expression, code.type(), scope));
+    }
+    return code;
+  }
+
+  /**
+   * Suggests the comparison that was probably intended where a non-boolean value is used as a
+   * condition.
+   */
+  private static String comparison(Expression expression, Type type, Scope scope) {
+    Class<?> subject =
+        scope.subject() == null ? Object.class : scope.subject().in(new Frame()).type().raw();
+    if (type.is(Type.NUMBER)) {
+      return "compare it, such as " + ExpressionFormatter.shown(expression) + " > 0";
+    }
+    if (type.meaning() != null && subject.isRecord()) {
+      for (String component : TypeResolver.components(subject)) {
+        if (type.meaning().equals(TypeResolver.meaning(subject, component))
+            && !ExpressionFormatter.shown(expression).equals(component)) {
+          return "write " + component + " == " + ExpressionFormatter.shown(expression);
+        }
+      }
+    }
+    return "compare it";
+  }
+
+  /**
+   * Compiles an expression.
+   *
+   * @throws Refusal if it uses an unknown name or incompatible types
+   */
+  CompiledExpression compile(Expression expression, Scope scope, Frame frame) {
+    parts = depth == 0 ? 1 : parts + 1;
+    if (parts > MAX_PARTS || depth > MAX_DEPTH) {
+      throw new Refusal(
+          expression.line(),
+          "an expression has more than ["
+              + (parts > MAX_PARTS ? MAX_PARTS : MAX_DEPTH)
+              + "] parts, with what its names stand for; say it in several conditions or rules");
+    }
+    depth++;
+    try {
+      return compiled(expression, scope, frame);
+    } finally {
+      depth--;
+    }
+  }
+
+  private CompiledExpression compiled(Expression expression, Scope scope, Frame frame) {
+    if (expression instanceof Literal literal) {
+      return CompiledExpression.constant(typeOf(literal.value()), literal.value());
+    } else if (expression instanceof Name name) {
+      return name(name, scope, frame);
+    } else if (expression instanceof Member member) {
+      return member(member, scope, frame);
+    } else if (expression instanceof Call call) {
+      return calls.call(call, scope, frame);
+    } else if (expression instanceof Binary binary) {
+      return binary(binary, scope, frame);
+    } else if (expression instanceof Unary unary) {
+      return unary(unary, scope, frame);
+    } else if (expression instanceof Choice choice) {
+      return choice(choice, scope, frame);
+    } else if (expression instanceof Element element) {
+      return element(element, scope, frame);
+    } else if (expression instanceof Values values) {
+      if (values.values().stream().allMatch(Literal.class::isInstance)) {
+        List<Object> all = new ArrayList<>();
+        values.values().forEach(value -> all.add(((Literal) value).value()));
+        return CompiledExpression.constant(Type.LIST, all);
+      }
+      List<CompiledExpression> all =
+          values.values().stream().map(value -> compile(value, scope, frame)).toList();
+      return new CompiledExpression(
+          Type.LIST, facts -> all.stream().map(each -> each.value(facts)).toList());
+    } else if (expression instanceof Cast cast) {
+      return cast(cast, scope, frame);
+    }
+    New made = (New) expression;
+    throw new Refusal(
+        made.line(), "[new " + made.type() + "] can only be concluded; write it after [then]");
+  }
+
+  private CompiledExpression element(Element element, Scope scope, Frame frame) {
+    CompiledExpression of = compile(element.of(), scope, frame);
+    CompiledExpression key = compile(element.key(), scope, frame);
+    boolean list = of.type().fits(Type.LIST) && key.type().fits(Type.NUMBER);
+    if (!list && !of.type().fits(Type.MAP)) {
+      throw new Refusal(
+          element.line(),
+          "["
+              + ExpressionFormatter.shown(element.of())
+              + "] is "
+              + of.type()
+              + ", and has no ["
+              + ExpressionFormatter.shown(element.key())
+              + "]; write the name of a part after a dot");
+    }
+    return new CompiledExpression(
+        Type.ANY, facts -> Functions.element(of.value(facts), key.value(facts)));
+  }
+
+  static Type typeOf(Object value) {
+    return value == null ? Type.NULL : Type.of(value.getClass(), null);
+  }
+
+  private CompiledExpression name(Name name, Scope scope, Frame frame) {
+    Scope.Definition known = scope.find(name.name());
+    if (known != null) {
+      return known.in(frame);
+    }
+    if (scope.subject() != null) {
+      CompiledExpression subject = scope.subject().in(frame);
+      if (name.name().equals("this")) {
+        return subject;
+      }
+      CompiledExpression part = MemberAccessCompiler.part(subject, name.name());
+      if (part != null) {
+        return part;
+      }
+    }
+    throw UnknownNames.refused(name, scope);
+  }
+
+  private CompiledExpression member(Member member, Scope scope, Frame frame) {
+    String path = path(member.of(), scope);
+    if (path != null) {
+      return constant(member, path);
+    }
+    CompiledExpression of = compile(member.of(), scope, frame);
+    CompiledExpression part = MemberAccessCompiler.part(of, member.name());
+    if (part == null) {
+      throw new Refusal(
+          member.line(),
+          "["
+              + ExpressionFormatter.shown(member.of())
+              + "] has no ["
+              + member.name()
+              + "]; "
+              + WordSuggester.proposal(
+                  member.name(),
+                  of.type().raw().isRecord()
+                      ? TypeResolver.components(of.type().raw())
+                      : Functions.names(MemberAccessCompiler.kind(of.type()) + "."),
+                  "see docs/reference/policies.md"));
+    }
+    return part;
+  }
+
+  /**
+   * Returns the expression as a dotted name that may denote a type, or null if it starts with a
+   * name in scope.
+   */
+  static String path(Expression expression, Scope scope) {
+    if (expression instanceof Name name) {
+      boolean known =
+          scope.find(name.name()) != null
+              || name.name().equals("this")
+              || scope.subject() != null
+                  && MemberAccessCompiler.part(scope.subject().in(new Frame()), name.name())
+                      != null;
+      return known || name.name().startsWith("$") ? null : name.name();
+    }
+    if (expression instanceof Member member) {
+      String path = path(member.of(), scope);
+      return path == null ? null : path + "." + member.name();
+    }
+    return null;
+  }
+
+  private CompiledExpression constant(Member member, String path) {
+    Class<?> type = vocabulary.find(path);
+    if (path.matches("Integer|Long") && member.name().matches("MAX_VALUE|MIN_VALUE")) {
+      return CompiledExpression.constant(
+          Type.NUMBER, member.name().startsWith("MAX") ? 1000000L : -1000000L);
+    }
+    if (type != null && type.isEnum()) {
+      return CompiledExpression.constant(
+          new Type(type, null), constant(type, member.name(), member.line()));
+    }
+    if (type != null) {
+      for (Field field : type.getFields()) {
+        if (field.getName().equals(member.name())) {
+          try {
+            Object value = field.get(null);
+            return CompiledExpression.constant(typeOf(value), value);
+          } catch (IllegalAccessException e) {
+            throw new IllegalStateException("a constant of the vocabulary is hidden", e);
+          }
+        }
+      }
+    }
+    String word = path + "." + member.name();
+    if (type == null && Character.isLowerCase(path.charAt(0)) && !path.contains(".")) {
+      throw new Refusal(
+          member.line(), "nothing is called [" + path + "]; bind it in a condition before");
+    }
+    throw new Refusal(
+        member.line(),
+        "["
+            + word
+            + "] is not part of the vocabulary; "
+            + (type == null
+                ? vocabulary.suggestCorrection(path)
+                : "see docs/reference/vocabulary.md"));
+  }
+
+  static Object constant(Class<?> type, String name, int line) {
+    List<String> names =
+        Arrays.stream(type.getEnumConstants()).map(each -> ((Enum<?>) each).name()).toList();
+    int at = names.indexOf(name);
+    if (at >= 0) {
+      return type.getEnumConstants()[at];
+    }
+    // Users may still write the legacy role names.
+    String meant =
+        name.equalsIgnoreCase("MASTER")
+            ? "PROMOTED"
+            : name.equalsIgnoreCase("SLAVE") ? "UNPROMOTED" : name;
+    throw new Refusal(
+        line,
+        "["
+            + type.getSimpleName()
+            + "] has no ["
+            + name
+            + "]; "
+            + WordSuggester.proposal(meant, names, "it has " + String.join(", ", names)));
+  }
+
+  private CompiledExpression cast(Cast cast, Scope scope, Frame frame) {
+    CompiledExpression of = compile(cast.of(), scope, frame);
+    if (cast.type().equals("String") != of.type().is(Type.TEXT) && !of.type().is(Type.ANY)) {
+      throw new Refusal(
+          cast.line(),
+          "["
+              + ExpressionFormatter.shown(cast.of())
+              + "] is "
+              + of.type()
+              + " and no "
+              + cast.type()
+              + "; write number( … ) for a number");
+    }
+    return cast.type().matches("int|long|short")
+        ? new CompiledExpression(
+            Type.NUMBER,
+            facts -> of.value(facts) instanceof Number number ? number.longValue() : null)
+        : of;
+  }
+
+  private CompiledExpression choice(Choice choice, Scope scope, Frame frame) {
+    CompiledExpression condition = condition(choice.condition(), scope, frame);
+    CompiledExpression yes = compile(choice.yes(), scope, frame);
+    CompiledExpression no = compile(choice.no(), scope, frame);
+    return new CompiledExpression(
+        yes.type().equals(no.type())
+            ? yes.type()
+            : yes.type().is(no.type()) ? plain(yes) : Type.ANY,
+        facts -> {
+          Object value = condition.value(facts);
+          return value == null ? null : (Boolean) value ? yes.value(facts) : no.value(facts);
+        });
+  }
+
+  private static Type plain(CompiledExpression code) {
+    return new Type(code.type().raw(), null);
+  }
+
+  private CompiledExpression unary(Unary unary, Scope scope, Frame frame) {
+    if (unary.operator().equals("-")) {
+      CompiledExpression of = arithmeticCompiler.number(unary.of(), scope, frame, "-");
+      return new CompiledExpression(
+          Type.NUMBER,
+          facts -> of.value(facts) instanceof Number number ? Numbers.negate(number) : null);
+    }
+    CompiledExpression of = condition(unary.of(), scope, frame);
+    if (unary.operator().equals("untrue")) {
+      return new CompiledExpression(Type.BOOLEAN, facts -> !Boolean.TRUE.equals(of.value(facts)));
+    }
+    return new CompiledExpression(
+        Type.BOOLEAN, facts -> of.value(facts) instanceof Boolean value ? !value : null);
+  }
+
+  private CompiledExpression binary(Binary binary, Scope scope, Frame frame) {
+    return switch (binary.operator()) {
+      case "&&", "||" -> logical(binary, scope, frame);
+      case "+", "-", "*", "/", "%" -> arithmeticCompiler.arithmetic(binary, scope, frame);
+      default -> comparisonCompiler.comparison(binary, scope, frame);
+    };
+  }
+
+  private CompiledExpression logical(Binary binary, Scope scope, Frame frame) {
+    CompiledExpression left = condition(binary.left(), scope, frame);
+    CompiledExpression right = condition(binary.right(), scope, frame);
+    // One operand of "or" or "and" can determine the result even if the other is missing.
+    Boolean deciding = binary.operator().equals("||");
+    return new CompiledExpression(
+        Type.BOOLEAN,
+        facts -> {
+          Object first = left.value(facts);
+          if (deciding.equals(first)) {
+            return deciding;
+          }
+          Object second = right.value(facts);
+          return deciding.equals(second) ? deciding : first == null ? null : second;
+        });
+  }
+}

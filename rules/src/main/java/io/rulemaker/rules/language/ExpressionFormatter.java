@@ -1,0 +1,55 @@
+package io.rulemaker.rules.language;
+
+import io.rulemaker.rules.language.Syntax.Binary;
+import io.rulemaker.rules.language.Syntax.Call;
+import io.rulemaker.rules.language.Syntax.Cast;
+import io.rulemaker.rules.language.Syntax.Choice;
+import io.rulemaker.rules.language.Syntax.Element;
+import io.rulemaker.rules.language.Syntax.Expression;
+import io.rulemaker.rules.language.Syntax.Literal;
+import io.rulemaker.rules.language.Syntax.Member;
+import io.rulemaker.rules.language.Syntax.Name;
+import io.rulemaker.rules.language.Syntax.New;
+import io.rulemaker.rules.language.Syntax.Unary;
+import io.rulemaker.rules.language.Syntax.Values;
+import java.util.List;
+
+/** Formats expressions in source syntax for use in messages. */
+final class ExpressionFormatter {
+  private ExpressionFormatter() {}
+
+  /** Returns the text of an expression. */
+  static String shown(Expression expression) {
+    if (expression instanceof Literal literal) {
+      return literal.value() instanceof String text
+          ? "\"" + PolicyStrings.shortened(text) + "\""
+          : String.valueOf(literal.value());
+    } else if (expression instanceof Name name) {
+      return name.name();
+    } else if (expression instanceof Member member) {
+      return shown(member.of()) + "." + member.name();
+    } else if (expression instanceof Call call) {
+      String begin = call.of() == null ? "" : shown(call.of()) + ".";
+      return begin + call.name() + list(call.arguments());
+    } else if (expression instanceof Binary binary) {
+      return shown(binary.left()) + " " + binary.operator() + " " + shown(binary.right());
+    } else if (expression instanceof Unary unary) {
+      return unary.operator() + shown(unary.of());
+    } else if (expression instanceof Element element) {
+      return shown(element.of()) + "[" + shown(element.key()) + "]";
+    } else if (expression instanceof Values values) {
+      return list(values.values());
+    } else if (expression instanceof Cast cast) {
+      return "(" + cast.type() + ") " + shown(cast.of());
+    } else if (expression instanceof Choice choice) {
+      return shown(choice.condition()) + " ? …";
+    }
+    return "new " + ((New) expression).type();
+  }
+
+  private static String list(List<Expression> values) {
+    return values.isEmpty()
+        ? "()"
+        : "( " + String.join(", ", values.stream().map(ExpressionFormatter::shown).toList()) + " )";
+  }
+}

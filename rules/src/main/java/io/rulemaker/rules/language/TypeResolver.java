@@ -1,0 +1,260 @@
+package io.rulemaker.rules.language;
+
+import io.rulemaker.rules.fact.ClusterNode;
+import io.rulemaker.rules.fact.ConfiguredResource;
+import io.rulemaker.rules.fact.NodeKind;
+import io.rulemaker.rules.fact.ResourceKind;
+import io.rulemaker.rules.fact.ResourceRole;
+import io.rulemaker.rules.language.Syntax.Import;
+import io.rulemaker.rules.place.LossPolicy;
+import io.rulemaker.rules.place.ProbeMode;
+import io.rulemaker.rules.place.RoleFilter;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Resolves the fact and conclusion types that a policy file can use, based on its imports. */
+final class TypeResolver {
+  private static final List<Class<?>> WORDS =
+      List.of(
+          NodeKind.class,
+          ResourceKind.class,
+          ResourceRole.class,
+          RoleFilter.class,
+          ProbeMode.class,
+          LossPolicy.class);
+
+  private static final String ROOT = "io.rulemaker.rules.";
+
+  /** The subpackages of the vocabulary. The first three are intended for user rules. */
+  private static final List<String> PARTS =
+      List.of("fact", "place", "demand", "observe", "act", "order", "fence", "control", "report");
+
+  private static final Set<String> JAVA_TYPE_NAMES =
+      Set.of(
+          "java.util.*",
+          "java.util.List",
+          "java.util.Set",
+          "java.util.Map",
+          "java.util.Collection");
+
+  private static final Set<String> RESOURCES =
+      Set.of("resource", "dependent", "primary", "first", "then", "parent");
+
+  private final boolean builtIn;
+  private final List<String> packages = new ArrayList<>();
+  private final List<Class<?>> types = new ArrayList<>();
+
+  /**
+   * Resolves the imports of a file.
+   *
+   * @param builtIn whether the file overrides built-in rules, which have access to more types
+   * @param problems receives an error for each rejected import
+   */
+  TypeResolver(List<Import> imports, boolean builtIn, List<Refusal> problems) {
+    this.builtIn = builtIn;
+    for (Import wanted : imports) {
+      String name = wanted.name();
+      if (JAVA_TYPE_NAMES.contains(name)) {
+        continue;
+      }
+      String part = name.startsWith(ROOT) ? name.substring(ROOT.length()) : "";
+      Class<?> type = load(name);
+      if (part.equals("*")) {
+        PARTS.subList(0, 3).forEach(each -> packages.add(ROOT + each));
+      } else if (part.endsWith(".*") && PARTS.contains(part.substring(0, part.length() - 2))) {
+        packages.add(name.substring(0, name.length() - 2));
+      } else if (type != null) {
+        types.add(type);
+      } else {
+        problems.add(unknownImport(wanted));
+      }
+    }
+  }
+
+  /** Returns the record type with this simple name from any vocabulary package, if there is one. */
+  static Optional<Class<? extends Record>> record(String name) {
+    return PARTS.stream()
+        .<Class<?>>map(part -> load(ROOT + part + "." + name))
+        .filter(type -> type != null && type.isRecord())
+        .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
+        .findFirst();
+  }
+
+  /** Returns whether the file overrides built-in rules. */
+  boolean ofBuiltInRules() {
+    return builtIn;
+  }
+
+  /**
+   * Returns the error for an invalid import. Imports the type that was probably intended, to avoid
+   * follow-up errors.
+   */
+  private Refusal unknownImport(Import wanted) {
+    String name = wanted.name();
+    String simple = name.substring(name.lastIndexOf('.') + 1);
+    String meant = null;
+    if (simple.equals("*") && name.startsWith("io.rulemaker.")) {
+      PARTS.subList(0, 3).forEach(each -> packages.add(ROOT + each));
+      meant =
+          WordSuggester.proposal(
+              name, PARTS.subList(0, 3).stream().map(each -> ROOT + each + ".*").toList(), null);
+    } else {
+      String isSimilar =
+          WordSuggester.of(simple, all().map(Class::getSimpleName).toList()).orElse("");
+      for (Class<?> type : all().filter(each -> each.getSimpleName().equals(isSimilar)).toList()) {
+        types.add(type);
+        meant = "did you mean [" + type.getName() + "]";
+      }
+    }
+    return new Refusal(
+        wanted.line(),
+        "import ["
+            + name
+            + "] is not allowed; "
+            + (meant != null
+                ? meant
+                : builtIn
+                    ? "the built-in rules of this version match other facts: copy them again ("
+                        + "rulemaker policy rules prints them)"
+                    : "a policy may import "
+                        + ROOT
+                        + "fact.*, place.* and demand.*, and java.util.List, Set and Map"));
+  }
+
+  /** Returns the vocabulary record or enum with the given fully qualified name, or null. */
+  private static Class<?> load(String name) {
+    if (!name.matches("io\\.rulemaker\\.rules\\.[a-z]+(\\.[A-Z][A-Za-z]*){1,2}")
+        || !PARTS.contains(name.substring(ROOT.length()).split("\\.")[0])) {
+      return null;
+    }
+    int outer = name.indexOf('.', ROOT.length()) + 1;
+    String binary = name.substring(0, outer) + name.substring(outer).replace('.', '$');
+    try {
+      Class<?> type = Class.forName(binary, false, TypeResolver.class.getClassLoader());
+      return type.isRecord() || type.isEnum() ? type : null;
+    } catch (ClassNotFoundException | LinkageError e) {
+      // On a case-insensitive file system, a name with the wrong case causes a LinkageError.
+      return null;
+    }
+  }
+
+  private static Stream<Class<?>> all() {
+    return Stream.of(Vocabulary.FACTS, Vocabulary.CONCLUSION_TYPES, WORDS).flatMap(List::stream);
+  }
+
+  /** Resolves a simple or qualified name to a record or enum, or returns null if there is none. */
+  Class<?> find(String name) {
+    Class<?> full = load(name);
+    if (full != null) {
+      return full;
+    }
+    String[] parts = name.split("\\.", 2);
+    for (Class<?> type : types) {
+      if (type.getSimpleName().equals(parts[0])) {
+        return parts.length == 1 ? type : load(type.getName() + "." + parts[1]);
+      }
+    }
+    for (String each : packages) {
+      Class<?> type = load(each + "." + name);
+      if (type != null) {
+        return type;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Resolves a name to a record type.
+   *
+   * @param what {@code fact} or {@code demand}, used in error messages
+   * @throws Refusal with a suggested correction, if there is no such record
+   */
+  Class<?> record(String name, String what, int line) {
+    Class<?> type = find(name);
+    if (type != null && type.isRecord()) {
+      return type;
+    }
+    Class<?> hidden = type == null ? findIgnoringImports(name) : null;
+    if (hidden != null) {
+      throw new Refusal(
+          line, "[" + name + "] is not imported; write import " + hidden.getName() + ";");
+    }
+    List<String> names =
+        (what.equals("fact")
+                ? Stream.concat(Vocabulary.FACTS.stream(), Vocabulary.CONCLUSION_TYPES.stream())
+                : Vocabulary.CONCLUSION_TYPES.stream())
+            .map(Class::getSimpleName)
+            .toList();
+    throw new Refusal(
+        line,
+        "there is no "
+            + what
+            + " ["
+            + name
+            + "]; "
+            + WordSuggester.proposal(name, names, "docs/reference/vocabulary.md lists them"));
+  }
+
+  /** Looks up a type by simple name regardless of the imports. Returns null if there is none. */
+  private Class<?> findIgnoringImports(String name) {
+    return Stream.concat(
+            all().filter(each -> each.getSimpleName().equals(name)),
+            PARTS.stream()
+                .filter(part -> builtIn)
+                .map(part -> load(ROOT + part + "." + name))
+                .filter(Objects::nonNull))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Returns a suggested correction for a name that does not resolve to a type. */
+  String suggestCorrection(String word) {
+    Class<?> hidden = find(word) == null ? findIgnoringImports(word) : null;
+    return hidden != null
+        ? "write import " + hidden.getName() + ";"
+        : WordSuggester.proposal(
+            word,
+            all().map(Class::getSimpleName).toList(),
+            "docs/reference/vocabulary.md lists what is");
+  }
+
+  /** Returns the names of a record's components. */
+  static List<String> components(Class<?> record) {
+    return Arrays.stream(record.getRecordComponents()).map(RecordComponent::getName).toList();
+  }
+
+  /** Returns the component of a fact that best matches a parameter of a conclusion. */
+  static String componentFor(Class<?> fact, Class<?> demand, String parameter) {
+    List<String> components = components(fact);
+    String meaning = meaning(demand, parameter);
+    return components.stream()
+        .filter(each -> each.equals(parameter))
+        .findFirst()
+        .or(
+            () ->
+                components.stream()
+                    .filter(each -> meaning != null && meaning.equals(meaning(fact, each)))
+                    .findFirst())
+        .orElse(components.get(0));
+  }
+
+  /**
+   * Returns {@code node} or {@code resource} if a component holds a node or resource name,
+   * otherwise null.
+   */
+  static String meaning(Class<?> record, String component) {
+    if (component.equals("node") || record == ClusterNode.class && component.equals("name")) {
+      return "node";
+    }
+    return RESOURCES.contains(component)
+            || record == ConfiguredResource.class && component.equals("id")
+        ? "resource"
+        : null;
+  }
+}

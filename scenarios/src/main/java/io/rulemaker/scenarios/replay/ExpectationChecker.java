@@ -1,0 +1,206 @@
+package io.rulemaker.scenarios.replay;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.explain.ExplainedEffect;
+import io.rulemaker.scenarios.Expectation;
+import io.rulemaker.scenarios.Expectation.Because;
+import io.rulemaker.scenarios.Expectation.Believed;
+import io.rulemaker.scenarios.Expectation.Done;
+import io.rulemaker.scenarios.Expectation.FailCount;
+import io.rulemaker.scenarios.Expectation.Fenced;
+import io.rulemaker.scenarios.Expectation.Flagged;
+import io.rulemaker.scenarios.Expectation.NodeState;
+import io.rulemaker.scenarios.Expectation.NotDone;
+import io.rulemaker.scenarios.Expectation.NothingMoved;
+import io.rulemaker.scenarios.Expectation.Order;
+import io.rulemaker.scenarios.Expectation.Promoted;
+import io.rulemaker.scenarios.Expectation.Quorum;
+import io.rulemaker.scenarios.Expectation.Running;
+import io.rulemaker.scenarios.Expectation.Unpromoted;
+import io.rulemaker.scenarios.virtual.ActualState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Compares the expectations of a step with the state of the cluster. */
+record ExpectationChecker(
+    ActualState world, View view, Element cib, StepLog log, Set<String> fenced, boolean quorate) {
+  /**
+   * The outcome of checking one expectation.
+   *
+   * @param line the expectation's line in the scenario
+   * @param expected a description of the expected state
+   * @param actual a description of the actual state
+   * @param met whether the expectation was met
+   */
+  public record Outcome(int line, String expected, String actual, boolean met) {}
+
+  Outcome check(Expectation expectation) {
+    if (expectation instanceof Running e) {
+      return places(e.line(), e.resource(), "runs on", e.nodes(), world::nodesOf);
+    }
+    if (expectation instanceof Promoted e) {
+      return places(e.line(), e.resource(), "is promoted on", e.nodes(), world::promotedNodesOf);
+    }
+    if (expectation instanceof Unpromoted e) {
+      return places(e.line(), e.resource(), "runs unpromoted on", e.nodes(), this::unpromotedNodes);
+    }
+    if (expectation instanceof Believed e) {
+      return places(e.line(), e.resource(), "is believed to run on", e.nodes(), view::nodesOf);
+    }
+    if (expectation instanceof NodeState e) {
+      String actual = String.valueOf(view.nodeState(e.node()));
+      return outcome(e.line(), e.node() + " is " + e.state(), e.node() + " is " + actual);
+    }
+    if (expectation instanceof Fenced e) {
+      return outcome(e.line(), "fenced: " + e.nodes(), "fenced: " + new TreeSet<>(fenced));
+    }
+    if (expectation instanceof Because e) {
+      return because(e);
+    }
+    if (expectation instanceof FailCount e) {
+      String what = e.resource() + " has failed on " + e.node() + " times: ";
+      return outcome(e.line(), what + e.count(), what + view.failCount(e.resource(), e.node()));
+    }
+    if (expectation instanceof Flagged e) {
+      boolean hasStatusFlag =
+          primitives(e.resource()).stream().anyMatch(p -> view.hasStatusFlag(p, e.flag()));
+      return outcome(
+          e.line(),
+          e.resource() + " is " + e.flag(),
+          e.resource() + (hasStatusFlag ? " is " : " is not ") + e.flag());
+    }
+    if (expectation instanceof Quorum e) {
+      return outcome(
+          e.line(), e.quorate() ? "quorate" : "inquorate", quorate ? "quorate" : "inquorate");
+    }
+    return actions(expectation);
+  }
+
+  private Outcome actions(Expectation expectation) {
+    if (expectation instanceof Done e) {
+      boolean met = log.actions().stream().anyMatch(action -> action.matches(e.pattern()));
+      return new Outcome(e.line(), "done: " + e.pattern(), met ? "done" : listed(), met);
+    }
+    if (expectation instanceof NotDone e) {
+      List<CompletedAction> found =
+          log.actions().stream().filter(action -> action.matches(e.pattern())).toList();
+      return new Outcome(e.line(), "not done: " + e.pattern(), "done: " + found, found.isEmpty());
+    }
+    if (expectation instanceof Order e) {
+      return new Outcome(
+          e.line(),
+          "in this order: " + String.join(", ", e.patterns()),
+          listed(),
+          inOrder(e.patterns()));
+    }
+    if (expectation instanceof NothingMoved e) {
+      List<CompletedAction> found =
+          log.actions().stream().filter(CompletedAction::changes).toList();
+      return new Outcome(e.line(), "nothing is moved", "done: " + found, found.isEmpty());
+    }
+    throw new IllegalArgumentException("no check for " + expectation);
+  }
+
+  private String listed() {
+    List<CompletedAction> changes =
+        log.actions().stream().filter(CompletedAction::changes).toList();
+    return changes.isEmpty() ? "nothing was done" : "done: " + changes;
+  }
+
+  private boolean inOrder(List<String> patterns) {
+    int next = 0;
+    for (CompletedAction action : log.actions()) {
+      if (next < patterns.size() && action.matches(patterns.get(next))) {
+        next++;
+      }
+    }
+    return next == patterns.size();
+  }
+
+  private Outcome places(
+      int line,
+      String resource,
+      String verb,
+      Set<String> expected,
+      Function<String, Set<String>> where) {
+    Set<String> actual = together(resource, where);
+    return new Outcome(
+        line,
+        resource + " " + verb + " " + nodes(expected),
+        resource + " " + verb + " " + nodes(actual) + parts(resource, where, actual),
+        actual.equals(expected));
+  }
+
+  private static String nodes(Set<String> nodes) {
+    return nodes.isEmpty() ? "no node" : String.join(", ", nodes);
+  }
+
+  /** Returns the nodes on which all parts of a resource are active. */
+  private Set<String> together(String resource, Function<String, Set<String>> where) {
+    Set<String> together = null;
+    for (String primitive : primitives(resource)) {
+      Set<String> nodes = new TreeSet<>(where.apply(primitive));
+      if (together == null) {
+        together = nodes;
+      } else {
+        together.retainAll(nodes);
+      }
+    }
+    return together == null ? Set.of() : together;
+  }
+
+  /** Lists the locations of a resource's primitives if they are not all on the same nodes. */
+  private String parts(String resource, Function<String, Set<String>> where, Set<String> together) {
+    List<String> apart = new ArrayList<>();
+    for (String primitive : primitives(resource)) {
+      Set<String> nodes = where.apply(primitive);
+      if (!nodes.equals(together)) {
+        apart.add(primitive + ": " + nodes(nodes));
+      }
+    }
+    return apart.isEmpty() ? "" : " (" + String.join("; ", apart) + ")";
+  }
+
+  private List<String> primitives(String resource) {
+    return View.primitives(cib, resource);
+  }
+
+  private Set<String> unpromotedNodes(String primitive) {
+    Set<String> nodes = new TreeSet<>(world.nodesOf(primitive));
+    nodes.removeAll(world.promotedNodesOf(primitive));
+    return nodes;
+  }
+
+  private Outcome because(Because e) {
+    List<String> said = new ArrayList<>();
+    for (ExplainedEffect why : log.reasons()) {
+      boolean concerned =
+          why.subject().equals(e.subject())
+              || primitives(e.subject()).stream()
+                  .anyMatch(p -> ActualState.isInstanceOfResource(p, why.subject()));
+      if (concerned) {
+        said.add(why.what() + ": " + why.because());
+      }
+    }
+    for (String cause : log.causes()) {
+      if (cause.contains(e.subject())) {
+        said.add(cause);
+      }
+    }
+    String text = e.text().toLowerCase(Locale.ROOT);
+    boolean met = said.stream().anyMatch(s -> s.toLowerCase(Locale.ROOT).contains(text));
+    return new Outcome(
+        e.line(),
+        "it is said of " + e.subject() + ": " + e.text(),
+        said.isEmpty() ? "nothing was said of it" : "it was said: " + said,
+        met);
+  }
+
+  private static Outcome outcome(int line, String expected, String actual) {
+    return new Outcome(line, expected, actual, expected.equals(actual));
+  }
+}

@@ -1,0 +1,146 @@
+package io.rulemaker.scenarios.virtual;
+
+import io.rulemaker.rules.PolicySet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Simulates the user policies of a cluster and the outcome of decisions made with them. Decisions
+ * with the built-in policies can also be made to fail temporarily.
+ */
+public final class SimulatedPolicies {
+  private static final int KEPT = 10;
+
+  private final List<String> sets = new ArrayList<>();
+  private final Map<String, PolicySet> written = new HashMap<>();
+  private final Map<String, Fate> decisionOutcomes = new HashMap<>();
+  private final Map<String, String> problems = new HashMap<>();
+  private final Set<String> failingNodes = new HashSet<>();
+  private Fate builtIn = Fate.DECIDES;
+
+  /** The random source that selects failing decisions, or null if none fail at random. */
+  private RandomChoices failureRandom;
+
+  private int failurePercent;
+  private int failedDecisionCount;
+
+  /** The outcome of a decision. */
+  public enum Fate {
+    /** The decision succeeds. */
+    DECIDES,
+    /** A rule fails, or exceeds its limits. */
+    FAILS,
+    /** The decision times out. */
+    HANGS,
+    /** The decision crashes the service. */
+    KILLS
+  }
+
+  /** Installs a new policy set on all machines. Earlier sets are retained. */
+  public void install(Fate fate) {
+    install(fate + "-" + sets.size(), fate);
+  }
+
+  /** Installs a named policy set. If the name already exists, only its outcome changes. */
+  public void install(String name, Fate fate) {
+    decisionOutcomes.put(name, fate);
+    if (!sets.contains(name)) {
+      add(name);
+    }
+  }
+
+  /**
+   * Makes all policies unusable on a machine for the given reason. Null makes them usable again.
+   */
+  public void markUnusableOn(String node, String why) {
+    problems.put(node, why);
+  }
+
+  /** Returns the reason why policies are unusable on a machine, or null if they are usable. */
+  String problemOn(String node) {
+    return problems.get(node);
+  }
+
+  /** Makes a machine behave like an older version that does not respond to policy checks. */
+  public void simulateOlderVersionOn(String node) {
+    failingNodes.add(node);
+  }
+
+  /** Returns whether a machine responds to policy checks. */
+  boolean supportsPolicyCheck(String node) {
+    return !failingNodes.contains(node);
+  }
+
+  /** Installs real rules on all machines. */
+  public void install(PolicySet rules) {
+    String name = "WRITTEN-" + written.size();
+    written.put(name, rules);
+    add(name);
+  }
+
+  /** Removes all user policies. */
+  public void remove() {
+    add("");
+  }
+
+  private void add(String name) {
+    sets.add(0, name);
+    if (sets.size() > KEPT) {
+      sets.remove(KEPT);
+    }
+  }
+
+  /** Sets the outcome of decisions that use only the built-in policies. */
+  public void builtIn(Fate fate) {
+    builtIn = fate;
+  }
+
+  /**
+   * Makes decisions fail at random, regardless of the leader and the policies.
+   *
+   * @param percent the percentage of decisions that fail
+   */
+  public void injectRandomFailures(int percent, RandomChoices luck) {
+    failurePercent = percent;
+    failureRandom = luck;
+  }
+
+  /** Makes decisions with the built-in policies succeed again and stops random failures. */
+  public void recover() {
+    builtIn = Fate.DECIDES;
+    failureRandom = null;
+  }
+
+  /** Returns the number of decisions that failed at random. */
+  public int failedDecisionCount() {
+    return failedDecisionCount;
+  }
+
+  /** Returns the names of all sets, newest first. */
+  public List<String> sets() {
+    return List.copyOf(sets);
+  }
+
+  /** Returns the rules of a set; null if it has only the built-in ones. */
+  public PolicySet written(String set) {
+    return set == null ? null : written.get(set);
+  }
+
+  /**
+   * Returns the outcome of the next decision.
+   *
+   * @param set the policy set, or null for only the built-in policies
+   */
+  public Fate next(String set) {
+    Fate fate = decisionOutcomes.getOrDefault(set, builtIn);
+    if (fate != Fate.DECIDES || failureRandom == null || !failureRandom.percent(failurePercent)) {
+      return fate;
+    }
+    failedDecisionCount++;
+    return failureRandom.pick(List.of(Fate.FAILS, Fate.HANGS, Fate.KILLS));
+  }
+}

@@ -1,0 +1,84 @@
+package io.rulemaker.harness.lab;
+
+import io.rulemaker.transport.TemporaryDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Runs programs on this machine and waits for them to exit. */
+final class LocalCommandRunner {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private LocalCommandRunner() {}
+
+  /**
+   * The result of a program.
+   *
+   * @param exitCode the program's exit code
+   * @param output standard output
+   * @param errors standard error
+   */
+  public record Outcome(int exitCode, String output, String errors) {
+    public boolean succeeded() {
+      return exitCode == 0;
+    }
+
+    /**
+     * Returns the last line of standard error, or of standard output if standard error is blank.
+     */
+    public String lastLine() {
+      String text = errors.isBlank() ? output : errors;
+      return text.strip().lines().reduce("", (first, second) -> second);
+    }
+  }
+
+  /** Runs a program and returns its output. Throws if the program fails. */
+  static String run(String... command) throws LabException {
+    Outcome outcome = attempt(List.of(command), LIMIT);
+    if (!outcome.succeeded()) {
+      throw new LabException(
+          "[%s] ended with %s: %s"
+              .formatted(String.join(" ", command), outcome.exitCode(), outcome.lastLine()));
+    }
+    return outcome.output();
+  }
+
+  /** Runs a program and returns its outcome, even if it fails. */
+  static Outcome attempt(String... command) throws LabException {
+    return attempt(List.of(command), LIMIT);
+  }
+
+  /**
+   * Runs a program and returns its outcome, even if it fails.
+   *
+   * @param limit the timeout after which the program is killed
+   * @throws LabException if the program cannot be started or times out
+   */
+  static Outcome attempt(List<String> command, Duration limit) throws LabException {
+    // Uses files, not pipes: a daemon that the program leaves behind would keep a pipe open.
+    try (TemporaryDirectory folder = new TemporaryDirectory()) {
+      Path output = folder.file("output");
+      Path errors = folder.file("errors");
+      Process process =
+          new ProcessBuilder(command)
+              .redirectInput(Path.of("/dev/null").toFile())
+              .redirectOutput(output.toFile())
+              .redirectError(errors.toFile())
+              .start();
+      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        process.destroyForcibly();
+        throw new LabException(
+            "[" + String.join(" ", command) + "] did not end in " + limit.toSeconds() + " s");
+      }
+      return new Outcome(process.exitValue(), Files.readString(output), Files.readString(errors));
+    } catch (IOException e) {
+      throw new LabException("cannot run [" + command.get(0) + "]: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LabException("interrupted while [" + command.get(0) + "] ran", e);
+    }
+  }
+}

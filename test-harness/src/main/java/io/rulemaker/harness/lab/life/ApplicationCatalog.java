@@ -1,0 +1,83 @@
+package io.rulemaker.harness.lab.life;
+
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.harness.lab.trial.ClusterStack;
+import io.rulemaker.harness.lab.trial.Evidence;
+import io.rulemaker.harness.lab.trial.WebCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A directory of applications.
+ *
+ * @param base the common configuration in crmsh syntax, from the directory's {@code cluster.crm}
+ * @param applications the applications, sorted by name
+ */
+public record ApplicationCatalog(String base, List<Application> applications) {
+  private static final long LIMIT_MS = 60_000;
+
+  /** Reads all applications in a directory. */
+  public static ApplicationCatalog read(Path folder, Application.Recipes recipes)
+      throws LabException {
+    try (Stream<Path> files = Files.list(folder)) {
+      List<Application> all = new ArrayList<>();
+      for (Path one : files.filter(Files::isDirectory).sorted().toList()) {
+        all.add(Application.read(one, recipes));
+      }
+      return new ApplicationCatalog(Files.readString(folder.resolve("cluster.crm")), all);
+    } catch (IOException e) {
+      throw new LabException("cannot read the catalogue [" + folder + "]: " + e, e);
+    }
+  }
+
+  /** Returns the applications with the given names, or all of them if {@code names} is empty. */
+  public List<Application> choose(List<String> names) throws LabException {
+    List<String> known = applications.stream().map(Application::name).toList();
+    for (String name : names) {
+      if (!known.contains(name)) {
+        throw new LabException("no application [" + name + "]: there are " + known);
+      }
+    }
+    return applications.stream()
+        .filter(application -> names.isEmpty() || names.contains(application.name()))
+        .toList();
+  }
+
+  /**
+   * Tests applications one after another on a single cluster.
+   *
+   * @param progress receives a line after each step
+   * @param evidence the directory for diagnostics collected from all hosts after a failure
+   * @return the results so far; testing stops once the cluster is unusable
+   */
+  public List<LifecycleResult> live(
+      List<Application> chosen,
+      LabPlan plan,
+      ClusterStack stack,
+      Consumer<String> progress,
+      Path evidence)
+      throws LabException {
+    List<LifecycleResult> results = new ArrayList<>();
+    try (WebCluster cluster = WebCluster.start(plan, stack, 100)) {
+      stack.load(cluster.lab(), cluster.anyHost(), base);
+      for (Application application : chosen) {
+        Evidence kept = new Evidence(cluster, evidence);
+        try {
+          cluster.awaitAllConverged(LIMIT_MS);
+          results.add(new Life(cluster, application, progress, kept).run());
+        } catch (LabException e) {
+          progress.accept("given up at " + application.name() + ": " + e.getMessage());
+          progress.accept(kept.keep(application.name()));
+          break;
+        }
+      }
+    }
+    return results;
+  }
+}

@@ -1,0 +1,71 @@
+package io.rulemaker.harness.lab.trial;
+
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabHost;
+import java.util.Random;
+
+/**
+ * Changes the configuration continuously through commands on random hosts, and records the last
+ * change that the cluster acknowledged. The values increase, so the final value reveals lost
+ * changes.
+ */
+final class ConfigurationMarkerWriter implements AutoCloseable {
+  private final Lab lab;
+  private final ClusterStack stack;
+  private final Random chance;
+  private final Thread thread;
+  private volatile boolean closed;
+  private volatile long acknowledged;
+  private volatile int accepted;
+  private volatile int refused;
+
+  ConfigurationMarkerWriter(Lab lab, ClusterStack stack, long first, Random chance) {
+    this.lab = lab;
+    this.stack = stack;
+    this.chance = chance;
+    thread = new Thread(() -> write(first), "mark-writer");
+    thread.start();
+  }
+
+  private void write(long first) {
+    for (long value = first; !closed; value++) {
+      LabHost host = lab.plan().hosts().get(chance.nextInt(lab.plan().hosts().size()));
+      try {
+        if (stack.mark(lab, host.name(), String.valueOf(value))) {
+          acknowledged = value;
+          accepted++;
+        } else {
+          refused++;
+        }
+      } catch (LabException e) {
+        // The host is currently powered off.
+        refused++;
+      }
+    }
+  }
+
+  /** The last value whose change was acknowledged; 0 if none was. */
+  long acknowledged() {
+    return acknowledged;
+  }
+
+  int accepted() {
+    return accepted;
+  }
+
+  int refused() {
+    return refused;
+  }
+
+  @Override
+  public void close() throws LabException {
+    closed = true;
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LabException("interrupted", e);
+    }
+  }
+}

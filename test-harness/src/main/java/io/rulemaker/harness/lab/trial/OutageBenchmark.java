@@ -1,0 +1,95 @@
+package io.rulemaker.harness.lab.trial;
+
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabHost;
+import io.rulemaker.harness.lab.trial.WebMonitor.Outage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/**
+ * Measures the HTTP outage that a client sees after a failure of the active node.
+ *
+ * @param report receives a line for each run
+ * @param chance randomizes the time of each fault within one second, so that faults do not always
+ *     hit the same phase of the cluster's timers
+ */
+public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Random chance) {
+  private static final int POLL_MS = 10;
+  private static final long LIMIT_MS = 60_000;
+
+  /** Powers off the active node repeatedly; each time it rejoins as a passive node. */
+  public DurationStatistics powerOff(int runs, boolean fencing) throws LabException {
+    cluster.configure(WebConfiguration.web(cluster.address(), fencing));
+    return measure(
+        runs, active -> cluster.lab().powerOff(active), active -> cluster.lab().powerOn(active));
+  }
+
+  /** Measures a planned move of the virtual address while web servers keep running on all hosts. */
+  public DurationStatistics measurePlannedMove(int runs) throws LabException {
+    Lab lab = cluster.lab();
+    for (LabHost host : lab.plan().hosts()) {
+      lab.run(host.name(), "apache2", "-f", "/etc/httpd/conf/httpd.conf");
+    }
+    cluster.configure(WebConfiguration.addressOnly(cluster.address()));
+    return measure(
+        runs,
+        active -> cluster.stack().move(lab, active, "vip", chooseOtherHost(active)),
+        active -> cluster.stack().clearMove(lab, active, "vip"));
+  }
+
+  private String chooseOtherHost(String active) {
+    return cluster.lab().plan().hosts().stream()
+        .map(LabHost::name)
+        .filter(name -> !name.equals(active))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** An action applied to the active node, to cause or to clear an outage. */
+  private interface Deed {
+    void perform(String active) throws LabException;
+  }
+
+  private DurationStatistics measure(int runs, Deed injector, Deed remedy) throws LabException {
+    List<Long> outages = new ArrayList<>();
+    try (WebMonitor web = new WebMonitor(cluster.lab(), cluster.address(), POLL_MS);
+        AddressMonitor addresses = new AddressMonitor(cluster.lab(), cluster.address())) {
+      long begin = System.currentTimeMillis();
+      WebCluster.await("the page is served", LIMIT_MS, () -> web.pageSince(begin).isPresent());
+      for (int run = 1; run <= runs; run++) {
+        cluster.awaitConverged(LIMIT_MS);
+        Lab.pause(500 + chance.nextInt(1000));
+        Outage outage = once(web, addresses, injector, remedy);
+        outages.add(outage.milliseconds());
+        report.accept("  run " + run + ": " + outage.milliseconds() + " ms, then " + outage.page());
+      }
+      for (String violation : addresses.findOverlappingOwners(begin)) {
+        report.accept("  NOT SAFE: " + violation);
+      }
+    }
+    return new DurationStatistics(outages);
+  }
+
+  private Outage once(WebMonitor web, AddressMonitor addresses, Deed injector, Deed remedy)
+      throws LabException {
+    List<String> holders = addresses.holders();
+    if (holders.size() != 1) {
+      throw new LabException("the address is on " + holders + ", not on one host");
+    }
+    String active = holders.get(0);
+    long since = System.currentTimeMillis();
+    injector.perform(active);
+    WebCluster.await(
+        "another host serves the page",
+        LIMIT_MS,
+        () -> web.pageSince(since).filter(page -> !page.equals("hello " + active)).isPresent());
+    Lab.pause(300);
+    Outage outage =
+        web.longestOutage(since).orElseThrow(() -> new LabException("no page was served"));
+    remedy.perform(active);
+    return outage;
+  }
+}

@@ -1,0 +1,123 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Voting.WitnessVerdict;
+import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Backs up a converged cluster, fails over twice, and restores all members from the backup while
+ * the witness keeps its state. The cluster must then survive another member failure.
+ *
+ * @param converge waits until the cluster has converged and checks it; takes the phase name for
+ *     messages
+ */
+record BackupRestoreDrill(
+    VirtualCluster cluster,
+    SimulatedOperator operator,
+    SafetyChecker safety,
+    RandomChoices chance,
+    Consumer<String> converge) {
+  private static final long TIMEOUT_MS = 120_000;
+
+  /** Runs the drill in half of the clusters with a witness, and in a few others. */
+  void maybeRun() {
+    if (!chance.percent(hasWitness() ? 50 : 5)) {
+      return;
+    }
+    cluster.pass(60_000); // Let the last scheduled faults end.
+    cluster.simulatedPolicies().recover();
+    converge.accept("before the backup");
+    MemberDocument backup = cluster.leader().disk().durable();
+    for (int i = 0; i < 2; i++) {
+      SimulatedMachine leader = cluster.leader();
+      leader.powerOff("power loss");
+      cluster.pass(30_000);
+      cluster.boot(leader);
+      converge.accept("after a failover");
+    }
+    boolean fromDiskImages = hasWitness() && chance.percent(50);
+    replaceAllDisks(fromDiskImages ? backup : backup.restored());
+    if (!fromDiskImages) {
+      recover();
+    }
+    converge.accept("after all members were restored");
+    if (hasWitness()) {
+      failOverWithWitness();
+    }
+  }
+
+  private boolean hasWitness() {
+    return cluster.witness() != null && cluster.machines().size() == 2;
+  }
+
+  private void replaceAllDisks(MemberDocument document) {
+    cluster.trace().tell("world", () -> "all members return to the backup");
+    cluster.all().forEach(machine -> machine.powerOff("its disk is replaced"));
+    cluster.machines().forEach(member -> member.disk().replace(document));
+    operator.acknowledged().retainAll(CibQueries.markers(document.cib()));
+    safety.forgetEpochs();
+    cluster.pass(10_000);
+    cluster.all().forEach(cluster::boot);
+  }
+
+  private void recover() {
+    cluster.pass(30_000);
+    if (cluster.machines().stream().anyMatch(BackupRestoreDrill::isQuorate)) {
+      throw new InvariantViolation("restored members formed a quorum without disaster recovery");
+    }
+    SimulatedMachine asked = chance.pick(cluster.machines());
+    asked
+        .service()
+        .ask(
+            new Command.Recover(),
+            reply -> {
+              if (!(reply instanceof Reply.Done)) {
+                throw new InvariantViolation(
+                    "disaster recovery failed on " + asked.name() + ": " + reply);
+              }
+            });
+  }
+
+  private void failOverWithWitness() {
+    cluster.pass(15_000);
+    List<SimulatedMachine> members = cluster.machines();
+    int failed = chance.between(0, 1);
+    SimulatedMachine survivor = members.get(1 - failed);
+    WitnessVerdict reported = survivor.state().voting().witness();
+    members.get(failed).setBroken(true);
+    cluster.pass(15_000); // Give the survivor time to detect the failure.
+    await(
+        () -> isQuorate(survivor),
+        survivor.name() + " gets no quorum after the restore; its status reported " + reported);
+    if (reported != WitnessVerdict.WOULD_GRANT) {
+      throw new InvariantViolation(
+          "the witness voted for " + survivor.name() + ", whose status reported " + reported);
+    }
+    members.get(failed).setBroken(false);
+    cluster.boot(members.get(failed));
+    converge.accept("after the failover that followed the restore");
+  }
+
+  private static boolean isQuorate(SimulatedMachine member) {
+    return member.serves() && member.state().quorate();
+  }
+
+  private void await(BooleanSupplier condition, String otherwise) {
+    long deadlineMs = cluster.time().nowMs() + TIMEOUT_MS;
+    while (!condition.getAsBoolean()) {
+      if (cluster.time().nowMs() > deadlineMs) {
+        throw new InvariantViolation(otherwise);
+      }
+      cluster.pass(1_000);
+    }
+  }
+}

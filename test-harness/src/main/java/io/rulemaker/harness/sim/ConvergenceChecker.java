@@ -1,0 +1,403 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.ClusterSnapshot;
+import io.rulemaker.engine.Scheduler;
+import io.rulemaker.engine.admin.NameValueBlocks;
+import io.rulemaker.engine.cib.CibException;
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.simulate.Simulation;
+import io.rulemaker.engine.simulate.SimulationListener;
+import io.rulemaker.engine.simulate.SimulationRequest;
+import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedService;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a cluster has converged correctly: one leader, one configuration that contains all
+ * acknowledged changes, all resources on valid nodes, and no pending actions.
+ */
+final class ConvergenceChecker {
+  private static final long CONVERGENCE_TIMEOUT_MS = 300_000;
+  private static final long POLL_INTERVAL_MS = 1_000;
+  private static final long INTERVENTION_INTERVAL_MS = 20_000;
+
+  private final VirtualCluster cluster;
+  private final SimulatedOperator operator;
+  private final List<Reply.State> states = new ArrayList<>();
+  private final Map<String, Reply.State> answers = new TreeMap<>();
+  private String obstacle = "no member was asked";
+
+  ConvergenceChecker(VirtualCluster cluster, SimulatedOperator operator) {
+    this.cluster = cluster;
+    this.operator = operator;
+  }
+
+  /**
+   * Advances time until the cluster has converged.
+   *
+   * @param when the phase name for messages
+   * @param intervene an operator intervention that runs every 20 s until then
+   * @throws InvariantViolation if convergence takes more than 300 s
+   */
+  static ConvergenceChecker await(
+      VirtualCluster cluster, SimulatedOperator operator, String when, Runnable intervene) {
+    ConvergenceChecker settlement = new ConvergenceChecker(cluster, operator);
+    long beginMs = cluster.time().nowMs();
+    long careMs = beginMs + INTERVENTION_INTERVAL_MS;
+    while (settlement.obstacle() != null) {
+      if (cluster.time().nowMs() > beginMs + CONVERGENCE_TIMEOUT_MS) {
+        throw new InvariantViolation(
+            "the cluster does not settle within %s s %s: %s"
+                .formatted(CONVERGENCE_TIMEOUT_MS / 1000, when, settlement.obstacle));
+      }
+      if (cluster.time().nowMs() > careMs) {
+        careMs += INTERVENTION_INTERVAL_MS;
+        intervene.run();
+      }
+      cluster.pass(POLL_INTERVAL_MS);
+    }
+    return settlement;
+  }
+
+  /** Returns the reason why the cluster has not converged; null if it has. */
+  String obstacle() {
+    states.clear();
+    for (SimulatedMachine machine : cluster.machines()) {
+      if (!machine.serves()) {
+        obstacle = machine.name() + " does not serve";
+        return obstacle;
+      }
+      machine.service().ask(new Command.Query(), this::take);
+    }
+    obstacle =
+        Stream.<Supplier<String>>of(
+                this::agreement,
+                this::executors,
+                this::copies,
+                this::findFailedStop,
+                this::resources,
+                this::findRunningOrphan)
+            .map(Supplier::get)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
+    return obstacle;
+  }
+
+  private void take(Reply reply) {
+    if (reply instanceof Reply.State state) {
+      states.add(state);
+    }
+  }
+
+  private String agreement() {
+    int size = cluster.machines().size();
+    if (states.size() < size) {
+      return "only " + states.size() + " of " + size + " members answer";
+    }
+    Reply.State first = states.get(0);
+    for (Reply.State state : states) {
+      if (state.members().size() != size || !state.quorate()) {
+        return state.node() + " sees " + state.members() + (state.quorate() ? "" : ", inquorate");
+      }
+      if (state.leader() == null
+          || !state.leader().equals(first.leader())
+          || state.epoch() != first.epoch()) {
+        return "%s follows %s of epoch %s, %s follows %s of epoch %s"
+            .formatted(
+                state.node(),
+                state.leader(),
+                state.epoch(),
+                first.node(),
+                first.leader(),
+                first.epoch());
+      }
+      if (!state.settled()) {
+        return state.node() + " says that " + state.leader() + " is busy";
+      }
+    }
+    return null;
+  }
+
+  /** Checks the executors, whose state comes from the leader and may lag slightly. */
+  private String executors() {
+    for (SimulatedMachine executor : cluster.executors()) {
+      if (!executor.serves()) {
+        return executor.name() + " does not serve";
+      }
+      Reply.State last = answers.remove(executor.name());
+      executor.service().ask(new Command.Query(), reply -> answered(executor.name(), reply));
+      if (last == null || last.epoch() != leading().epoch()) {
+        return executor.name() + " is not told by the leader how things are";
+      }
+      if (!CibQueries.hasNode(leading().cib(), executor.name())) {
+        return executor.name() + " has no connection resource";
+      }
+    }
+    return null;
+  }
+
+  private void answered(String executor, Reply reply) {
+    if (reply instanceof Reply.State state) {
+      answers.put(executor, state);
+    }
+  }
+
+  /**
+   * Compares the CIB replicas of all members, which may differ while messages and disk writes are
+   * in flight.
+   */
+  private String copies() {
+    Reply.State leading = leading();
+    String configuration = CibQueries.text(leading.cib());
+    String status = CibQueries.status(leading.cib());
+    for (Reply.State state : states) {
+      if (!configuration.equals(CibQueries.text(state.cib()))) {
+        return leading.node()
+            + " and "
+            + state.node()
+            + " have different configurations"
+            + difference(configuration, CibQueries.text(state.cib()));
+      }
+      if (!status.equals(CibQueries.status(state.cib()))) {
+        return leading.node()
+            + " and "
+            + state.node()
+            + " know different things of the nodes"
+            + difference(status, CibQueries.status(state.cib()));
+      }
+    }
+    for (SimulatedMachine machine : cluster.machines()) {
+      Element stored = machine.disk().durable().cib();
+      if (stored == null || !configuration.equals(CibQueries.text(stored))) {
+        return "the disk of " + machine.name() + " has another configuration";
+      }
+    }
+    return null;
+  }
+
+  /** Describes the first line at which two texts differ. */
+  private static String difference(String one, String other) {
+    List<String> left = one.lines().toList();
+    List<String> right = other.lines().toList();
+    int line = 0;
+    while (line < left.size() && line < right.size() && left.get(line).equals(right.get(line))) {
+      line++;
+    }
+    return ": ["
+        + (line < left.size() ? left.get(line).strip() : "")
+        + "] and ["
+        + (line < right.size() ? right.get(line).strip() : "")
+        + "]";
+  }
+
+  private Reply.State leading() {
+    for (Reply.State state : states) {
+      if (state.node().equals(state.leader())) {
+        return state;
+      }
+    }
+    throw new IllegalStateException("no leader " + states);
+  }
+
+  /**
+   * Describes any failed stop that was not resolved by fencing and so remains until an operator
+   * cleans it up; null if there is none.
+   */
+  private String findFailedStop() {
+    List<String> failed = new ArrayList<>();
+    states
+        .get(0)
+        .cib()
+        .getOrCreateChild("status")
+        .walk(
+            element -> {
+              boolean stop = element.is("lrm_rsc_op") && "stop".equals(element.get("operation"));
+              if (stop && !"0".equals(element.get("rc-code"))) {
+                failed.add(
+                    "%s on %s returned %s"
+                        .formatted(element.id(), element.get("on_node"), element.get("rc-code")));
+              }
+            });
+    return failed.isEmpty() ? null : "a failed stop awaits its clean-up: " + failed;
+  }
+
+  private String resources() {
+    Element cib = states.get(0).cib();
+    ActualState world = cluster.world();
+    for (Element top :
+        cib.getOrCreateChild("configuration").getOrCreateChild("resources").children()) {
+      List<Element> primitives = new ArrayList<>();
+      top.walk(
+          element -> {
+            if (element.is("primitive") && !CibQueries.isConnection(element)) {
+              primitives.add(element);
+            }
+          });
+      for (Element primitive : primitives) {
+        Set<String> nodes = world.nodesOf(primitive.id());
+        int wanted = top.is("clone") ? cluster.all().size() : 1;
+        if (nodes.size() != wanted) {
+          return primitive.id() + " runs on " + nodes + " instead of on " + wanted + " nodes";
+        }
+      }
+      if ("true".equals(NameValueBlocks.get(top, "meta_attributes", "promotable"))) {
+        Set<String> promoted = world.promotedNodesOf(primitives.get(0).id());
+        if (promoted.size() != 1) {
+          return top.id() + " is promoted on " + promoted;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Describes a deleted resource that is still running; null if there is none. */
+  private String findRunningOrphan() {
+    Set<String> configured = new TreeSet<>();
+    states
+        .get(0)
+        .cib()
+        .getOrCreateChild("configuration")
+        .getOrCreateChild("resources")
+        .walk(element -> configured.add(element.get("id", "")));
+    for (SimulatedMachine machine : cluster.all()) {
+      for (String service : cluster.world().servicesOn(machine.name())) {
+        if (!configured.contains(service.replaceFirst(":\\d+$", ""))) {
+          return service + " was deleted, and still runs on " + machine.name();
+        }
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Checks a converged cluster for lost changes, violated constraints and pending actions.
+   *
+   * @throws InvariantViolation if a check fails
+   */
+  void inspect() {
+    Element cib = states.get(0).cib();
+    Set<String> lost = operator.lost(CibQueries.markers(cib));
+    if (!lost.isEmpty()) {
+      throw new InvariantViolation("acknowledged changes were lost: " + lost);
+    }
+    constraints(cib);
+    checkNoPendingActions();
+  }
+
+  private void constraints(Element cib) {
+    Element resources = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
+    for (Element group : resources.children("group")) {
+      Set<String> nodes = new TreeSet<>();
+      group.children("primitive").forEach(p -> nodes.addAll(cluster.world().nodesOf(p.id())));
+      if (nodes.size() > 1) {
+        throw new InvariantViolation("group " + group.id() + " runs on " + nodes);
+      }
+    }
+    Element constraints = cib.getOrCreateChild("configuration").getOrCreateChild("constraints");
+    for (Element colocation : constraints.children("rsc_colocation")) {
+      if ("INFINITY".equals(colocation.get("score"))) {
+        colocated(resources, colocation);
+      }
+    }
+  }
+
+  private void colocated(Element resources, Element colocation) {
+    Set<String> dependent = nodesOf(resources, colocation.get("rsc"), false);
+    boolean promoted = "Promoted".equals(colocation.get("with-rsc-role"));
+    Set<String> base = nodesOf(resources, colocation.get("with-rsc"), promoted);
+    if (!base.containsAll(dependent)) {
+      throw new InvariantViolation(
+          "%s runs on %s but must be with %s on %s"
+              .formatted(colocation.get("rsc"), dependent, colocation.get("with-rsc"), base));
+    }
+  }
+
+  private Set<String> nodesOf(Element resources, String id, boolean promoted) {
+    Set<String> nodes = new TreeSet<>();
+    resources.walk(
+        element -> {
+          if (element.is("primitive") && isWithin(element, id)) {
+            nodes.addAll(
+                promoted
+                    ? cluster.world().promotedNodesOf(element.id())
+                    : cluster.world().nodesOf(element.id()));
+          }
+        });
+    return nodes;
+  }
+
+  private static boolean isWithin(Element element, String id) {
+    for (Element e = element; e != null; e = e.parent()) {
+      if (id.equals(e.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Checks that no actions are pending, except those that the scheduler itself defers to its next
+   * decision: when resources prefer one another, moving one can make moving another worthwhile,
+   * which the first decision cannot foresee. The leader's last decision is therefore simulated on a
+   * copy of the CIB, and the real state must require the same actions as the simulated one. The
+   * simulated state may additionally require restarts, because it keeps the history of deleted
+   * resources.
+   */
+  private void checkNoPendingActions() {
+    Reply.State state = leading();
+    List<String> left = summary(state.cib().copy(), cluster.machine(state.node()).nowMs() / 1000);
+    if (!left.isEmpty()) {
+      List<String> onPaper = findPendingActions(cluster.machine(state.node()).service());
+      List<String> more = new ArrayList<>(onPaper);
+      more.removeAll(left);
+      if (!onPaper.containsAll(left) || !more.stream().allMatch(one -> one.startsWith("Restart"))) {
+        throw new InvariantViolation(
+            "by what %s believes there is something left to do: %s, not %s"
+                .formatted(state.node(), left, onPaper));
+      }
+    }
+  }
+
+  private List<String> findPendingActions(SimulatedService service) {
+    SimulatedService.Input input = service.lastInput();
+    if (input == null) {
+      return List.of();
+    }
+    SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.SIMULATE, null);
+    try {
+      Element after =
+          new Simulation(
+                  new Scheduler(cluster.policies()),
+                  request,
+                  new SimulationListener() {},
+                  input.atSeconds())
+              .run(input.cib().copy())
+              .cib();
+      return summary(after, input.atSeconds());
+    } catch (CibException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private List<String> summary(Element cib, long nowSeconds) {
+    return new Scheduler(cluster.policies())
+        .schedule(new ClusterSnapshot(cib, nowSeconds))
+        .summary()
+        .lines();
+  }
+}

@@ -1,0 +1,230 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.control.QuorumCounter;
+import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.Timing;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Simulates one fault in a small cluster repeatedly, once for each message interleaving up to a
+ * bound. Messages are delivered instantly, except that a bounded number of messages between members
+ * after the fault are delayed, along with later messages from the same sender to the same receiver.
+ * If every member receives the same sequence of input types and senders as in an earlier
+ * interleaving, the two are equivalent and the new one is not explored further.
+ */
+public final class InterleavingExplorer {
+  private static final long START_MS = 1_767_225_600_000L;
+
+  /**
+   * The possible message delays in ms: long enough to be overtaken by other in-flight messages, or
+   * by the next heartbeats too.
+   */
+  private static final List<Long> MESSAGE_DELAYS_MS = List.of(50L, 1_200L);
+
+  /** The period after the fault in which messages may be delayed, in ms. */
+  private static final long WINDOW_MS = 5_000;
+
+  /** How long a network partition lasts, in ms. */
+  private static final long PARTITION_DURATION_MS = 2_500;
+
+  private static final Timing TIMING = new Timing(100, 20, 500, 1_000, 2_000);
+
+  private final ExplorationCase world;
+  private final int bound;
+  private final Consumer<String> problems;
+  private final Set<Map<String, Integer>> seen = ConcurrentHashMap.newKeySet();
+
+  /** The faults that can be injected into a member. */
+  public enum Fault {
+    POWER_LOSS,
+    CUT,
+    RESTART
+  }
+
+  /** A case to explore: a cluster size, a fault, and the affected member, numbered from 1. */
+  public record ExplorationCase(int members, Fault fault, int victim) {
+
+    /** Returns all combinations of fault and affected member for the given cluster size. */
+    public static List<ExplorationCase> of(int members) {
+      List<ExplorationCase> worlds = new ArrayList<>();
+      for (Fault fault : Fault.values()) {
+        IntStream.rangeClosed(1, members)
+            .forEach(i -> worlds.add(new ExplorationCase(members, fault, i)));
+      }
+      return worlds;
+    }
+
+    @Override
+    public String toString() {
+      String what = fault.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      return members + " members, " + what + " of n" + victim;
+    }
+  }
+
+  /**
+   * The results of exploring one case.
+   *
+   * @param orders the number of interleavings tried
+   * @param different the number of those that were not equivalent to an earlier one
+   * @param failed the number of those with a violation
+   */
+  public record Result(long orders, long different, long failed) {
+    Result plus(Result other) {
+      return new Result(orders + other.orders, different + other.different, failed + other.failed);
+    }
+  }
+
+  /** A delayed message: its sequence number since the fault, and its delay in ms. */
+  private record DelayedMessage(int message, long ms) {}
+
+  private InterleavingExplorer(ExplorationCase world, int bound, Consumer<String> problems) {
+    this.world = world;
+    this.bound = bound;
+    this.problems = problems;
+  }
+
+  /**
+   * Explores all interleavings of one case.
+   *
+   * @param bound the maximum number of delayed messages
+   * @param problems receives a line for each failing interleaving; called from several threads
+   */
+  public static Result run(ExplorationCase world, int bound, Consumer<String> problems) {
+    return new InterleavingExplorer(world, bound, problems).explore(List.of());
+  }
+
+  private Result explore(List<DelayedMessage> late) {
+    Life life = new Life(late);
+    String problem = life.problem();
+    if (problem != null) {
+      problems.accept(world + ", " + late + ": " + problem);
+    }
+    boolean different = seen.add(life.inputs);
+    Result result = new Result(1, different ? 1 : 0, problem == null ? 0 : 1);
+    if (!different || late.size() == bound) {
+      return result;
+    }
+    int next = late.isEmpty() ? 1 : late.get(late.size() - 1).message() + 1;
+    return IntStream.rangeClosed(next, life.messages)
+        .boxed()
+        .parallel()
+        .flatMap(message -> MESSAGE_DELAYS_MS.stream().map(ms -> explore(with(late, message, ms))))
+        .reduce(result, Result::plus, Result::plus);
+  }
+
+  private static List<DelayedMessage> with(List<DelayedMessage> late, int message, long ms) {
+    List<DelayedMessage> more = new ArrayList<>(late);
+    more.add(new DelayedMessage(message, ms));
+    return more;
+  }
+
+  /** One simulation run with a fixed set of delayed messages. */
+  private final class Life extends RandomChoices.None {
+    private final List<DelayedMessage> late;
+    private final Map<String, Integer> inputs = new TreeMap<>();
+    private final VirtualCluster cluster;
+    private final SimulatedOperator operator;
+    private boolean open;
+    private int messages;
+
+    Life(List<DelayedMessage> late) {
+      super(TIMING);
+      this.late = late;
+      List<String> names =
+          IntStream.rangeClosed(1, world.members()).mapToObj(i -> "n" + i).toList();
+      boolean two = names.size() == 2;
+      this.cluster =
+          new VirtualCluster(
+              new QuorumCounter.Settings(
+                  names.stream().collect(Collectors.toSet()), two, two, false, null),
+              PolicySet.builtIn(),
+              SmallClusters.cib(world.members(), names, true),
+              START_MS,
+              this,
+              null);
+      this.operator = new SimulatedOperator(cluster, this);
+      cluster.watch(
+          new SafetyChecker(cluster.world(), true, cluster::isFullyConnected) {
+            @Override
+            public void stepped(String node, MemberInput input) {
+              super.stepped(node, input);
+              if (open) {
+                inputs.merge(node, kind(input), (before, now) -> 31 * before + now);
+              }
+            }
+          });
+    }
+
+    private static int kind(MemberInput input) {
+      return input instanceof MemberInput.Heard heard
+          ? (heard.sender() + heard.message().getClass().getName()).hashCode()
+          : input.getClass().getName().hashCode();
+    }
+
+    @Override
+    public long messageLatencyMs(long slowestMs) {
+      if (open) {
+        messages++;
+      }
+      return late.stream()
+          .filter(one -> open && one.message() == messages)
+          .mapToLong(DelayedMessage::ms)
+          .sum();
+    }
+
+    /** Runs the simulation and returns the violation message; null if there was none. */
+    String problem() {
+      try {
+        cluster.all().forEach(cluster::boot);
+        settle("at the start");
+        open = true;
+        operator.submitMarkerChange(() -> {});
+        happen(cluster.machine("n" + world.victim()));
+        cluster.pass(WINDOW_MS);
+        open = false;
+        settle("after the fault");
+        return null;
+      } catch (InvariantViolation e) {
+        return e.getMessage();
+      }
+    }
+
+    private void happen(SimulatedMachine victim) {
+      switch (world.fault()) {
+        case POWER_LOSS -> victim.powerOff("power loss");
+        case RESTART -> {
+          victim.kill();
+          victim.power().after(100, victim::start);
+        }
+        case CUT -> {
+          for (SimulatedMachine other : cluster.all()) {
+            if (other != victim) {
+              cluster.network().cut(victim.name(), other.name());
+              cluster.network().cut(other.name(), victim.name());
+            }
+          }
+          cluster.time().after(PARTITION_DURATION_MS, cluster.network()::heal);
+        }
+      }
+    }
+
+    private void settle(String when) {
+      ConvergenceChecker.await(cluster, operator, when, operator::restart).inspect();
+    }
+  }
+}

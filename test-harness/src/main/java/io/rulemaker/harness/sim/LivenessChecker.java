@@ -1,0 +1,132 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.port.Message;
+import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedService;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks the liveness guarantees against the resources that actually run, without querying any
+ * member: no outage exceeds a bound, and no healthy member is fenced, reset or drained.
+ */
+final class LivenessChecker implements Watcher {
+  private static final long SAMPLE_INTERVAL_MS = 1_000;
+
+  private final VirtualCluster cluster;
+  private final List<SimulatedMachine> core;
+  private final List<String> resources;
+  private final long maxOutageMs;
+  private final Map<String, Long> lastAvailableMs = new HashMap<>();
+  private final List<HostFault> faults = new ArrayList<>();
+  private boolean forbidsDisruption;
+
+  /**
+   * Creates a checker.
+   *
+   * @param core the healthy members, which are a quorum
+   * @param resources the primitives that must run
+   * @param maxOutageMs the longest acceptable outage of a resource
+   */
+  LivenessChecker(
+      VirtualCluster cluster,
+      List<SimulatedMachine> core,
+      List<String> resources,
+      long maxOutageMs) {
+    this.cluster = cluster;
+    this.core = core;
+    this.resources = resources;
+    this.maxOutageMs = maxOutageMs;
+    resources.forEach(resource -> lastAvailableMs.put(resource, cluster.time().nowMs()));
+  }
+
+  /** Makes it a violation to power off a member of the core, or to stop a resource on one. */
+  void forbidDisruption() {
+    forbidsDisruption = true;
+  }
+
+  void recordInjectedFault(HostFault fault) {
+    faults.add(fault);
+  }
+
+  /**
+   * Runs the cluster for a time in ms.
+   *
+   * @throws InvariantViolation if a guarantee is violated
+   */
+  void observe(long ms) {
+    for (long passedMs = 0; passedMs < ms; passedMs += SAMPLE_INTERVAL_MS) {
+      cluster.pass(SAMPLE_INTERVAL_MS);
+      resources.forEach(this::checkAvailable);
+    }
+  }
+
+  private void checkAvailable(String resource) {
+    long nowMs = cluster.time().nowMs();
+    if (cluster.world().nodesOf(resource).stream().anyMatch(this::isReachable)) {
+      lastAvailableMs.put(resource, nowMs);
+    } else if (nowMs - lastAvailableMs.get(resource) > maxOutageMs) {
+      throw new InvariantViolation(
+          "%s has been unavailable for more than %d s although a quorum is healthy"
+              .formatted(resource, maxOutageMs / 1000));
+    }
+  }
+
+  /** Returns whether a host is reachable by a client located with one of the healthy members. */
+  private boolean isReachable(String host) {
+    return !cluster.machine(host).isFrozen()
+        && core.stream().anyMatch(healthy -> cluster.network().areConnected(healthy.name(), host));
+  }
+
+  /** Once a member of the core is excluded for a valid reason, the rest may not be a quorum. */
+  @Override
+  public void sent(SimulatedService leader, Message message) {
+    if (message instanceof MemberMessage.Heartbeat beat && beat.quorate()) {
+      forbidsDisruption &=
+          core.stream()
+              .map(SimulatedMachine::name)
+              .filter(member -> !beat.followers().contains(member))
+              .noneMatch(
+                  member ->
+                      faults.stream().anyMatch(fault -> fault.breaksPath(leader.node(), member)));
+    } else if (message instanceof Effect.FenceNode action) {
+      String target = action.request().target();
+      if (core.contains(cluster.machine(target))
+          && faults.stream().anyMatch(fault -> fault.justifiesFencing(target, leader.node()))) {
+        forbidsDisruption = false;
+      }
+    }
+  }
+
+  @Override
+  public void poweredOff(String node) {
+    handleDisruption(node, "was fenced or reset");
+  }
+
+  @Override
+  public void called(String node, OperationRequest request) {
+    if (!cluster.fences()
+        && !request.meta().containsKey("clone_max")
+        && cluster.world().nodesOf(request.resource()).size() > 1) {
+      forbidsDisruption = false; // without fencing, recovery from multiple active stops both copies
+    }
+    if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
+      handleDisruption(node, "stopped " + request.resource());
+    }
+  }
+
+  private void handleDisruption(String node, String what) {
+    if (forbidsDisruption && core.contains(cluster.machine(node))) {
+      throw new InvariantViolation(
+          node + " " + what + " although it is a healthy member of a healthy quorum");
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.control.Members;
+import io.rulemaker.engine.control.PossiblyActiveNodes;
+import io.rulemaker.engine.control.Voters;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.TraceFormatter;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Adds, removes and replaces members at random times, concurrently with other faults. */
+final class MembershipChanger {
+  private static final long REQUEST_RETRY_INTERVAL_MS = 3_000;
+  private static final long PATIENCE_MS = 300_000;
+  private static final int MAX_MEMBERS = 6;
+
+  private final VirtualCluster cluster;
+  private final RandomChoices chance;
+  private final List<String> underWay = new ArrayList<>();
+
+  /** The machine being replaced, until its replacement exists. */
+  private SimulatedMachine broken;
+
+  private int names;
+  private int begun;
+  private int changes;
+
+  MembershipChanger(VirtualCluster cluster, RandomChoices chance) {
+    this.cluster = cluster;
+    this.chance = chance;
+    this.names = cluster.machines().size();
+  }
+
+  /** Returns the number of completed changes. */
+  int changes() {
+    return changes;
+  }
+
+  /** Schedules {@code number} membership changes at random times within {@code withinMs}. */
+  void plan(int number, long withinMs) {
+    for (int i = 0; i < number; i++) {
+      cluster.time().after(chance.between(0, (int) withinMs), this::something);
+    }
+  }
+
+  /**
+   * Waits until all changes have completed. If that takes too long, the machine being replaced is
+   * repaired, because the other members may lack quorum without it.
+   */
+  void finish(Runnable intervene) {
+    long untilMs = cluster.time().nowMs() + PATIENCE_MS;
+    while (!underWay.isEmpty()) {
+      if (cluster.time().nowMs() > untilMs) {
+        throw new InvariantViolation(
+            "a change of members does not come to an end: " + underWay + ", " + configured());
+      }
+      if (broken != null && cluster.time().nowMs() > untilMs - PATIENCE_MS / 2) {
+        broken.setBroken(false);
+        broken = null;
+      }
+      intervene.run();
+      cluster.pass(10_000);
+    }
+  }
+
+  /** Returns the members and votes in the newest configuration. */
+  private String configured() {
+    return cluster.machines().stream()
+        .map(machine -> machine.disk().durable())
+        .filter(document -> document != null && document.cib() != null)
+        .max(Comparator.comparing(DocumentOrder::of))
+        .map(
+            document -> {
+              Element cib = document.cib();
+              Optional<Members> members = Members.of(cib);
+              return members.map(Members::text).orElse("no members")
+                  + ", "
+                  + Voters.of(cib, members.map(Members::names).orElse(Set.of()))
+                  + ", "
+                  + PossiblyActiveNodes.of(cib);
+            })
+        .orElse("no configuration");
+  }
+
+  private void something() {
+    SimulatedMachine machine = chance.pick(cluster.machines());
+    boolean alone = cluster.machines().size() == 1;
+    boolean many = cluster.machines().size() >= MAX_MEMBERS;
+    if (!underWay.isEmpty()) {
+      return; // Make one change at a time, as an operator would.
+    }
+    switch (chance.between(0, 3)) {
+      case 0, 1 -> {
+        if (!many) {
+          add("n" + ++names);
+        }
+      }
+      case 2 -> {
+        if (!alone) {
+          remove(machine, () -> {});
+        }
+      }
+      default -> {
+        if (!alone && isSafeToRemove(machine)) {
+          machine.setBroken(true);
+          broken = machine;
+          remove(
+              machine,
+              () -> {
+                broken = null;
+                machine.setBroken(true); // it may have been repaired meanwhile
+                add(machine.name());
+              });
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether the other members have the machine's configuration. One of two members can
+   * change it alone while the other one is known to be off; changes that only a scrapped disk
+   * contains are lost with it (docs/reference/node.md).
+   */
+  private boolean isSafeToRemove(SimulatedMachine machine) {
+    MemberDocument own = machine.disk().durable();
+    return !cluster.quorum().twoNode()
+        || cluster.machines().stream()
+            .map(other -> other.disk().durable())
+            .allMatch(copy -> copy != null && own != null && isAtLeastAsRecent(copy, own));
+  }
+
+  private static boolean isAtLeastAsRecent(MemberDocument copy, MemberDocument other) {
+    return DocumentOrder.of(copy).compareTo(DocumentOrder.of(other)) >= 0;
+  }
+
+  private void add(String name) {
+    SimulatedMachine machine = cluster.addMachine(name);
+    if (chance.percent(50)) {
+      cluster.boot(machine);
+    }
+    retryUntilSuccess(
+        "add " + name,
+        new Command.AddMembers(List.of(new Command.Place(name, List.of()))),
+        () -> {
+          if (!machine.isOn()) {
+            cluster.boot(machine);
+          }
+        });
+  }
+
+  private void remove(SimulatedMachine machine, Runnable then) {
+    retryUntilSuccess(
+        "remove " + machine.name(),
+        new Command.RemoveMember(machine.name()),
+        () -> {
+          Set<String> running = new TreeSet<>(cluster.world().servicesOn(machine.name()));
+          running.remove("fencing");
+          if (!running.isEmpty()) {
+            throw new InvariantViolation(
+                machine.name() + " is no member any more, but " + running + " run there");
+          }
+          cluster.retire(machine);
+          then.run();
+        });
+  }
+
+  /** Retries a command on random members until it succeeds. */
+  private void retryUntilSuccess(String what, Command command, Runnable then) {
+    String numbered =
+        ++begun + ": "
+            + what; // Number the request, because the same command may be issued again later.
+    underWay.add(numbered);
+    ask(numbered, command, then);
+  }
+
+  private void ask(String what, Command command, Runnable then) {
+    if (!underWay.contains(what)) {
+      return;
+    }
+    List<SimulatedMachine> serving =
+        cluster.machines().stream().filter(SimulatedMachine::serves).toList();
+    if (!serving.isEmpty()) {
+      SimulatedMachine asked = chance.pick(serving);
+      if (broken != null) {
+        cluster.confirmDown(broken.name());
+        asked.service().ask(new Command.ConfirmDown(broken.name()), reply -> {});
+      }
+      cluster.trace().tell("operator", () -> "asks " + asked.name() + ": " + what);
+      asked
+          .service()
+          .ask(
+              command,
+              reply -> {
+                cluster.trace().tell("operator", () -> what + ": " + TraceFormatter.of(reply));
+                if (isDone(command, reply) && underWay.remove(what)) {
+                  changes++;
+                  then.run();
+                }
+              });
+    }
+    cluster.time().after(REQUEST_RETRY_INTERVAL_MS, () -> ask(what, command, then));
+  }
+
+  /**
+   * Returns whether a reply shows that a command has completed. A removal is complete once it is
+   * rejected because the node is no longer a member.
+   */
+  private static boolean isDone(Command command, Reply reply) {
+    return command instanceof Command.RemoveMember
+        ? reply instanceof Reply.Refused no && no.text().contains("is none of the members")
+        : reply instanceof Reply.Done;
+  }
+}

@@ -1,0 +1,143 @@
+package io.rulemaker.harness.sim;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.engine.port.Message;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.WireFormat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Corrupts encoded messages by making fields missing, null, of the wrong type, or extreme. Most
+ * results are messages that Rulemaker would never send.
+ */
+final class MessageFuzzer {
+  private static final List<String> TEXTS =
+      List.of(
+          "",
+          " ",
+          "\n",
+          "\u0000",
+          "nosuch",
+          "#uname",
+          "a=b",
+          "../../etc/passwd",
+          "$(reboot)",
+          "7.5G",
+          "-1",
+          "99999999999999999999",
+          "INFINITY",
+          "value++",
+          "value+=x",
+          "%1",
+          "(.*a){25}c",
+          "<x/>",
+          "<cib/>",
+          "<cib part=\"1\"><x/></cib>",
+          "<cib part=\"1\"><configuration/></cib>",
+          "\uD800",
+          "n".repeat(2_000),
+          "v".repeat(200_000));
+
+  private static final List<Long> NUMBERS =
+      List.of(-1L, 0L, 1L, 1L << 31, Long.MAX_VALUE, Long.MIN_VALUE);
+
+  private final RandomChoices chance;
+  private final ObjectMapper json = new ObjectMapper();
+  private final WireFormat wire = new WireFormat();
+
+  /** A field or element of a message. */
+  private record Place(JsonNode parent, String field, int index) {
+    void put(JsonNode value) {
+      if (parent instanceof ObjectNode object) {
+        object.set(field, value);
+      } else {
+        ((ArrayNode) parent).set(index, value);
+      }
+    }
+
+    void clear() {
+      if (parent instanceof ObjectNode object) {
+        object.remove(field);
+      } else {
+        ((ArrayNode) parent).remove(index);
+      }
+    }
+  }
+
+  MessageFuzzer(RandomChoices chance) {
+    this.chance = chance;
+  }
+
+  /**
+   * Returns a corrupted version of a message.
+   *
+   * @return empty if the decoder rejects it, which is a valid outcome
+   */
+  Optional<Message> corruptMessage(Message message) {
+    try {
+      ObjectNode envelope = (ObjectNode) json.readTree(wire.write(new Envelope("x", 1, message)));
+      int changes = chance.between(1, 3);
+      for (int i = 0; i < changes; i++) {
+        change(envelope);
+      }
+      return wire.read(json.writeValueAsBytes(envelope)).map(Envelope::message);
+    } catch (WireFormat.WireException e) {
+      if (e.getMessage().isBlank() || e.getMessage().contains("\n")) {
+        throw new InvariantViolation("a refusal is not one line: [" + e.getMessage() + "]");
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a random edge-case string. */
+  String text() {
+    return chance.pick(TEXTS);
+  }
+
+  private void change(ObjectNode envelope) {
+    List<Place> places = new ArrayList<>();
+    collect(envelope.get("body"), places);
+    if (places.isEmpty()) {
+      return;
+    }
+    Place place = chance.pick(places);
+    JsonNodeFactory make = JsonNodeFactory.instance;
+    switch (chance.between(0, 7)) {
+      case 0, 1 -> place.clear();
+      case 2 -> place.put(make.nullNode());
+      case 3, 4 -> place.put(make.textNode(text()));
+      case 5 -> place.put(make.numberNode(chance.pick(NUMBERS)));
+      case 6 -> place.put(chance.percent(50) ? make.arrayNode() : make.objectNode());
+      default -> place.put(make.booleanNode(chance.percent(50)));
+    }
+  }
+
+  private static void collect(JsonNode node, List<Place> places) {
+    if (node instanceof ObjectNode object) {
+      object
+          .fieldNames()
+          .forEachRemaining(
+              name -> {
+                places.add(new Place(object, name, 0));
+                collect(object.get(name), places);
+              });
+    } else if (node instanceof ArrayNode array) {
+      for (int i = 0; i < array.size(); i++) {
+        places.add(new Place(array, null, i));
+        collect(array.get(i), places);
+      }
+    }
+  }
+}

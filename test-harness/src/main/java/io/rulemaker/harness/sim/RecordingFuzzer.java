@@ -1,0 +1,99 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.control.Recording;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.recording.DecisionDifference;
+import io.rulemaker.scenarios.recording.RecordingException;
+import io.rulemaker.scenarios.recording.RecordingHeader;
+import io.rulemaker.scenarios.recording.RecordingReader;
+import io.rulemaker.scenarios.recording.RecordingReplay;
+import io.rulemaker.scenarios.recording.RecordingWriter;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Records a cluster, corrupts the recording and replays it. The replay must either complete or fail
+ * with a one-line error about the file.
+ */
+record RecordingFuzzer(
+    VirtualCluster cluster, SimulatedOperator operator, MessageFuzzer odd, RandomChoices chance)
+    implements RecordingReplay.Listener {
+  /**
+   * Records the cluster while it re-probes all resources, then replays {@code copies} corrupted
+   * copies of the recording.
+   */
+  void replay(int copies) {
+    List<Recording> lines = new ArrayList<>();
+    Reply.Recorded begun = page(0, 0);
+    lines.addAll(begun.lines());
+    operator.cleanUp(false);
+    cluster.pass(10_000);
+    lines.addAll(page(begun.epoch(), begun.last()).lines());
+    if (lines.size() < 2) {
+      throw new InvariantViolation("nothing was recorded");
+    }
+    for (int i = 0; i < copies; i++) {
+      replay(lines);
+    }
+  }
+
+  private Reply.Recorded page(long epoch, long after) {
+    Reply[] answer = new Reply[1];
+    cluster.leader().service().ask(new Command.Record(epoch, after), reply -> answer[0] = reply);
+    cluster.pass(1_000);
+    if (answer[0] instanceof Reply.Recorded page) {
+      return page;
+    }
+    throw new InvariantViolation("no recording: " + answer[0]);
+  }
+
+  private void replay(List<Recording> lines) {
+    List<Recording> damaged = new ArrayList<>();
+    for (Recording line : lines) {
+      if (chance.percent(70)) {
+        damaged.add(line);
+      } else {
+        odd.corruptMessage(line).ifPresent(other -> damaged.add((Recording) other));
+      }
+    }
+    try {
+      Path folder = Files.createTempDirectory("recording");
+      Path file = folder.resolve("odd.jsonl");
+      try (RecordingWriter writer =
+          RecordingWriter.create(
+              file, new RecordingHeader(RecordingHeader.FORMAT, 1, "odd", "", ""))) {
+        writer.write("n1", damaged);
+      }
+      try (RecordingReader reader = new RecordingReader(file, notice -> {})) {
+        new RecordingReplay(PolicySet.builtIn(), this).run(reader);
+      } catch (RecordingException e) {
+        if (e.getMessage().lines().count() != 1) {
+          throw new InvariantViolation("a refusal is not one line: [" + e.getMessage() + "]");
+        }
+      } finally {
+        Files.delete(file);
+        Files.delete(folder);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void segment(Recording.SegmentBegun beginning) {}
+
+  @Override
+  public void decided(long atMs, Recording.Decided then, DecisionDifference difference) {}
+
+  @Override
+  public void lost(long atMs, String why) {}
+}

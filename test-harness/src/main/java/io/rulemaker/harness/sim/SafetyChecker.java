@@ -1,0 +1,332 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.engine.member.MemberOutput;
+import io.rulemaker.engine.port.ExitCode;
+import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.engine.port.Message;
+import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.engine.port.TransitionKey;
+import io.rulemaker.engine.value.Task;
+import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.SimulatedService;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scenarios.virtual.Watcher;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Checks the safety invariants at every step. Violations include two active instances of a
+ * singleton resource, a start before the failed node is fenced, actions dispatched by a leader
+ * without quorum, two leaders in one epoch, and actions executed for a superseded leader.
+ */
+class SafetyChecker implements Watcher {
+  private static final Set<String> NEEDS_QUORUM =
+      Set.of("start", "promote", "migrate_to", "migrate_from");
+  private static final List<String> SELF_INITIATED_TASKS = List.of("stop", "demote");
+
+  /**
+   * An action number that no transition uses; it marks actions that an executor initiates itself.
+   */
+  private static final int LOCAL_ACTION_ID = 0;
+
+  private final ActualState world;
+  private final boolean fencing;
+  private final BooleanSupplier isFullyConnected;
+  private final Map<Long, String> controllers = new HashMap<>();
+  private final Map<OperationRequest, Long> epochs = new IdentityHashMap<>();
+  private final Map<String, Long> newestEpoch = new HashMap<>();
+  private final Map<String, Set<String>> mayRun = new TreeMap<>();
+
+  /** By primitive: where it was started last, or ever if it is cloned. */
+  private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
+
+  private final Set<String> unconfirmed = new TreeSet<>();
+  private final Counts counts = new Counts();
+  private boolean leadersOnly;
+
+  /** Counts of the events checked. */
+  static final class Counts {
+    int steps;
+    int decisions;
+    int operations;
+    int fencings;
+    int leaders;
+  }
+
+  /**
+   * Creates a checker.
+   *
+   * @param fencing whether fencing is enabled
+   * @param isFullyConnected whether all members have been connected for a while; a partitioned
+   *     cluster without fencing inevitably runs singletons on multiple nodes
+   */
+  SafetyChecker(ActualState world, boolean fencing, BooleanSupplier isFullyConnected) {
+    this.world = world;
+    this.isFullyConnected = isFullyConnected;
+    this.fencing = fencing;
+  }
+
+  /** Creates a checker and attaches it to a cluster. */
+  static SafetyChecker watch(VirtualCluster cluster) {
+    SafetyChecker safety =
+        new SafetyChecker(cluster.world(), cluster.fences(), cluster::isFullyConnected);
+    cluster.watch(safety);
+    return safety;
+  }
+
+  /**
+   * Restricts the checks to leaders, epochs and quorum. If the configuration is corrupted while
+   * resources run, the permitted number of instances is unknown.
+   */
+  void restrictToLeaderChecks() {
+    leadersOnly = true;
+  }
+
+  /** Forgets the epochs used so far, because all members were restored from a backup. */
+  void forgetEpochs() {
+    controllers.clear();
+    newestEpoch.clear();
+  }
+
+  /**
+   * Forgets the state that existed only on a lost disk: its promises, and epochs that no other
+   * member promised.
+   *
+   * @param remembered the highest epoch on the disks of the other members
+   */
+  void handleDiskLoss(String node, long remembered) {
+    newestEpoch.remove(node);
+    controllers.keySet().removeIf(epoch -> epoch > remembered);
+  }
+
+  Counts counts() {
+    return counts;
+  }
+
+  @Override
+  public void stepped(String node, MemberInput input) {
+    counts.steps++;
+  }
+
+  @Override
+  public void told(SimulatedService service, Effect effect) {
+    if (effect instanceof Effect.Decided) {
+      counts.decisions++;
+    }
+  }
+
+  /**
+   * Checks that a leader without quorum does not start, promote or migrate resources, or fence
+   * nodes outside its partition.
+   */
+  @Override
+  public void sent(SimulatedService service, Message message) {
+    if (message instanceof Effect.PerformOperation order
+        && NEEDS_QUORUM.contains(order.request().task())
+        && !isFrozenRecovery(service, order.request())) {
+      needsQuorum(service, order.request().key() + " on " + order.node());
+    } else if (message instanceof Effect.FenceNode order
+        && order.key() != null // A null key means that an operator requested the fencing.
+        && !service.sees(order.request().target())) {
+      // Without quorum a leader may fence only nodes of its own partition (F-10).
+      needsQuorum(service, "the fencing of " + order.request().target());
+    }
+  }
+
+  private static void needsQuorum(SimulatedService service, String what) {
+    if (!QuorumOracle.hasQuorum(service) && !policy(service).equals("ignore")) {
+      throw new InvariantViolation(service.instance() + " ordered " + what + " without quorum");
+    }
+  }
+
+  /**
+   * Under {@code freeze}, a partition without quorum may restart or move the resources that are
+   * active in it (Q-5), and no others.
+   */
+  private boolean isFrozenRecovery(SimulatedService leader, OperationRequest request) {
+    return policy(leader).equals("freeze")
+        && lastStartedOn.getOrDefault(primitive(request), Set.of()).stream().anyMatch(leader::sees);
+  }
+
+  private static String primitive(OperationRequest request) {
+    return request.resource().replaceFirst(":\\d+$", "");
+  }
+
+  private static String policy(SimulatedService service) {
+    MemberDocument stored = service.machine().disk().durable();
+    return stored == null
+        ? "stop"
+        : String.valueOf(CibQueries.property(stored.cib(), "no-quorum-policy"));
+  }
+
+  @Override
+  public void ordered(String instance, Effect.PerformOperation order) {
+    if (!isOwn(instance, order)) {
+      checkSingleLeader(order.epoch(), order.key());
+    }
+    OperationRequest request = order.request();
+    epochs.put(request, order.epoch());
+    if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
+      Set<String> nodes =
+          lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
+      if (!request.meta().containsKey("clone_max")) {
+        nodes.clear();
+      }
+      nodes.add(request.node());
+    }
+  }
+
+  /**
+   * Returns whether an action is a stop or demote that an executor initiated itself, for example
+   * because it has no leader.
+   */
+  private static boolean isOwn(String instance, Effect.PerformOperation order) {
+    return order.key() != null
+        && order.key().action() == LOCAL_ACTION_ID
+        && order.key().controller().equals(instance)
+        && SELF_INITIATED_TASKS.contains(order.request().task());
+  }
+
+  /** Checks that a fencing action received by a member comes from the only leader of its epoch. */
+  @Override
+  public void fencing(SimulatedService service, Effect.FenceNode order) {
+    checkSingleLeader(order.epoch(), order.key());
+  }
+
+  private void checkSingleLeader(long epoch, TransitionKey key) {
+    if (key == null) {
+      return; // Requested by an operator; the leader only forwarded it.
+    }
+    String before = controllers.putIfAbsent(epoch, key.controller());
+    if (before == null) {
+      counts.leaders++;
+    } else if (!before.equals(key.controller())) {
+      throw new InvariantViolation(
+          "two leaders gave orders in epoch " + epoch + ": " + before + " and " + key.controller());
+    }
+  }
+
+  /**
+   * Checks that an agent call does not come from a superseded leader and does not start a singleton
+   * before its previous node is fenced.
+   */
+  @Override
+  public void called(String node, OperationRequest request) {
+    counts.operations++;
+    Long epoch = epochs.get(request);
+    if (epoch != null && !request.recurring()) {
+      long newest = newestEpoch.merge(node, epoch, Math::max);
+      if (epoch < newest) {
+        throw new InvariantViolation(
+            "%s was performed on %s for epoch %s after an operation for epoch %s"
+                .formatted(request.key(), node, epoch, newest));
+      }
+    }
+    if (request.is(Task.START) && isSingleton(request) && !leadersOnly) {
+      Set<String> others = mayRun.computeIfAbsent(request.resource(), r -> new TreeSet<>());
+      for (String other : others) {
+        if (fencing && !other.equals(node) && unconfirmed.contains(other)) {
+          throw new InvariantViolation(
+              "%s was started on %s before the fencing of %s was confirmed, which ran it last"
+                  .formatted(request.resource(), node, other));
+        }
+      }
+      others.add(node);
+    }
+  }
+
+  /** Records the result of an agent call and checks the number of promoted instances. */
+  @Override
+  public void ended(String node, OperationRequest request, OperationResult result) {
+    boolean stopped = request.is(Task.STOP) && result.exitCode() == ExitCode.OK;
+    boolean notThere =
+        request.is(Task.MONITOR)
+            && !request.recurring()
+            && result.exitCode() == ExitCode.NOT_RUNNING;
+    if (stopped || notThere) {
+      mayRun.computeIfAbsent(request.resource(), r -> new TreeSet<>()).remove(node);
+    }
+    if (request.is(Task.PROMOTE)) {
+      checkPromoted(request);
+    }
+  }
+
+  private void checkPromoted(OperationRequest request) {
+    int most = Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"));
+    String name = primitive(request);
+    Set<String> nodes = world.promotedNodesOf(name);
+    if (nodes.size() > most && shouldEnforceSafety()) {
+      throw new InvariantViolation(name + " is promoted on " + nodes);
+    }
+  }
+
+  private static boolean isSingleton(OperationRequest request) {
+    return !request.agent().standard().equals("stonith")
+        && !request.meta().containsKey("clone_max");
+  }
+
+  /**
+   * Forgets the newest epoch of a removed node, because its replacement has made no promises yet.
+   */
+  @Override
+  public void retired(String node) {
+    newestEpoch.remove(node);
+  }
+
+  /**
+   * Records a power-off. The machine's resources have stopped, but the cluster must not rely on
+   * that until fencing is confirmed.
+   */
+  @Override
+  public void poweredOff(String node) {
+    unconfirmed.add(node);
+  }
+
+  /** Records that a fence device or an operator confirmed that a machine runs no resources. */
+  @Override
+  public void fenced(String node) {
+    counts.fencings++;
+    confirmedDown(node);
+  }
+
+  /** Handles an operator's confirmation that a machine is off. */
+  void confirmedDown(String node) {
+    unconfirmed.remove(node);
+    mayRun.values().forEach(nodes -> nodes.remove(node));
+  }
+
+  /** Checks that a service that reports a graceful shutdown leaves no resources running. */
+  @Override
+  public void left(String node, MemberOutput.Leave leave) {
+    Set<String> running = new TreeSet<>(world.servicesOn(node));
+    running.remove("fencing");
+    if (leave.clean() && !running.isEmpty() && !leadersOnly) {
+      throw new InvariantViolation(
+          node + " left as if it ran nothing, but " + running + " run there");
+    }
+  }
+
+  private boolean shouldEnforceSafety() {
+    return !leadersOnly && (fencing || isFullyConnected.getAsBoolean());
+  }
+
+  /** Checks the actual resource state for violations after a step. */
+  @Override
+  public void check() {
+    List<String> violations = world.drainViolations();
+    if (!violations.isEmpty() && shouldEnforceSafety()) {
+      throw new InvariantViolation(violations.get(0));
+    }
+  }
+}

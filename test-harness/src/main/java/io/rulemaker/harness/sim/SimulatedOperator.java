@@ -1,0 +1,348 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.admin.ConfigurationEdit;
+import io.rulemaker.engine.admin.EditException;
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.TraceFormatter;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * A simulated operator that sends commands to random members and tracks the acknowledged changes,
+ * which must never be lost. Each change leaves a marker in the configuration.
+ */
+final class SimulatedOperator {
+  private final VirtualCluster cluster;
+  private final RandomChoices chance;
+  private final Set<String> acknowledged = new TreeSet<>();
+  private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
+  private int changes;
+
+  /**
+   * A change that one member of a two-node cluster acknowledged without the other.
+   *
+   * @param run the instance of the service that acknowledged it
+   * @param otherRun the instance of the other service at that time; null if it was not running
+   * @param base the markers of all changes in the acknowledging member's configuration
+   */
+  private record UnreplicatedChange(String run, String otherRun, Set<String> base) {
+    /**
+     * Returns whether two changes were concurrent: neither contains the other, and no restart
+     * separates them.
+     */
+    boolean isConcurrentWith(String marker, UnreplicatedChange other, String otherMarker) {
+      return !base.contains(otherMarker)
+          && !other.base.contains(marker)
+          && (other.run.equals(otherRun) || run.equals(other.otherRun));
+    }
+  }
+
+  /** Changes a configuration. */
+  @FunctionalInterface
+  interface Change {
+    void make(ConfigurationEdit edit) throws EditException;
+  }
+
+  SimulatedOperator(VirtualCluster cluster, RandomChoices chance) {
+    this.cluster = cluster;
+    this.chance = chance;
+  }
+
+  /** The markers of all changes that were acknowledged. */
+  Set<String> acknowledged() {
+    return acknowledged;
+  }
+
+  /**
+   * Returns acknowledged changes that are wrongly missing in a configuration. Two members without
+   * fencing are both quorate while they do not see each other, and each changes its own copy; when
+   * they meet again one copy wins (docs/reference/node.md). So one of two such changes may be
+   * missing, and no other.
+   *
+   * @param markers all changes that the configuration contains
+   */
+  Set<String> lost(Set<String> markers) {
+    Set<String> lost = new TreeSet<>(acknowledged);
+    lost.removeAll(markers);
+    Set<String> accounted = new TreeSet<>(markers);
+    boolean more = true;
+    while (more) {
+      more = lost.removeIf(marker -> isSuperseded(marker, accounted) && accounted.add(marker));
+    }
+    return lost;
+  }
+
+  private boolean isSuperseded(String marker, Set<String> accounted) {
+    UnreplicatedChange change = unreplicatedChanges.get(marker);
+    return change != null
+        && accounted.stream()
+            .filter(unreplicatedChanges::containsKey)
+            .anyMatch(
+                other -> change.isConcurrentWith(marker, unreplicatedChanges.get(other), other));
+  }
+
+  /** Issues a random operator command. */
+  void issueRandomCommand() {
+    switch (chance.between(0, 14)) {
+      case 0, 1, 2 -> submitMarkerChange();
+      case 10, 11, 12 -> changeResource();
+      case 13 -> deleteResource();
+      case 14 -> changeFailureTimeout();
+      case 3, 4 -> moveRandomResource();
+      case 5 -> standby();
+      case 6 -> reenableAllResources();
+      case 7 -> cleanUp(chance.percent(70));
+      case 8 -> shutDown();
+      default -> fence();
+    }
+  }
+
+  /** Loads the initial configuration into a new cluster, replacing all earlier changes. */
+  void configure(Element configuration) {
+    ask(
+        "the configuration",
+        new Command.ChangeConfiguration(null, configuration.copy(), "all", "operator"),
+        reply -> {
+          if (reply instanceof Reply.Done) {
+            acknowledged.clear();
+          } else {
+            cluster.time().after(1_000, () -> configure(configuration));
+          }
+        });
+  }
+
+  private void submitMarkerChange() {
+    submitMarkerChange(() -> {});
+  }
+
+  /** Makes a configuration change that only adds a marker and does not affect resources. */
+  void submitMarkerChange(Runnable whenAsked) {
+    queryState(
+        state -> {
+          change(state, "nothing but a marker", edit -> {});
+          whenAsked.run();
+        });
+  }
+
+  private void changeFailureTimeout() {
+    String value = RandomTimeouts.any(chance).toString();
+    queryState(
+        state ->
+            change(
+                state,
+                "failure timeout " + value,
+                edit -> edit.property(FailureTimeout.PROPERTY, value)));
+  }
+
+  private void moveRandomResource() {
+    String node = chance.pick(cluster.all()).name();
+    queryState(
+        state -> {
+          List<String> resources = CibQueries.movableResources(state.cib());
+          if (!resources.isEmpty() && CibQueries.hasNode(state.cib(), node)) {
+            String resource = chance.pick(resources);
+            if (chance.percent(60)) {
+              change(state, "move " + resource, edit -> edit.move(resource, node));
+            } else {
+              change(state, "clear " + resource, edit -> edit.clear(resource, null));
+            }
+          }
+        });
+  }
+
+  /** Changes a parameter or the agent of a resource. */
+  private void changeResource() {
+    queryState(
+        state -> {
+          List<String> primitives = CibQueries.services(state.cib());
+          if (primitives.isEmpty()) {
+            return; // The member has not received the configuration yet.
+          }
+          String resource = chance.pick(primitives);
+          String value = Integer.toString(chance.between(1, 1_000));
+          if (chance.percent(80)) {
+            change(
+                state,
+                "parameter of " + resource,
+                edit -> edit.parameter(resource, "number", value));
+          } else {
+            change(
+                state,
+                "agent of " + resource,
+                edit -> edit.tree().find(resource).set("provider", "sim" + value));
+          }
+        });
+  }
+
+  private void deleteResource() {
+    queryState(
+        state -> {
+          List<String> resources = new ArrayList<>(CibQueries.movableResources(state.cib()));
+          cluster.executors().forEach(executor -> resources.remove(executor.name()));
+          if (resources.size() > 1) {
+            String resource = chance.pick(resources);
+            change(state, "delete " + resource, edit -> edit.delete(resource));
+          }
+        });
+  }
+
+  private void standby() {
+    String node = chance.pick(cluster.all()).name();
+    queryState(
+        state -> {
+          if (CibQueries.hasNode(state.cib(), node)) {
+            change(state, "standby " + node, edit -> edit.nodeAttribute(node, "standby", "on"));
+          }
+        });
+  }
+
+  /** Reverts all settings that keep resources from running. */
+  void reenableAllResources() {
+    queryState(state -> change(state, "bring back all", edit -> undo(state.cib(), edit)));
+  }
+
+  private void undo(Element cib, ConfigurationEdit edit) throws EditException {
+    for (SimulatedMachine machine : cluster.all()) {
+      if (CibQueries.hasNode(cib, machine.name())) {
+        edit.nodeAttribute(machine.name(), "standby", null);
+      }
+    }
+    for (String resource : CibQueries.movableResources(cib)) {
+      edit.clear(resource, null);
+    }
+  }
+
+  /** Starts all stopped services and clears all operation history. */
+  void restart() {
+    cluster.all().stream().filter(machine -> !machine.serves()).forEach(cluster::boot);
+    cleanUp(false);
+  }
+
+  /** Clears failures, or all operation history. */
+  void cleanUp(boolean failuresOnly) {
+    happen(new Event.HistoryCleared(null, null, failuresOnly));
+  }
+
+  private void shutDown() {
+    shutDown(chance.pick(cluster.all()));
+  }
+
+  /** Requests a graceful shutdown of a node. */
+  void shutDown(SimulatedMachine machine) {
+    happen(new Event.ShutdownRequested(machine.name()));
+  }
+
+  private void fence() {
+    String node = chance.pick(cluster.all()).name();
+    String action = chance.percent(70) ? "reboot" : "off";
+    ask("fence " + node, new Command.FenceNow(node, action), reply -> {});
+  }
+
+  private void happen(Event event) {
+    ask(TraceFormatter.of(event), new Command.Happen(event), reply -> {});
+  }
+
+  /** Queries the state of a random member and passes it to {@code then} after a delay. */
+  private void queryState(Consumer<Reply.State> then) {
+    ask(
+        "how are things?",
+        new Command.Query(),
+        reply -> {
+          if (reply instanceof Reply.State state && state.cib() != null) {
+            // Simulate the operator's think time, during which the configuration may change.
+            cluster.time().after(chance.skewedLow(0, 2_000), () -> then.accept(state));
+          }
+        });
+  }
+
+  private void change(Reply.State state, String what, Change change) {
+    String marker = CibQueries.MARKER_PREFIX + ++changes;
+    try {
+      ConfigurationEdit edit = new ConfigurationEdit(state.cib());
+      change.make(edit);
+      edit.property(marker, "1");
+      ask(
+          what + " as " + marker,
+          Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
+          (service, reply) -> answered(marker, service, reply));
+    } catch (EditException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private void answered(String marker, SimulatedMachine asked, Reply reply) {
+    if (reply instanceof Reply.Done) {
+      acknowledged.add(marker);
+      if (cluster.quorum().twoNode() && !cluster.fences()) {
+        trackIfUnreplicated(marker, asked);
+      }
+    }
+  }
+
+  /**
+   * Records a change if one member committed it alone. If the request went to an executor, finds
+   * the member that committed it.
+   */
+  private void trackIfUnreplicated(String marker, SimulatedMachine asked) {
+    cluster.machines().stream()
+        .filter(machine -> machine == asked || !asked.votes() && has(machine, marker))
+        .filter(SimulatedMachine::serves)
+        .findFirst()
+        .ifPresent(writer -> recordIfSoleWriter(marker, writer));
+  }
+
+  private void recordIfSoleWriter(String marker, SimulatedMachine writer) {
+    for (SimulatedMachine other : cluster.machines()) {
+      // The response may arrive after the partition has healed.
+      if (other != writer && (!has(other, marker) || !cluster.isFullyConnected())) {
+        String otherRun = other.serves() ? other.service().instance() : null;
+        Set<String> base = CibQueries.markers(writer.disk().durable().cib());
+        unreplicatedChanges.put(
+            marker, new UnreplicatedChange(writer.service().instance(), otherRun, base));
+      }
+    }
+  }
+
+  private static boolean has(SimulatedMachine member, String marker) {
+    MemberDocument stored = member.disk().durable();
+    return stored != null && CibQueries.markers(stored.cib()).contains(marker);
+  }
+
+  private void ask(String what, Command command, Consumer<Reply> then) {
+    ask(what, command, (machine, reply) -> then.accept(reply));
+  }
+
+  /** Sends a command to a random running node. */
+  private void ask(String what, Command command, BiConsumer<SimulatedMachine, Reply> then) {
+    List<SimulatedMachine> serving =
+        cluster.all().stream().filter(SimulatedMachine::serves).toList();
+    if (serving.isEmpty()) {
+      return;
+    }
+    SimulatedMachine machine = chance.pick(serving);
+    cluster.trace().tell("operator", () -> "asks " + machine.name() + ": " + what);
+    machine
+        .service()
+        .ask(
+            command,
+            reply -> {
+              cluster.trace().tell("operator", () -> what + ": " + TraceFormatter.of(reply));
+              then.accept(machine, reply);
+            });
+  }
+}

@@ -1,0 +1,257 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scenarios.virtual.CibQueries;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * One simulation run: a cluster starts, faults are injected and cleared, and the cluster converges.
+ * A run is fully determined by its seed.
+ */
+public final class SimulationRun {
+  private static final long START_MS = 1_767_225_600_000L;
+
+  /** Seed mask that makes the choice of watchdog fencing independent of other random choices. */
+  private static final long WATCHDOG_SEED_MASK = 0x5eed;
+
+  /** Seed mask that makes the choice of a witness independent of other random choices. */
+  private static final long WITNESS = 0x317e55;
+
+  /** Seed mask that makes scheduler failures independent of other random choices. */
+  private static final long DECISION_SEED_MASK = 0xdec1de;
+
+  /** Seed mask that makes the startup order independent of other random choices. */
+  private static final long START = 0x57a27;
+
+  /** Seed mask that makes membership changes independent of other random choices. */
+  private static final long MEMBERS = 0x3e3be5;
+
+  /** Seed mask that makes ticket changes independent of other random choices. */
+  private static final long TICKETS = 0x71c4e7;
+
+  /** Seed mask that makes the failure timeout independent of other random choices. */
+  private static final long TIMEOUT = 0x1ea5e;
+
+  /** Seed mask that makes disk losses independent of other random choices. */
+  private static final long DISK_SEED_MASK = 0xd15c;
+
+  private final long seed;
+  private final List<String> nodes;
+  private final boolean fencing;
+  private final Element cib;
+  private final int faults;
+  private final long faultPhaseMs;
+  private final VirtualCluster cluster;
+  private final SafetyChecker safety;
+  private final SimulatedOperator operator;
+  private final RandomFaults randomFaults;
+  private final MembershipChanger membership;
+  private final DiskLossFaults diskLosses;
+
+  private SimulationRun(long seed, boolean two, Consumer<String> trace) {
+    this.seed = seed;
+    RandomChoices chance = new RandomChoices(seed);
+    int size = chance.percent(60) ? 3 : chance.between(1, 5);
+    size = two ? 2 : size;
+    this.nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
+    this.fencing = chance.percent(85) || two;
+    this.faults = chance.between(1, 14);
+    this.faultPhaseMs = chance.between(10_000, 90_000);
+    this.cib = SmallClusters.cib(seed, nodes, fencing);
+    boolean witness =
+        two || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS).percent(60));
+    boolean watchdogs =
+        fencing && new RandomChoices(seed ^ WATCHDOG_SEED_MASK).percent(witness ? 70 : 25);
+    if (watchdogs) {
+      SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
+      boolean watchdogsFence = size > 2 || witness;
+      if (watchdogsFence && new RandomChoices(~seed ^ WATCHDOG_SEED_MASK).percent(75)) {
+        SmallClusters.removeFenceDevice(cib);
+      }
+    }
+    if (witness) {
+      SmallClusters.set(cib, "witness", "w");
+    }
+    FailureTimeout timeout = RandomTimeouts.initial(new RandomChoices(seed ^ TIMEOUT));
+    if (!timeout.equals(FailureTimeout.DEFAULT)) {
+      SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
+    }
+    RandomChoices options = chance.split();
+    if (!watchdogs && options.percent(30)) {
+      SmallClusters.set(
+          cib, "no-quorum-policy", options.pick(List.of("freeze", "demote", "suicide", "ignore")));
+    }
+    RandomChoices luck = chance.split();
+    this.cluster =
+        new VirtualCluster(
+            RandomQuorumSettings.some(nodes, luck.split()),
+            PolicySet.builtIn(),
+            cib,
+            START_MS,
+            luck,
+            trace);
+    if (options.percent(20)) {
+      cluster.network().useBrokers();
+    }
+    this.safety = SafetyChecker.watch(cluster);
+    if (!watchdogs) {
+      attachExecutors(new RandomChoices(~seed)); // Executors do not support watchdog self-fencing.
+    }
+    this.operator = new SimulatedOperator(cluster, chance.split());
+    this.randomFaults = new RandomFaults(cluster, operator, chance.split());
+    this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERS));
+    this.diskLosses =
+        new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SEED_MASK));
+  }
+
+  /** Adds executors to about a third of the clusters, leaving the other runs unchanged. */
+  private void attachExecutors(RandomChoices chance) {
+    if (chance.percent(34)) {
+      List<String> names =
+          IntStream.rangeClosed(1, chance.between(1, 3)).mapToObj(i -> "x" + i).toList();
+      cluster.addExecutors(names, chance.between(5_000, 60_000), chance.split());
+    }
+  }
+
+  /**
+   * Runs the simulation for one seed.
+   *
+   * @param trace receives the trace, line by line; null for none
+   */
+  public static SimulationVerdict run(long seed, Consumer<String> trace) {
+    return run(seed, false, trace);
+  }
+
+  /**
+   * Runs the simulation for one seed, with two members and a witness.
+   *
+   * @param trace receives the trace, line by line; null for none
+   */
+  public static SimulationVerdict runWithWitness(long seed, Consumer<String> trace) {
+    return run(seed, true, trace);
+  }
+
+  private static SimulationVerdict run(long seed, boolean two, Consumer<String> trace) {
+    SimulationRun simulation = new SimulationRun(seed, two, trace);
+    try {
+      simulation.live();
+      return simulation.verdict(null, null);
+    } catch (InvariantViolation e) {
+      return simulation.verdict(e.getMessage(), null);
+    } catch (RuntimeException e) {
+      return simulation.verdict("a program failed: " + e, e);
+    }
+  }
+
+  private void live() {
+    RandomChoices start = new RandomChoices(seed ^ START);
+    boolean isNew = start.percent(15);
+    if (isNew) {
+      cluster.machines().forEach(machine -> machine.disk().replace(null));
+    }
+    if (start.percent(50)) {
+      cluster.all().forEach(cluster::boot);
+    } else {
+      randomFaults.startStaggered(start);
+    }
+    settle("at the start");
+    if (isNew) {
+      operator.configure(cib.child("configuration"));
+      cluster.pass(5_000);
+      settle("after it was configured");
+    }
+    if (start.percent(10)) {
+      cluster
+          .network()
+          .loses(start.between(1, 50)); // Message loss continues until all faults are cleared.
+    }
+    if (start.percent(15)) {
+      cluster.network().setDuplicateRate(start.between(1, 100));
+    }
+    enableDecisionFaults(new RandomChoices(seed ^ DECISION_SEED_MASK));
+    randomFaults.plan(faults, faultPhaseMs);
+    TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKETS));
+    tickets.plan(faultPhaseMs);
+    changeMembers(new RandomChoices(~seed ^ MEMBERS));
+    cluster.pass(faultPhaseMs);
+    randomFaults.end();
+    membership.finish(this::intervene);
+    cluster.pass(5_000);
+    operator.reenableAllResources();
+    settle("after the faults ended");
+    tickets.check();
+    new BackupRestoreDrill(
+            cluster, operator, safety, new RandomChoices(~seed ^ DISK_SEED_MASK), this::settle)
+        .maybeRun();
+  }
+
+  /**
+   * Changes members in every other cluster, unless both of two may write their own copies, or an
+   * isolated member would act without knowing a new one. In the other clusters a member may lose
+   * its disk.
+   */
+  private void changeMembers(RandomChoices chance) {
+    boolean each = cluster.quorum().twoNode() && !fencing;
+    boolean ignoresQuorum = "ignore".equals(CibQueries.property(cib, "no-quorum-policy"));
+    if (!each && !ignoresQuorum && chance.percent(50)) {
+      membership.plan(chance.between(1, 4), faultPhaseMs);
+    } else {
+      diskLosses.plan(faultPhaseMs);
+    }
+  }
+
+  /** Makes decisions randomly fail, hang or crash the service in about a third of the runs. */
+  private void enableDecisionFaults(RandomChoices chance) {
+    if (chance.percent(34)) {
+      cluster.simulatedPolicies().injectRandomFailures((int) chance.skewedLow(1, 80), chance);
+    }
+  }
+
+  private void settle(String when) {
+    ConvergenceChecker.await(cluster, operator, when, this::intervene).inspect();
+  }
+
+  /** Intervenes as an operator would while the cluster fails to converge. */
+  private void intervene() {
+    randomFaults.restartStoppedNodes();
+    diskLosses.recoverIfStuck();
+    operator.reenableAllResources();
+    operator.cleanUp(true);
+  }
+
+  private SimulationVerdict verdict(String problem, Throwable defect) {
+    SafetyChecker.Counts counts = safety.counts();
+    String summary =
+        String.format(
+            Locale.ROOT,
+            "%d nodes%s, %d executors, %s, %d faults, %d leaders, %d operations, %d fencings, %d"
+                + " changes acknowledged, %d of members, %d decisions and %d that failed by chance,"
+                + " %d steps, %d s",
+            nodes.size(),
+            (cluster.witness() == null ? "" : " and a witness")
+                + (cluster.network().usesBrokers() ? " on Kafka" : ""),
+            cluster.executors().size(),
+            fencing ? (cluster.hasWatchdogs() ? "watchdogs" : "fencing") : "no fencing",
+            randomFaults.faults(),
+            counts.leaders,
+            counts.operations,
+            counts.fencings,
+            operator.acknowledged().size(),
+            membership.changes(),
+            counts.decisions,
+            cluster.simulatedPolicies().failedDecisionCount(),
+            counts.steps,
+            cluster.trace().sinceStartMs() / 1000);
+    return new SimulationVerdict(
+        seed, problem, cluster.trace().sinceStartMs(), defect, summary, "faults");
+  }
+}

@@ -1,0 +1,183 @@
+package io.rulemaker.harness.sim;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.engine.control.Effect.PerformOperation;
+import io.rulemaker.engine.member.MemberOutput;
+import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.engine.port.ExitCode;
+import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.engine.port.TransitionKey;
+import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Verifies that the safety checker detects each kind of violation, without false positives. */
+class SafetyCheckerTest {
+  private final ActualState world = new ActualState();
+  private final SafetyChecker safety = new SafetyChecker(world, true, () -> false);
+
+  @Test
+  void detectsSecondActiveInstance() {
+    start("n1");
+    start("n2");
+    assertCaught("db was started on n2 while", safety::check);
+  }
+
+  @Test
+  void acceptsStopFollowedByStartOnAnotherNode() {
+    start("n1");
+    stop("n1");
+    start("n2");
+    assertDoesNotThrow(() -> safety.check());
+  }
+
+  @Test
+  void acceptsMultipleActiveInPartitionedClusterWithoutFencing() {
+    SafetyChecker lenient = new SafetyChecker(world, false, () -> false);
+    start("n1");
+    start("n2");
+    assertDoesNotThrow(lenient::check);
+  }
+
+  @Test
+  void detectsMultipleActiveInConnectedClusterWithoutFencing() {
+    SafetyChecker strict = new SafetyChecker(world, false, () -> true);
+    start("n1");
+    start("n2");
+    assertCaught("db was started on n2 while", strict::check);
+  }
+
+  @Test
+  void detectsStartBeforeFailedNodeIsFenced() {
+    start("n1");
+    loseN1();
+    assertCaught("before the fencing of n1", () -> start("n2"));
+  }
+
+  @Test
+  void acceptsStartAfterFailedNodeIsFenced() {
+    start("n1");
+    loseN1();
+    safety.fenced("n1");
+    assertDoesNotThrow(() -> start("n2"));
+  }
+
+  @Test
+  void acceptsStartAfterFailedNodeRejoinsAndIsProbed() {
+    start("n1");
+    loseN1();
+    safety.ended("n1", request("n1", "monitor"), OperationResult.done(ExitCode.NOT_RUNNING));
+    assertDoesNotThrow(() -> start("n2"));
+  }
+
+  @Test
+  void detectsActionsFromTwoLeadersInOneEpoch() {
+    safety.ordered(null, order("n1", 64, "one"));
+    assertTwoLeaders(null, order("n2", 64, "other"));
+  }
+
+  @Test
+  void detectsActionsFromTwoLeadersOnExecutor() {
+    safety.ordered("x1-2", order("x1", 64, "one"));
+    assertTwoLeaders("x1-2", order("x1", 64, "other"));
+    assertTwoLeaders("x1-2", own("stop", "other"));
+  }
+
+  @Test
+  void acceptsStopAndDemoteInitiatedByExecutor() {
+    safety.ordered("x1-2", order("x1", 64, "one"));
+    for (String task : List.of("stop", "demote")) {
+      assertDoesNotThrow(() -> safety.ordered("x1-2", own(task, "x1-2")));
+    }
+    assertDoesNotThrow(() -> safety.ordered("x1-2", order("x1", 64, "one")));
+  }
+
+  @Test
+  void detectsStartAndPromoteInitiatedByExecutor() {
+    safety.ordered("x1-2", order("x1", 64, "one"));
+    assertTwoLeaders("x1-2", own("start", "x1-2"));
+    assertTwoLeaders("x1-2", own("promote", "x1-2"));
+  }
+
+  @Test
+  void detectsActionsThatOnlyResembleExecutorInitiatedOnes() {
+    safety.ordered("x1-2", order("x1", 64, "one"));
+    assertTwoLeaders("x1-2", own("stop", "x2-2")); // from another node
+    assertTwoLeaders("x1-2", own("stop", "x1-1")); // from an earlier instance
+    assertTwoLeaders(
+        "x1-2~2", own("stop", "x1-2")); // from before the executor started a new session
+    assertTwoLeaders("x1-2", own("stop", "x1-2-3"));
+    assertTwoLeaders(null, own("stop", "x1-2")); // members never initiate actions themselves
+    PerformOperation counted =
+        new PerformOperation(new TransitionKey(4, 1, 0, "x1-2"), 64, "x1", request("x1", "stop"));
+    assertTwoLeaders("x1-2", counted);
+  }
+
+  private void assertTwoLeaders(String instance, PerformOperation order) {
+    assertCaught("two leaders gave orders in epoch 64", () -> safety.ordered(instance, order));
+  }
+
+  private static PerformOperation own(String task, String controller) {
+    return new PerformOperation(
+        new TransitionKey(0, 1, 0, controller), 64, "x1", request("x1", task));
+  }
+
+  @Test
+  void detectsActionExecutedForSupersededLeader() {
+    PerformOperation old = order("n1", 64, "one");
+    PerformOperation young = order("n1", 129, "other");
+    safety.ordered(null, old);
+    safety.ordered(null, young);
+    safety.called("n1", young.request());
+    assertCaught(
+        "for epoch 64 after an operation for epoch 129", () -> safety.called("n1", old.request()));
+  }
+
+  @Test
+  void detectsGracefulShutdownWithResourcesStillRunning() {
+    start("n1");
+    assertCaught(
+        "n1 left as if it ran nothing",
+        () -> safety.left("n1", new MemberOutput.Leave(true, "asked")));
+    assertDoesNotThrow(() -> safety.left("n1", new MemberOutput.Leave(false, "told to go")));
+  }
+
+  private static void assertCaught(String text, Executable step) {
+    String message = assertThrows(InvariantViolation.class, step).getMessage();
+    assertTrue(message.contains(text), message);
+  }
+
+  private void loseN1() {
+    world.powerOff("n1");
+    safety.poweredOff("n1");
+  }
+
+  private void start(String node) {
+    OperationRequest request = request(node, "start");
+    safety.called(node, request);
+    world.perform(request);
+  }
+
+  private void stop(String node) {
+    OperationRequest request = request(node, "stop");
+    safety.called(node, request);
+    safety.ended(node, request, world.perform(request));
+  }
+
+  private static PerformOperation order(String node, long epoch, String controller) {
+    return new PerformOperation(
+        new TransitionKey(1, 1, 0, controller), epoch, node, request(node, "start"));
+  }
+
+  private static OperationRequest request(String node, String task) {
+    return new OperationRequest(
+        "db", AgentId.parse("ocf:sim:Dummy"), task, 0, node, Map.of(), Map.of(), 20_000, 0);
+  }
+}

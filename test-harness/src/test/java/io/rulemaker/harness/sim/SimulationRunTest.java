@@ -1,0 +1,52 @@
+package io.rulemaker.harness.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+
+/** Simulates whole clusters with random faults. {@code rulemaker try faults} runs more of them. */
+class SimulationRunTest {
+  private static final long FIRST = 1;
+  private static final long COUNT = 400;
+
+  @Test
+  void clustersSurviveRandomFaults() {
+    assertClean(COUNT, seed -> SimulationRun.run(seed, null));
+  }
+
+  @Test
+  void twoMembersWithWitnessSurviveRandomFaults() {
+    assertClean(COUNT / 10, seed -> SimulationRun.runWithWitness(seed, null));
+  }
+
+  private static void assertClean(long count, LongFunction<SimulationVerdict> life) {
+    List<String> failed = new ArrayList<>();
+    ParallelSimulationRunner.run(
+        FIRST,
+        count,
+        life,
+        verdict -> {
+          if (!verdict.clean()) {
+            failed.add(verdict.line());
+          }
+        });
+    assertEquals(List.of(), failed);
+  }
+
+  @Test
+  void healthyQuorumProvidesServiceWhileFaultsPersist() {
+    assertClean(COUNT / 4, seed -> LivenessRun.run(seed, null));
+  }
+
+  @Test
+  void producesSameTraceForSameSeed() {
+    List<String> once = new ArrayList<>();
+    List<String> again = new ArrayList<>();
+    SimulationVerdict verdict = SimulationRun.run(7, once::add);
+    assertEquals(verdict, SimulationRun.run(7, again::add));
+    assertEquals(once, again);
+  }
+}

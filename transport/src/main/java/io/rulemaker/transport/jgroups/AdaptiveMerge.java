@@ -1,0 +1,139 @@
+package io.rulemaker.transport.jgroups;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jgroups.Address;
+import org.jgroups.Event;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.View;
+import org.jgroups.ViewId;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.MERGE3;
+
+/**
+ * A merge protocol that checks for other views frequently but waits a long time for responses. The
+ * standard protocol waits only a tenth of the check interval, which is too short for a busy host,
+ * so a member that was excluded while frozen would keep its outdated view.
+ *
+ * <p>A member that sees all expected members announces itself rarely, since each announcement costs
+ * half a dozen messages and as many responses. A partitioned member is missing some members and
+ * announces itself frequently. Its differing view alerts the others, which then do the same.
+ */
+final class AdaptiveMerge extends MERGE3 {
+  private static final int WAITS_PER_CHECK_INTERVAL = 10;
+
+  /**
+   * How long announcements stay frequent after a view change or after another view was detected.
+   */
+  private static final long FAST_ANNOUNCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
+
+  /** The interval between announcements while all expected members are in the view. */
+  private static final long QUIET_PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
+
+  private final int pauseMs;
+  private volatile Set<String> expected;
+  private volatile Set<String> seen = Set.of();
+  private volatile boolean complete;
+  private volatile long fastAnnounceUntilNs = System.nanoTime();
+  private long lastAnnounceNs = System.nanoTime() - QUIET_PERIOD_NS;
+
+  /**
+   * Creates the protocol with the given timing.
+   *
+   * @param pauseMs the interval between checks, in ms
+   * @param patienceMs how long to wait for responses, in ms
+   * @param expected the names of all members; may include this one
+   */
+  AdaptiveMerge(int pauseMs, int patienceMs, Set<String> expected) {
+    this.pauseMs = pauseMs;
+    this.expected = Set.copyOf(expected);
+    setId(
+        ClassConfigurator.getProtocolId(
+            MERGE3.class)); // Reuse MERGE3's protocol ID for the message headers.
+    setMinInterval(pauseMs / 4);
+    setMaxInterval(pauseMs / 2);
+    setCheckInterval((long) WAITS_PER_CHECK_INTERVAL * patienceMs);
+  }
+
+  /** Replaces the expected members. */
+  void expect(Set<String> members) {
+    expected = Set.copyOf(members);
+    complete = seen.containsAll(expected);
+    startFastAnnouncing();
+  }
+
+  @Override
+  public Object down(Event event) {
+    if (event.getType() == Event.VIEW_CHANGE) {
+      View view = event.getArg();
+      Set<String> names = new HashSet<>();
+      view.getMembers().forEach(member -> names.add(NodeAddress.name(member)));
+      seen = names;
+      complete = seen.containsAll(expected);
+      startFastAnnouncing();
+    }
+    return super.down(event);
+  }
+
+  @Override
+  protected void addInfo(Address sender, ViewId id, String name, PhysicalAddress where) {
+    View own = view;
+    if (own != null && !own.getViewId().equals(id)) {
+      boolean rested = !isFastAnnouncing();
+      startFastAnnouncing();
+      if (rested) {
+        timer.execute(
+            new Call(),
+            false); // Announce immediately: a member in another partition is waiting for it.
+      }
+    }
+    super.addInfo(sender, id, name, where);
+  }
+
+  private boolean isFastAnnouncing() {
+    return !complete || System.nanoTime() - fastAnnounceUntilNs < 0;
+  }
+
+  private void startFastAnnouncing() {
+    fastAnnounceUntilNs = System.nanoTime() + FAST_ANNOUNCE_PERIOD_NS;
+  }
+
+  @Override
+  protected synchronized void startInfoSender() {
+    if (info_sender_future == null || info_sender_future.isDone()) {
+      info_sender_future = timer.scheduleWithDynamicInterval(new Call(), false);
+    }
+  }
+
+  @Override
+  protected synchronized void startViewConsistencyChecker() {
+    if (view_consistency_checker == null || view_consistency_checker.isDone()) {
+      view_consistency_checker = timer.scheduleWithDynamicInterval(new Look());
+    }
+  }
+
+  /** Announces this member at all known addresses. */
+  private final class Call extends InfoSender {
+    @Override
+    public void run() {
+      long nowNs = System.nanoTime();
+      if (isFastAnnouncing() || nowNs - lastAnnounceNs >= QUIET_PERIOD_NS) {
+        lastAnnounceNs = nowNs;
+        super.run();
+      }
+    }
+
+    @Override
+    public long nextInterval() {
+      return isFastAnnouncing() ? super.nextInterval() : pauseMs;
+    }
+  }
+
+  private final class Look extends ViewConsistencyChecker {
+    @Override
+    public long nextInterval() {
+      return pauseMs;
+    }
+  }
+}

@@ -1,0 +1,324 @@
+package io.rulemaker.transport.kafka;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.rulemaker.transport.MemberChannel.Arrival;
+import io.rulemaker.transport.kafka.PresenceTracker.Presence;
+import io.rulemaker.transport.kafka.RecordCipher.Label;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.header.Header;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Encodes and decodes the records of the topics, which are encrypted and carry their label in
+ * headers. Ignores records that were not sealed by a node of the cluster, are addressed to another
+ * node or an earlier instance of this one, or were already read.
+ */
+final class EncryptedRecordCodec {
+  private static final Logger LOG = LoggerFactory.getLogger(EncryptedRecordCodec.class);
+  private static final String PRESENCE = "presence";
+  private static final String EXECUTOR_PRESENCE = "attendance";
+  private static final String MESSAGE = "message";
+  private static final String ORDER = "order";
+  private static final String FORMAT = "2";
+  private static final int PROOF_BYTES = 32;
+
+  private final KafkaSettings settings;
+  private final String instance;
+  private final byte[] node;
+  private final byte[] start;
+  private final RecordCipher seal;
+  private final ObjectMapper json =
+      JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+  private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
+
+  /** The highest sequence number read so far, by record type and sender instance. */
+  private final Map<String, Long> taken = new HashMap<>();
+
+  /** The offset at which reading began, by topic. */
+  private final Map<String, Long> begun = new HashMap<>();
+
+  private volatile int partitions = 1;
+
+  /** The connected executors; used only on members. */
+  private volatile Set<String> executors = Set.of();
+
+  EncryptedRecordCodec(KafkaSettings settings, String instance, RecordCipher seal) {
+    this.settings = settings;
+    this.instance = instance;
+    this.node = settings.node().getBytes(StandardCharsets.UTF_8);
+    this.start = instance.getBytes(StandardCharsets.UTF_8);
+    this.seal = seal;
+  }
+
+  void setPartitions(int partitions) {
+    this.partitions = partitions;
+  }
+
+  /**
+   * Records the offset at which reading of a topic starts. An attacker without the key can replay
+   * records: older ones are rejected by their offset, and later ones by their sequence numbers,
+   * even after reading restarts. Lower offsets mean that the topic was recreated.
+   */
+  void begin(String topic, long offset) {
+    begun.merge(topic, offset, Math::min);
+  }
+
+  void setExecutors(Set<String> names) {
+    this.executors = Set.copyOf(names);
+  }
+
+  /**
+   * Returns the topic partition of a node. Nodes may share a partition; each processes only its own
+   * records.
+   */
+  int partition(String node) {
+    return Math.floorMod(node.hashCode(), partitions);
+  }
+
+  /** Creates a heartbeat record for the presence topic. */
+  ProducerRecord<byte[], byte[]> presence(Presence presence) {
+    return record(settings.presenceTopic(), PRESENCE, presence);
+  }
+
+  /** Creates a heartbeat record for the executors' topic. */
+  ProducerRecord<byte[], byte[]> attendance(Presence presence) {
+    return record(settings.executorsTopic(), EXECUTOR_PRESENCE, presence);
+  }
+
+  private ProducerRecord<byte[], byte[]> record(String topic, String kind, Presence presence) {
+    try {
+      return record(topic, 0, kind, "", "", json.writeValueAsBytes(presence));
+    } catch (IOException e) {
+      throw new IllegalStateException("a record of ours cannot be written: " + presence, e);
+    }
+  }
+
+  /**
+   * Creates a message record. Must be called from one thread, so that sequence numbers increase in
+   * send order.
+   */
+  ProducerRecord<byte[], byte[]> message(String to, String toInstance, byte[] body) {
+    return record(settings.messagesTopic(), partition(to), MESSAGE, to, toInstance, body);
+  }
+
+  /** Creates a message record for the leader to write in a transaction. */
+  ProducerRecord<byte[], byte[]> order(String to, String toInstance, byte[] body) {
+    return record(settings.actionsTopic(), partition(to), ORDER, to, toInstance, body);
+  }
+
+  /**
+   * Creates an empty record that readers ignore. Committing it confirms that this member is still
+   * the leader.
+   */
+  ProducerRecord<byte[], byte[]> proof() {
+    return new ProducerRecord<>(
+        settings.actionsTopic(), partition(settings.node()), null, new byte[0]);
+  }
+
+  private ProducerRecord<byte[], byte[]> record(
+      String topic, int partition, String kind, String to, String toInstance, byte[] body) {
+    Label label = new Label(kind, settings.node(), instance, to, toInstance, seal.next());
+    byte[] key = settings.node().getBytes(StandardCharsets.UTF_8);
+    String by =
+        kind.equals(PRESENCE)
+            ? RecordCipher.ALL
+            : settings.executor()
+                ? settings.node()
+                : executors.contains(to) ? to : RecordCipher.MEMBERS;
+    byte[] plain = kind.equals(PRESENCE) ? proven(label, body) : body;
+    ProducerRecord<byte[], byte[]> record =
+        new ProducerRecord<>(topic, partition, key, seal.close(by, label, plain));
+    put(record, "format", FORMAT);
+    put(record, "by", by);
+    put(record, "from", label.from());
+    put(record, "from-instance", label.fromInstance());
+    put(record, "to", to);
+    put(record, "to-instance", toInstance);
+    put(record, "number", String.valueOf(label.number()));
+    return record;
+  }
+
+  /**
+   * Appends a MAC that proves that a member wrote the record, because executors can also read and
+   * write this record type.
+   */
+  private byte[] proven(Label label, byte[] body) {
+    try {
+      byte[] proof = seal.proof(label, body);
+      byte[] all = Arrays.copyOf(body, body.length + proof.length);
+      System.arraycopy(proof, 0, all, body.length, proof.length);
+      return all;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("a record cannot be sealed", e);
+    }
+  }
+
+  private Optional<byte[]> checked(Label label, byte[] all) {
+    int length = all.length - PROOF_BYTES;
+    if (length < 0) {
+      return Optional.empty();
+    }
+    byte[] body = Arrays.copyOf(all, length);
+    try {
+      boolean proven =
+          settings.executor()
+              || MessageDigest.isEqual(
+                  seal.proof(label, body), Arrays.copyOfRange(all, length, all.length));
+      return proven ? Optional.of(body) : Optional.empty();
+    } catch (GeneralSecurityException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Decrypts a record, provided that it was sealed with a secret that is valid for its sender and
+   * receiver.
+   */
+  private Optional<byte[]> decryptRecord(ConsumerRecord<byte[], byte[]> record, Label label) {
+    String by = header(record, "by");
+    if (label.kind().equals(PRESENCE)) {
+      return by.equals(RecordCipher.ALL)
+          ? seal.open(by, label, record.value()).flatMap(all -> checked(label, all))
+          : Optional.empty();
+    }
+    boolean fits =
+        by.equals(RecordCipher.MEMBERS) || by.equals(label.from()) || by.equals(label.to());
+    return fits && !by.equals(RecordCipher.ALL)
+        ? seal.open(by, label, record.value())
+        : Optional.empty();
+  }
+
+  private static void put(ProducerRecord<byte[], byte[]> record, String name, String value) {
+    record.headers().add(name, value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Returns the heartbeat in a record of the presence topic, if a member wrote it. */
+  Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record) {
+    return presence(record, label(record, PRESENCE));
+  }
+
+  /** Returns the heartbeat in a record of the executors' topic, if a cluster node wrote it. */
+  Optional<Presence> attendance(ConsumerRecord<byte[], byte[]> record) {
+    return presence(record, label(record, EXECUTOR_PRESENCE));
+  }
+
+  private Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record, Label label) {
+    begin(record.topic(), record.offset());
+    try {
+      Optional<byte[]> body = open(record, label);
+      if (body.isPresent()) {
+        Presence presence = json.readValue(body.get(), Presence.class);
+        if (label.from().equals(presence.node()) && isFresh(presence)) {
+          return Optional.of(presence);
+        }
+      }
+    } catch (IOException e) {
+      warnings.say("A record of member [" + label.from() + "] is malformed: " + e.getMessage());
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the record was written after this node began to read. */
+  private boolean isFresh(Presence presence) {
+    boolean joined = presence.executor() && presence.rank() >= 0;
+    String topic = joined ? settings.executorsTopic() : settings.presenceTopic();
+    return presence.after() >= begun.getOrDefault(topic, 0L);
+  }
+
+  /**
+   * Returns the message in a record, if a cluster node wrote it and it is addressed to this node.
+   */
+  Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record) {
+    return message(record, MESSAGE);
+  }
+
+  /** Returns the message that the leader wrote in a transaction. */
+  Optional<Arrival> order(ConsumerRecord<byte[], byte[]> record) {
+    return message(record, ORDER);
+  }
+
+  private Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record, String kind) {
+    if (!isAddressedToSelf(record)) {
+      return Optional.empty();
+    }
+    Label label = label(record, kind);
+    return open(record, label).map(body -> new Arrival.Bytes(label.from(), body));
+  }
+
+  /**
+   * Returns whether a record is addressed to this node's instance. Checked before decryption,
+   * because most records in a partition shared by hundreds of nodes are for other nodes.
+   */
+  private boolean isAddressedToSelf(ConsumerRecord<byte[], byte[]> record) {
+    return has(record, "to", node) && has(record, "to-instance", start);
+  }
+
+  private static boolean has(ConsumerRecord<byte[], byte[]> record, String name, byte[] value) {
+    Header header = record.headers().lastHeader(name);
+    return header != null && Arrays.equals(header.value(), value);
+  }
+
+  private Optional<byte[]> open(ConsumerRecord<byte[], byte[]> record, Label label) {
+    if (!header(record, "format").equals(FORMAT)) {
+      warnings.say(
+          String.format(
+              "A record in topic [%s] has format [%s], but this version reads [%s]; upgrade"
+                  + " this node, or keep others from writing there",
+              record.topic(), printable(header(record, "format")), FORMAT));
+      return Optional.empty();
+    }
+    Optional<byte[]> body =
+        record.value() == null ? Optional.empty() : decryptRecord(record, label);
+    if (body.isEmpty()) {
+      warnings.say(
+          String.format(
+              "A record of [%s] in topic [%s] was not sealed with key [%s]: copy"
+                  + " cluster.key from one member to all, or keep others from writing there",
+              printable(label.from()), record.topic(), settings.key()));
+      return Optional.empty();
+    }
+    String sender = label.kind() + " " + label.fromInstance();
+    if (label.number() <= taken.getOrDefault(sender, 0L)) {
+      return Optional.empty(); // A duplicate or replay of a record that was already read.
+    }
+    taken.put(sender, label.number());
+    return body;
+  }
+
+  private static Label label(ConsumerRecord<byte[], byte[]> record, String kind) {
+    String number = header(record, "number");
+    return new Label(
+        kind,
+        header(record, "from"),
+        header(record, "from-instance"),
+        header(record, "to"),
+        header(record, "to-instance"),
+        number.matches("\\d{1,18}") ? Long.parseLong(number) : 0);
+  }
+
+  private static String header(ConsumerRecord<byte[], byte[]> record, String name) {
+    Header header = record.headers().lastHeader(name);
+    return header == null || header.value() == null
+        ? ""
+        : new String(header.value(), StandardCharsets.UTF_8);
+  }
+
+  /** Sanitizes a header value for logging, because an unauthenticated writer may have set it. */
+  private static String printable(String text) {
+    String safe = text.replaceAll("[^A-Za-z0-9._-]", "?");
+    return safe.substring(0, Math.min(safe.length(), 63));
+  }
+}

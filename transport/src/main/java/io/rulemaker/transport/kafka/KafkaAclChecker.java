@@ -1,0 +1,136 @@
+package io.rulemaker.transport.kafka;
+
+import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.acl.AclOperation;
+
+/**
+ * Checks this node's Kafka ACLs and reports the missing ones to the operator. The check runs at
+ * startup, so that a missing permission is not first discovered during an emergency.
+ */
+record KafkaAclChecker(KafkaSettings settings) {
+  /** The operations required on all topics of the cluster; Read and Write imply Describe. */
+  private static final Set<AclOperation> ALL =
+      EnumSet.of(
+          AclOperation.CREATE,
+          AclOperation.DESCRIBE_CONFIGS,
+          AclOperation.READ,
+          AclOperation.WRITE);
+
+  private static final Pattern USER = Pattern.compile("username\\s*=\\s*[\"']?([^\"'\\s;]+)");
+
+  /**
+   * Checks the permissions of this node on existing topics.
+   *
+   * @throws RetriableBrokerException if one is missing
+   */
+  void check(Collection<TopicDescription> topics) throws RetriableBrokerException {
+    Map<AclOperation, Set<String>> missing = new TreeMap<>();
+    for (TopicDescription topic : topics) {
+      Set<AclOperation> allowed = topic.authorizedOperations();
+      if (allowed == null) {
+        continue; // These brokers do not report permissions, so a missing one shows only on use.
+      }
+      for (AclOperation needed : needed(topic.name())) {
+        if (!allowed.contains(needed)) {
+          missing.computeIfAbsent(needed, operation -> new TreeSet<>()).add(topic.name());
+        }
+      }
+    }
+    if (!missing.isEmpty()) {
+      Set<String> names = new TreeSet<>();
+      missing.values().forEach(names::addAll);
+      throw new RetriableBrokerException(
+          "brokers ["
+              + settings.brokers()
+              + "] "
+              + describeMissingTopicAcls(missing.keySet(), names),
+          null);
+    }
+  }
+
+  /**
+   * Returns the operations that this node needs on a topic. An executor reads what members write,
+   * and writes only to the executors' and message topics.
+   */
+  private Set<AclOperation> needed(String topic) {
+    Set<AclOperation> needed = EnumSet.of(AclOperation.DESCRIBE_CONFIGS);
+    boolean forMembers =
+        topic.equals(settings.presenceTopic()) || topic.equals(settings.actionsTopic());
+    if (!settings.executor() || !topic.equals(settings.executorsTopic())) {
+      needed.add(AclOperation.READ);
+    }
+    if (!settings.executor() || !forMembers) {
+      needed.add(AclOperation.WRITE);
+    }
+    return needed;
+  }
+
+  /** Describes the permissions missing on topics, and the command that grants them. */
+  String describeMissingTopicAcls(Set<AclOperation> missing, Set<String> topics) {
+    // Without Describe no other permission can be checked, so all are listed.
+    Set<AclOperation> add = missing.contains(AclOperation.DESCRIBE) ? ALL : missing;
+    return text(missing, topics.size() == 1 ? "topic" : "topics", topics, add, "--topic");
+  }
+
+  /** Describes the permission missing on a transactional id, and the command that grants it. */
+  String describeMissingTransactionAcl(String id) {
+    Set<AclOperation> write = Set.of(AclOperation.WRITE);
+    return text(write, "transactional id", Set.of(id), write, "--transactional-id");
+  }
+
+  private String text(
+      Set<AclOperation> missing,
+      String kind,
+      Set<String> names,
+      Set<AclOperation> add,
+      String option) {
+    return "do not allow this node "
+        + missing.stream().sorted().map(KafkaAclChecker::word).collect(Collectors.joining(", "))
+        + " on "
+        + kind
+        + " "
+        + List.copyOf(new TreeSet<>(names))
+        + "; run: kafka-acls.sh --bootstrap-server "
+        + settings.brokers()
+        + " --add --allow-principal "
+        + principal()
+        + add.stream()
+            .sorted()
+            .map(operation -> " --operation " + word(operation))
+            .collect(Collectors.joining())
+        + " "
+        + option
+        + " "
+        + settings.prefix()
+        + " --resource-pattern-type prefixed";
+  }
+
+  /** Returns an operation's name as Kafka's tools spell it, such as {@code DescribeConfigs}. */
+  private static String word(AclOperation operation) {
+    StringBuilder word = new StringBuilder();
+    for (String part : operation.name().split("_")) {
+      word.append(part.charAt(0)).append(part.substring(1).toLowerCase(java.util.Locale.ROOT));
+    }
+    return word.toString();
+  }
+
+  /**
+   * Returns this node's Kafka principal, or a placeholder if the client properties contain no user
+   * name.
+   */
+  private String principal() {
+    Matcher user = USER.matcher(settings.client().getOrDefault("sasl.jaas.config", ""));
+    return user.find() ? "User:" + user.group(1) : "User:NAME-OF-THIS-NODE-AT-THE-BROKERS";
+  }
+}

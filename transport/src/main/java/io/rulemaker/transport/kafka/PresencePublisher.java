@@ -1,0 +1,208 @@
+package io.rulemaker.transport.kafka;
+
+import io.rulemaker.transport.kafka.PresenceTracker.Presence;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.RetriableException;
+
+/**
+ * Writes this node's heartbeats, and rejoins when it detects that the others consider it failed. A
+ * member detects this by reading the presence topic, like all others. Executors are numerous and do
+ * not read each other's heartbeats: an executor compares the broker timestamps of its own records,
+ * and so detects its failure no later than the members do.
+ */
+final class PresencePublisher implements AutoCloseable {
+  private volatile KafkaSettings settings;
+  private final String instance;
+  private final EncryptedRecordCodec records;
+  private final PresenceTracker members;
+  private final PresenceTracker executors;
+  private final RepeatedWarnings warnings;
+  private final Producer<byte[], byte[]> producer;
+  private long joinedNs;
+  private long lastHeartbeatNs;
+  private boolean joining;
+
+  private volatile boolean refused;
+  private volatile boolean closed;
+  private volatile long rank = -1;
+
+  /** The offset up to which the presence topic was read. */
+  private volatile long seen;
+
+  /** The offset of the last record that this executor wrote. */
+  private volatile long lastWrittenOffset;
+
+  private volatile long lastAckNs = System.nanoTime();
+  private long lastAckBrokerMs;
+
+  PresencePublisher(
+      KafkaSettings settings,
+      String instance,
+      EncryptedRecordCodec records,
+      PresenceTracker members,
+      PresenceTracker executors,
+      RepeatedWarnings warnings) {
+    this.settings = settings;
+    this.instance = instance;
+    this.records = records;
+    this.members = members;
+    this.executors = executors;
+    this.warnings = warnings;
+    this.producer =
+        MessageSender.producer(
+            settings, Map.of("max.block.ms", String.valueOf(settings.heartbeatMs())));
+  }
+
+  /** Returns the producer of the heartbeats. */
+  Producer<byte[], byte[]> producer() {
+    return producer;
+  }
+
+  /** Records the offset up to which the presence topic has been read. */
+  void saw(long offset) {
+    seen = offset;
+  }
+
+  /** Joins the cluster as the newest member. */
+  void join() {
+    joining = true;
+    joinedNs = System.nanoTime();
+    lastHeartbeatNs = joinedNs;
+    rank = -1;
+    write(-1, false);
+  }
+
+  /**
+   * Returns whether this node is still joining, so that the others may not have read its join
+   * record yet.
+   */
+  boolean isJoining() {
+    return joining;
+  }
+
+  /** Returns whether the others consider this node present, as far as it can determine. */
+  boolean isPresent() {
+    if (settings.executor()) {
+      return rank >= 0;
+    }
+    return instance.equals(members.instance(settings.node()))
+        && members.members().contains(settings.node());
+  }
+
+  /** Returns when the brokers last acknowledged a heartbeat, as a {@link System#nanoTime} value. */
+  long lastAckNs() {
+    return lastAckNs;
+  }
+
+  /** Writes a heartbeat when one is due, and rejoins if the others consider this node failed. */
+  void stay(long now) {
+    if (now - lastHeartbeatNs < TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMs())) {
+      return;
+    }
+    boolean waiting =
+        joining && now - joinedNs < TimeUnit.MILLISECONDS.toNanos(settings.lossDetectionMs());
+    if (isPresent()) {
+      joining = false;
+      lastHeartbeatNs = now;
+      write(settings.executor() ? rank : members.rank(settings.node()), false);
+    } else if (!waiting) {
+      join();
+    }
+  }
+
+  private void write(long ownRank, boolean leaving) {
+    long after = settings.executor() && ownRank >= 0 ? lastWrittenOffset : seen;
+    Presence presence =
+        new Presence(settings.node(), instance, ownRank, leaving, settings.executor(), after);
+    if (settings.executor()) {
+      write(records.attendance(presence), ownRank < 0);
+      return;
+    }
+    write(records.presence(presence), false);
+    if (executors.hasKnownNodes()) {
+      // Shows readers of the executors' topic that the brokers are working while executors are
+      // silent.
+      write(records.attendance(presence), false);
+    }
+  }
+
+  private void write(ProducerRecord<byte[], byte[]> record, boolean joins) {
+    try {
+      producer.send(
+          record,
+          (metadata, failure) -> {
+            if (failure != null) {
+              logWriteFailure(failure);
+              return;
+            }
+            refused = false;
+            if (settings.executor()) {
+              written(metadata, joins);
+            }
+          });
+    } catch (KafkaException e) {
+      logWriteFailure(e);
+    }
+  }
+
+  /** Handles an acknowledged record; called in record order. */
+  private void written(RecordMetadata metadata, boolean joins) {
+    lastAckNs = System.nanoTime();
+    lastWrittenOffset = metadata.hasOffset() ? metadata.offset() : lastWrittenOffset;
+    if (joins) {
+      rank = metadata.hasOffset() ? metadata.offset() : -1;
+    } else if (metadata.timestamp() - lastAckBrokerMs >= settings.lossDetectionMs()) {
+      rank = -1; // The members ignore this heartbeat because it arrived too late.
+    }
+    lastAckBrokerMs = metadata.timestamp();
+  }
+
+  /** Logs a rejected record. Unresponsive brokers are reported by {@link KafkaChannel} instead. */
+  private void logWriteFailure(Exception failure) {
+    // After a broker failure, records may be out of sequence; the producer recovers from that by
+    // itself.
+    boolean passes =
+        failure instanceof RetriableException || failure instanceof OutOfOrderSequenceException;
+    if (!passes && !closed) {
+      if (BrokerErrors.isAuthFailure(failure)) {
+        refused = true;
+      }
+      warnings.say(BrokerErrors.text(settings, failure, AclOperation.WRITE));
+    }
+  }
+
+  /**
+   * Returns whether the brokers rejected a heartbeat, in which case the producer may need to be
+   * recreated.
+   */
+  boolean isRefused() {
+    return refused;
+  }
+
+  /** Writes a leave record for this node and closes the producer. */
+  void leave() {
+    write(settings.executor() ? Math.max(0, rank) : members.rank(settings.node()), true);
+    producer.close(Duration.ofSeconds(1));
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    producer.close(Duration.ZERO);
+  }
+
+  /**
+   * Applies settings with a different failure timeout. Open producers keep their request timeouts.
+   */
+  void use(KafkaSettings changed) {
+    settings = changed;
+  }
+}

@@ -1,0 +1,137 @@
+package io.rulemaker.transport.kafka;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Determines which nodes are present from their heartbeats and the broker timestamps, so that a
+ * paused member that reads them later reaches the same result as the others. Broker outages, during
+ * which no node could write, do not count as silence; nor does the extra time that one member may
+ * need to reconnect afterwards.
+ */
+final class PresenceTracker {
+
+  /**
+   * A heartbeat.
+   *
+   * @param node name of the sender
+   * @param instance distinguishes this instance of the node from others
+   * @param rank its position in the join order, lowest first: the offset of its join record, so
+   *     that all nodes agree; negative in the join record itself
+   * @param leaving whether the node is leaving
+   * @param executor whether the node is an executor, which has no vote
+   * @param after the latest offset that the node had seen when it wrote this, which lets readers
+   *     detect a replay of a record from before they started. It refers to the presence topic, or
+   *     to the executors' topic for an executor that has joined.
+   */
+  record Presence(
+      String node, String instance, long rank, boolean leaving, boolean executor, long after) {}
+
+  private record Seen(String instance, long rank, long atMs) {}
+
+  private int lossDetectionMs;
+  private final Map<String, Seen> seen = new HashMap<>();
+  private long newestMs;
+  private long excludedTimeMs;
+  private long clockPausedUntilMs;
+
+  PresenceTracker(int lossDetectionMs) {
+    this.lossDetectionMs = lossDetectionMs;
+  }
+
+  /**
+   * Changes the failure timeout. Raising it does not revive nodes that are already considered
+   * failed.
+   */
+  void setFailureTimeoutMs(int ms) {
+    if (ms > lossDetectionMs) {
+      long lostAtMs = newestMs - lossDetectionMs;
+      seen.replaceAll(
+          (node, last) ->
+              last.atMs() > lostAtMs
+                  ? last
+                  : new Seen(last.instance(), last.rank(), newestMs - ms));
+    }
+    lossDetectionMs = ms;
+  }
+
+  /**
+   * Processes a heartbeat.
+   *
+   * @param brokerMs when the broker received it, in ms since the epoch
+   */
+  void heard(Presence presence, long offset, long brokerMs) {
+    long atMs = count(brokerMs);
+    Seen before = seen.get(presence.node());
+    if (presence.leaving()) {
+      if (before != null && before.instance().equals(presence.instance())) {
+        seen.remove(presence.node());
+      }
+      return;
+    }
+    long rank = presence.rank() < 0 ? offset : presence.rank();
+    // Two kinds of late heartbeat must not restore the old rank: one that was in flight while its
+    // member rejoined, and the first one from a paused member that has not yet noticed that it is
+    // considered failed.
+    boolean late =
+        before != null && before.rank() == rank && atMs - before.atMs() >= lossDetectionMs;
+    if (!late && (before == null || before.rank() <= rank)) {
+      seen.put(presence.node(), new Seen(presence.instance(), rank, atMs));
+    }
+  }
+
+  /**
+   * Advances the clock with the timestamp of a record whose sender is not tracked here.
+   *
+   * @param brokerMs when the broker received it, in ms since the epoch
+   */
+  void tick(long brokerMs) {
+    count(brokerMs);
+  }
+
+  /** Returns whether any node has been seen that has not left gracefully. */
+  boolean hasKnownNodes() {
+    return !seen.isEmpty();
+  }
+
+  /**
+   * Converts a broker timestamp to a clock that stands still while no node writes, and for the
+   * first {@code lossDetectionMs} after each such period.
+   */
+  private long count(long brokerMs) {
+    long atMs = brokerMs - excludedTimeMs;
+    boolean nobodyWrote = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
+    if (nobodyWrote) {
+      clockPausedUntilMs = brokerMs + lossDetectionMs;
+    }
+    if (brokerMs < clockPausedUntilMs && atMs > newestMs) {
+      excludedTimeMs += atMs - newestMs;
+      atMs = newestMs;
+    }
+    newestMs = Math.max(newestMs, atMs);
+    return atMs;
+  }
+
+  /** Returns the nodes that are present, in join order. */
+  List<String> members() {
+    return seen.entrySet().stream()
+        .filter(entry -> entry.getValue().atMs() > newestMs - lossDetectionMs)
+        .sorted(Comparator.comparingLong(entry -> entry.getValue().rank()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns a node's rank in the join order; negative if it was never seen. */
+  long rank(String node) {
+    Seen known = seen.get(node);
+    return known == null ? -1 : known.rank();
+  }
+
+  /** Returns the instance of a node; null if it was never seen. */
+  String instance(String node) {
+    Seen known = seen.get(node);
+    return known == null ? null : known.instance();
+  }
+}

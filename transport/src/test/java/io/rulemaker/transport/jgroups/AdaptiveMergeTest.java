@@ -1,0 +1,136 @@
+package io.rulemaker.transport.jgroups;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.Loopback;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLContext;
+import org.jgroups.JChannel;
+import org.jgroups.Message;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.TCPPING;
+import org.jgroups.stack.Protocol;
+import org.jgroups.stack.ProtocolStack;
+import org.jgroups.util.MessageBatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests merge announcements with two configured members and an executor that is not in their
+ * configuration.
+ */
+class AdaptiveMergeTest {
+  private static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
+  private static final long PATIENCE_MS = 60_000;
+
+  /** Longer than the period of frequent announcements after a view change, in ms. */
+  private static final long FAULT_FREE_PERIOD_MS = 6_000;
+
+  private static final long WATCH_MS = 3_000;
+
+  @TempDir Path dir;
+
+  private final List<JChannel> nodes = new ArrayList<>();
+  private final AtomicInteger calls = new AtomicInteger();
+  private final Gate executor = new Gate();
+
+  /** A protocol layer that counts discovery and merge messages and can isolate its node. */
+  private final class Gate extends Protocol {
+    private final short discovery = ClassConfigurator.getProtocolId(TCPPING.class);
+    private final short merge = ClassConfigurator.getProtocolId(MERGE3.class);
+    volatile boolean shut;
+
+    @Override
+    public Object down(Message message) {
+      if (message.getHeader(discovery) != null || message.getHeader(merge) != null) {
+        calls.incrementAndGet();
+      }
+      return shut ? null : down_prot.down(message);
+    }
+
+    @Override
+    public Object up(Message message) {
+      return shut ? null : up_prot.up(message);
+    }
+
+    @Override
+    public void up(MessageBatch batch) {
+      if (!shut) {
+        up_prot.up(batch);
+      }
+    }
+  }
+
+  @AfterEach
+  void end() {
+    nodes.forEach(JChannel::close);
+  }
+
+  @Test
+  void suppressesMergeProbesUntilAnotherPartitionIsSeen() throws Exception {
+    start();
+    await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
+    Thread.sleep(FAULT_FREE_PERIOD_MS);
+    int before = calls.get();
+    Thread.sleep(WATCH_MS);
+    int made = calls.get() - before;
+    // Each member may announce itself once; a member that is missing others would do so six times.
+    assertTrue(made <= 30, () -> made + " messages to look for others though none is missing");
+
+    executor.shut = true;
+    await("views apart", () -> sizes().equals(List.of(2, 2, 1)));
+    Thread.sleep(
+        FAULT_FREE_PERIOD_MS); // The members calm down, because none of their configured peers is
+                               // missing.
+    executor.shut = false;
+    await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
+  }
+
+  private void start() throws Exception {
+    Path file = dir.resolve("key");
+    ClusterKey.generate(file);
+    SSLContext key = ClusterKey.read(file).tls();
+    List<InetSocketAddress> addresses = new ArrayList<>();
+    for (List<String> text : Loopback.free(3, 1)) {
+      addresses.addAll(Addresses.parse("address", text));
+    }
+    for (int i = 0; i < 3; i++) {
+      JChannel channel =
+          JGroupsStack.channel(
+              JGroupsStack.transport(addresses.get(i), new LinkFailures()),
+              addresses.subList(0, 2),
+              Set.of("n0", "n1"),
+              new TlsSockets(key, Set.of()),
+              DEFAULT_FAILURE_TIMEOUT_MS);
+      String name = "n" + i;
+      channel
+          .getProtocolStack()
+          .insertProtocol(
+              i == 2 ? executor : new Gate(), ProtocolStack.Position.ABOVE, FanOut.class);
+      channel.addAddressGenerator(() -> NodeAddress.of(name, List.of()));
+      nodes.add(channel);
+      channel.connect("apart");
+    }
+  }
+
+  private List<Integer> sizes() {
+    return nodes.stream().map(node -> node.getView().size()).toList();
+  }
+
+  private static void await(String what, BooleanSupplier condition) throws InterruptedException {
+    long deadline = System.currentTimeMillis() + PATIENCE_MS;
+    while (!condition.getAsBoolean()) {
+      assertTrue(System.currentTimeMillis() < deadline, () -> "no " + what);
+      Thread.sleep(20);
+    }
+  }
+}
