@@ -121,9 +121,9 @@ final class CrmShell {
         if (next == null) {
           break;
         }
-        boolean isLineContinuation = next.endsWith("\\");
-        line.append(isLineContinuation ? next.substring(0, next.length() - 1) : next).append(' ');
-        if (isLineContinuation) {
+        boolean continues = next.endsWith("\\");
+        line.append(continues ? next.substring(0, next.length() - 1) : next).append(' ');
+        if (continues) {
           continue;
         }
         List<String> words = words(line.toString());

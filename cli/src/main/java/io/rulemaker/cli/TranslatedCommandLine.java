@@ -130,9 +130,9 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
   private static List<String> withTimeout(List<String> words) {
     List<String> result = new ArrayList<>();
     for (String word : words) {
-      boolean combineWithLifetime = word.matches("--wait=\\d+");
-      result.add(combineWithLifetime ? "--wait" : word);
-      if (combineWithLifetime) {
+      boolean limited = word.matches("--wait=\\d+");
+      result.add(limited ? "--wait" : word);
+      if (limited) {
         result.add("--timeout=" + word.substring("--wait=".length()));
       }
     }

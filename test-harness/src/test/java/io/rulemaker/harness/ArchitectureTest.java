@@ -80,11 +80,11 @@ class ArchitectureTest {
           "UploadedFiles",
           "WarmUpCommand");
 
-  private static JavaClasses parseProduct;
+  private static JavaClasses product;
 
   @BeforeAll
   static void readClasses() {
-    parseProduct =
+    product =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(place -> !place.contains(GENERATED_FROM_RULES))
@@ -95,8 +95,7 @@ class ArchitectureTest {
   void importsClassesOfAllModules() {
     for (String module : MODULES) {
       assertTrue(
-          parseProduct.stream()
-              .anyMatch(c -> c.getPackageName().startsWith("io.rulemaker." + module)),
+          product.stream().anyMatch(c -> c.getPackageName().startsWith("io.rulemaker." + module)),
           module);
     }
   }
@@ -124,12 +123,12 @@ class ArchitectureTest {
         .mayOnlyAccessLayers("rules")
         .whereLayer("rules")
         .mayNotAccessAnyLayer()
-        .check(parseProduct);
+        .check(product);
   }
 
   @Test
   void packagesAreFreeOfCycles() {
-    slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(parseProduct);
+    slices().matching("io.rulemaker.(**)").should().beFreeOfCycles().check(product);
   }
 
   /**
@@ -151,7 +150,7 @@ class ArchitectureTest {
                 : SliceIdentifier.ignore();
           }
         };
-    slices().assignedFrom(classes).should().beFreeOfCycles().check(parseProduct);
+    slices().assignedFrom(classes).should().beFreeOfCycles().check(product);
   }
 
   @Test
@@ -162,7 +161,7 @@ class ArchitectureTest {
         .should()
         .callMethodWhere(changes(type(Observation.class)))
         .because("what the status says of a resource is no decision")
-        .check(parseProduct);
+        .check(product);
   }
 
   @Test
@@ -181,7 +180,7 @@ class ArchitectureTest {
         .orShould()
         .callMethod(Cluster.class, "colocate", Colocation.class)
         .because("actions follow the placement of resources, and not the other way round")
-        .check(parseProduct);
+        .check(product);
   }
 
   @Test
@@ -197,7 +196,7 @@ class ArchitectureTest {
         .should()
         .callMethodWhere(changes(resideInAPackage("io.rulemaker.engine.model..")))
         .because("code that writes or explains a decision must not change it")
-        .check(parseProduct);
+        .check(product);
   }
 
   /** Matches calls to void methods, which are assumed to be mutators. */
@@ -219,7 +218,7 @@ class ArchitectureTest {
         .should()
         .callCodeUnitWhere(DescribedPredicate.describe("writes a file", ArchitectureTest::writes))
         .because("a file that must survive a power failure is written with DurableFile")
-        .check(parseProduct);
+        .check(product);
   }
 
   private static boolean mustWriteDurably(JavaClass one) {
@@ -245,7 +244,7 @@ class ArchitectureTest {
         .dependOnClassesThat(
             resideInAnyPackage("javax.xml..", "java.net..", "org.apache.camel..")
                 .or(assignableTo(ProcessBuilder.class)))
-        .check(parseProduct);
+        .check(product);
   }
 
   @Test
@@ -258,7 +257,7 @@ class ArchitectureTest {
             resideInAnyPackage(
                     "java.net..", "org.apache.camel..", "org.jgroups..", "org.apache.kafka..")
                 .or(assignableTo(ProcessBuilder.class)))
-        .check(parseProduct);
+        .check(product);
   }
 
   @Test
@@ -285,6 +284,6 @@ class ArchitectureTest {
         .orShould()
         .dependOnClassesThat(assignableTo(Thread.class))
         .because("a decision is a pure function, and a whole cluster runs on a virtual clock")
-        .check(parseProduct);
+        .check(product);
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KafkaLinkTests {
   /** Shorter than the default, because the tests spend most of their time waiting for it. */
-  private static final int DEFAULT_FAILURE_TIMEOUT_MS = 2_000;
+  private static final int LOSS_DETECTION_MS = 2_000;
 
   private final Map<String, PeerScheduler> peers = new LinkedHashMap<>();
 
@@ -61,7 +61,7 @@ abstract class KafkaLinkTests {
 
   private PeerScheduler peer(String name, Path key) throws Exception {
     String bus = "kafka:" + address();
-    return new PeerScheduler(name, bus, DEFAULT_FAILURE_TIMEOUT_MS, Map.of("key", key.toString()));
+    return new PeerScheduler(name, bus, LOSS_DETECTION_MS, Map.of("key", key.toString()));
   }
 
   private PeerScheduler peer(String name) {
@@ -235,7 +235,7 @@ abstract class KafkaLinkTests {
     Path own = Files.createTempDirectory("key").resolve("key");
     ClusterKey.read(key).issue(name, own);
     Map<String, String> settings = Map.of("key", own.toString(), "role", "executor");
-    return new PeerScheduler(name, "kafka:" + address(), DEFAULT_FAILURE_TIMEOUT_MS, settings);
+    return new PeerScheduler(name, "kafka:" + address(), LOSS_DETECTION_MS, settings);
   }
 
   @Test

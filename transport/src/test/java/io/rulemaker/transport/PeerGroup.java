@@ -51,10 +51,10 @@ final class PeerGroup implements AutoCloseable {
   }
 
   /** Starts a member with the given key file. */
-  PeerScheduler startWith(Path keyMismatchError, String name) throws IOException {
+  PeerScheduler startWith(Path otherKey, String name) throws IOException {
     PeerScheduler peer =
         new PeerScheduler(
-            name, keyMismatchError.toString(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS, members);
+            name, otherKey.toString(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS, members);
     running.add(peer);
     return peer;
   }

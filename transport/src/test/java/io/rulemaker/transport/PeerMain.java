@@ -28,7 +28,7 @@ import java.util.Map;
  */
 final class PeerMain implements ClusterLink.Listener {
   private static final String KAFKA = "kafka:";
-  private static final int MAX_SHOWN = 60;
+  private static final int SHOWN = 60;
 
   private ClusterView view;
 
@@ -125,8 +125,7 @@ final class PeerMain implements ClusterLink.Listener {
   @Override
   public void received(String sender, Message message) {
     String text = ((Effect.Note) message).text();
-    print(
-        "GOT " + sender + " " + (text.length() > MAX_SHOWN ? text.length() + " characters" : text));
+    print("GOT " + sender + " " + (text.length() > SHOWN ? text.length() + " characters" : text));
   }
 
   private static void print(String line) {

@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 
 /** A member that runs in its own process; see {@link PeerMain}. */
 final class PeerScheduler implements AutoCloseable {
-  private static final long PATIENCE_MS = 120_000;
+  private static final long TIMEOUT_MS = 120_000;
 
   /** The number of output lines shown when a member does not behave as expected. */
-  private static final int MAX_SHOWN = 50;
+  private static final int SHOWN = 50;
 
   /** Matches a line of a member's output: timestamp and text. */
   private static final Pattern TOLD = Pattern.compile("(\\d+) (.*)");
@@ -107,7 +107,7 @@ final class PeerScheduler implements AutoCloseable {
    * @param what a description of the expected line, for the error message
    */
   Line await(int mark, Predicate<String> fits, String what) throws InterruptedException {
-    long deadline = System.currentTimeMillis() + PATIENCE_MS;
+    long deadline = System.currentTimeMillis() + TIMEOUT_MS;
     synchronized (lines) {
       int next = mark;
       while (true) {
@@ -124,7 +124,7 @@ final class PeerScheduler implements AutoCloseable {
   }
 
   private List<Line> end() {
-    return lines.subList(Math.max(0, lines.size() - MAX_SHOWN), lines.size());
+    return lines.subList(Math.max(0, lines.size() - SHOWN), lines.size());
   }
 
   /** Waits for a view of exactly these members, in any order. */

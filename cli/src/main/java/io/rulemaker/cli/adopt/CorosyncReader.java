@@ -80,13 +80,13 @@ final class CorosyncReader {
       findings.block(
           "resources.watchdog_device is not carried over: specify 'watchdog' in node.yaml instead");
     }
-    List<String> nextUnusedPath = new ArrayList<>(root.unread());
-    if (nextUnusedPath.removeIf(name -> name.startsWith("nozzle."))) {
+    List<String> unused = new ArrayList<>(root.unread());
+    if (unused.removeIf(name -> name.startsWith("nozzle."))) {
       findings.block("the nozzle device needs Corosync: move its traffic to another interface");
     }
-    nextUnusedPath.removeIf(name -> name.startsWith("quorum.")); // VoteQuorum has reported them
-    if (!nextUnusedPath.isEmpty()) {
-      findings.note("these options only apply to Corosync: " + String.join(", ", nextUnusedPath));
+    unused.removeIf(name -> name.startsWith("quorum.")); // VoteQuorum has reported them
+    if (!unused.isEmpty()) {
+      findings.note("these options only apply to Corosync: " + String.join(", ", unused));
     }
   }
 }

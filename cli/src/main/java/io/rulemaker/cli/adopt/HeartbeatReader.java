@@ -19,7 +19,7 @@ final class HeartbeatReader {
   static PreviousClusterSettings read(Path file, List<String> lines, Findings findings)
       throws CommandFailure {
     Map<String, List<String>> members = new LinkedHashMap<>();
-    Set<String> nextUnusedPath = new LinkedHashSet<>();
+    Set<String> unused = new LinkedHashSet<>();
     long deadtimeMs = DEFAULT_DEADTIME_MS;
     String watchdog = null;
     for (String written : lines) {
@@ -35,11 +35,11 @@ final class HeartbeatReader {
             findings.note("'" + line + "': 'rulemaker recipe show ping' replaces it");
         case "stonith", "stonith_host" ->
             findings.block("'" + words[0] + "' is not carried over: configure a fence device");
-        default -> nextUnusedPath.add(words[0]);
+        default -> unused.add(words[0]);
       }
     }
-    if (!nextUnusedPath.isEmpty()) {
-      findings.note("these options only apply to Heartbeat: " + String.join(", ", nextUnusedPath));
+    if (!unused.isEmpty()) {
+      findings.note("these options only apply to Heartbeat: " + String.join(", ", unused));
     }
     // In a two-node cluster, Heartbeat gives quorum to either node.
     Map<String, String> quorum = members.size() == 2 ? Map.of("two_node", "true") : Map.of();

@@ -80,26 +80,22 @@ record ExpectedState(Set<String> resources, List<Element> places, Set<String> no
             LiveSession.upgraded(state.cib()),
             EffectivePolicies.of(state.policies(), List.of()),
             LiveSession.nowSeconds());
-    List<String> describeDeviation = new ArrayList<>();
+    List<String> unmet = new ArrayList<>();
     for (String id : resources) {
       Resource resource = explained.find(id);
       if (resource != null) {
-        add(describeDeviation, describeDeviation(explained, resource));
+        add(unmet, describeDeviation(explained, resource));
       }
     }
-    if (describeDeviation.isEmpty()) {
-      places.forEach(
-          constraint -> add(describeDeviation, describeMisplacement(explained, constraint)));
+    if (unmet.isEmpty()) {
+      places.forEach(constraint -> add(unmet, describeMisplacement(explained, constraint)));
       nodes.forEach(
-          node ->
-              add(
-                  describeDeviation,
-                  describeRemainingResources(explained.decision().cluster(), node)));
+          node -> add(unmet, describeRemainingResources(explained.decision().cluster(), node)));
     }
-    if (!describeDeviation.isEmpty()) {
+    if (!unmet.isEmpty()) {
       throw new CommandFailure(
           ExitCodes.PROBLEM_FOUND,
-          "the cluster has nothing more to do, but " + String.join("; ", describeDeviation));
+          "the cluster has nothing more to do, but " + String.join("; ", unmet));
     }
   }
 

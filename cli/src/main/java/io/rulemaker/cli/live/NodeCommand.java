@@ -32,7 +32,7 @@ final class NodeCommand extends ClusterChangeCommand {
       @Mixin LiveSession session,
       @Mixin Output output,
       @Option(names = "--by-state", description = "Group the nodes by state, as pcs does.")
-          boolean printNodesByState,
+          boolean byState,
       @Option(names = "--names", description = "Show only the node names.") boolean names)
       throws CommandFailure {
     Cluster cluster = LiveSession.observe(session.state().cib());
@@ -40,7 +40,7 @@ final class NodeCommand extends ClusterChangeCommand {
       cluster.nodes.forEach(node -> session.line(node.name));
       return;
     }
-    if (printNodesByState) {
+    if (byState) {
       printNodesByState(
           "Pacemaker Nodes", session, cluster.nodes.stream().filter(n -> !n.remote).toList());
       printNodesByState(

@@ -61,8 +61,8 @@ class CertificatesTest {
     assertTrue(refused("nothing").contains("no certificate"));
     String certificate = first.substring(0, first.indexOf("-----BEGIN PRIVATE"));
     assertTrue(refused(certificate).contains("no private key"));
-    String keyMismatchError = second.substring(second.indexOf("-----BEGIN PRIVATE"));
-    assertTrue(refused(certificate + keyMismatchError).contains("does not belong"));
+    String otherKey = second.substring(second.indexOf("-----BEGIN PRIVATE"));
+    assertTrue(refused(certificate + otherKey).contains("does not belong"));
     String rsa = Pem.write(KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate());
     assertTrue(refused(certificate + rsa).contains("does not belong"));
     assertTrue(refused(first.replace("PRIVATE", "EC PRIVATE")).contains("openssl pkcs8"));

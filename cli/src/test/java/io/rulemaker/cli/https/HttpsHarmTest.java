@@ -87,12 +87,9 @@ class HttpsHarmTest extends HttpsTest {
 
   @Test
   void rejectsOversizedRequestsWithoutReadingThem() throws Exception {
-    try (Socket setCablePlugged =
-        plain()) { // closed abruptly: a graceful TLS close would wait for the peer
+    try (Socket cable = plain()) { // closed abruptly: a graceful TLS close would wait for the peer
       Socket socket =
-          trust
-              .getSocketFactory()
-              .createSocket(setCablePlugged, "localhost", address().getPort(), false);
+          trust.getSocketFactory().createSocket(cable, "localhost", address().getPort(), false);
       write(
           socket,
           "POST /ask HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nAuthorization: "

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TypedCommandsTest extends LiveConnectionTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  private static final String HEALTHY_PREFIX =
+  private static final String WELL =
       """
 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
   <configuration>
@@ -259,7 +259,7 @@ class TypedCommandsTest extends LiveConnectionTest {
 
   @Test
   void acceptsFirstResourceAndExplainsMissingFenceDevice() {
-    cluster.cib = FakeCluster.read(HEALTHY_PREFIX.replaceAll("<primitive id=\"f\".*", ""));
+    cluster.cib = FakeCluster.read(WELL.replaceAll("<primitive id=\"f\".*", ""));
     ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
     assertTrue(section("resources").contains("id=\"web\""));
     String said = ok("explain", "--live", "web");
@@ -271,7 +271,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   void crmVerifyPrintsNothingForValidConfiguration() {
     ok("crm_verify", "-LV");
     assertTrue(output.contains("no monitor"), output);
-    cluster.cib = FakeCluster.read(HEALTHY_PREFIX);
+    cluster.cib = FakeCluster.read(WELL);
     assertEquals("", ok("crm_verify", "-LV"));
   }
 

@@ -37,7 +37,7 @@ class ExecutorServiceTest {
       </rule></rsc_location>
       """;
 
-  private static final long PATIENCE_MS = 90_000;
+  private static final long TIMEOUT_MS = 90_000;
 
   @TempDir Path folder;
   private final Map<String, TestNode> nodes = new TreeMap<>();
@@ -245,7 +245,7 @@ class ExecutorServiceTest {
   }
 
   private void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_MS * 1_000_000;
+    long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
     while (!condition.getAsBoolean()) {
       boolean hopeless = nodes.values().stream().noneMatch(TestNode::runs);
       if (hopeless || System.nanoTime() > deadline) {

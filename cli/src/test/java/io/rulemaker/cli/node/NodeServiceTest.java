@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(420)
 class NodeServiceTest {
-  private static final long PATIENCE_MS = 90_000;
+  private static final long TIMEOUT_MS = 90_000;
 
   @TempDir Path folder;
   private final List<TestNode> nodes = new ArrayList<>();
@@ -220,7 +220,7 @@ class NodeServiceTest {
   }
 
   private void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_MS * 1_000_000;
+    long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
         fail(

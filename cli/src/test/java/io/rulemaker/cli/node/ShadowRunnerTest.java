@@ -87,7 +87,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   @Test
   void reportsFailureToleranceUnderActivePolicies() throws Exception {
     List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
-    TaskTimer runWhenIdle =
+    TaskTimer soon =
         (delayMs, work) -> {
           new Thread(work).start();
           return () -> {};
@@ -98,7 +98,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
                 folder,
                 new SurvivalRunner(
                         idle,
-                        runWhenIdle,
+                        soon,
                         () -> RuntimeFacts.UNKNOWN,
                         (command, answer) -> answer.accept(new Reply.Done("")),
                         () -> inForce,

@@ -190,10 +190,10 @@ public final class AccessControl {
   }
 
   /** Returns the index of an element, searching from the expected index first. */
-  private static int place(Element element, List<Element> checkListed, int first) {
-    int at = Math.min(first, checkListed.size() - 1);
-    while (checkListed.get(at) != element) {
-      at = (at + 1) % checkListed.size();
+  private static int place(Element element, List<Element> among, int first) {
+    int at = Math.min(first, among.size() - 1);
+    while (among.get(at) != element) {
+      at = (at + 1) % among.size();
     }
     return at;
   }

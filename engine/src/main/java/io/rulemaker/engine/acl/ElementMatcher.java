@@ -17,8 +17,8 @@ final class ElementMatcher {
   private final Map<Element, String> places = new IdentityHashMap<>();
 
   /** Returns the counterpart of an element among the children of another one; null if none. */
-  Element match(Element child, Element checkListed) {
-    return of(checkListed).get(key(child));
+  Element match(Element child, Element among) {
+    return of(among).get(key(child));
   }
 
   /** Returns the counterpart of an element in another document; null if there is none. */

@@ -30,21 +30,21 @@ final class CloneActions {
     }
     CloneActions events = new CloneActions(cluster, clone);
     events.createStartAndStop(clone.instances);
-    NotificationEvents checkNotifications =
+    NotificationEvents notifications =
         clone.notifies() ? new NotificationEvents(cluster, clone) : null;
-    if (checkNotifications != null) {
-      checkNotifications.addForStartAndStop();
+    if (notifications != null) {
+      notifications.addForStartAndStop();
     }
     if (!clone.config.promotable()) {
       return;
     }
     events.pair(Task.PROMOTE, Task.PROMOTED, !anyRequired(clone, Task.PROMOTE));
-    if (checkNotifications != null) {
-      checkNotifications.addForPromote();
+    if (notifications != null) {
+      notifications.addForPromote();
     }
     events.pair(Task.DEMOTE, Task.DEMOTED, !anyRequired(clone, Task.DEMOTE));
-    if (checkNotifications != null) {
-      checkNotifications.addForDemote();
+    if (notifications != null) {
+      notifications.addForDemote();
     }
   }
 

@@ -35,11 +35,11 @@ public final class Notifications {
       if (concerned) {
         events.require();
       }
-      InstanceNotifications checkNotifications =
+      InstanceNotifications notifications =
           new InstanceNotifications(cluster, task, events, variables.texts());
-      primitives.forEach(checkNotifications::addNotifyVariables);
+      primitives.forEach(notifications::addNotifyVariables);
       if (concerned || task == Task.STOP) {
-        primitives.forEach(checkNotifications::create);
+        primitives.forEach(notifications::create);
       }
     }
   }
@@ -53,15 +53,15 @@ public final class Notifications {
     Orderings.link(after, afterDone, Kind.FORCE);
     Map<String, String> variables =
         Map.of("notify_stop_resource", resource.id, "notify_stop_uname", stop.node().name);
-    InstanceNotifications checkNotifications =
+    InstanceNotifications notifications =
         new InstanceNotifications(
             cluster,
             Task.STOP,
             new NotificationEvents.Set(null, null, after, afterDone),
             variables);
     List<Primitive> primitives = resource.top().primitives();
-    primitives.forEach(checkNotifications::addNotifyVariables);
-    primitives.forEach(checkNotifications::create);
+    primitives.forEach(notifications::addNotifyVariables);
+    primitives.forEach(notifications::create);
   }
 
   private static Action afterFencing(

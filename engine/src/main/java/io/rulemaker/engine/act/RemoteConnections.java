@@ -56,9 +56,8 @@ public final class RemoteConnections {
     if (current == null || assigned == null || current == assigned) {
       return current == null ? assigned : current;
     }
-    boolean setMigrationNodes =
-        action.node().isRemoteNode() && connection.migrationTarget() != null;
-    return runsBeforeConnectionMove(action) && !setMigrationNodes ? current : assigned;
+    boolean migrating = action.node().isRemoteNode() && connection.migrationTarget() != null;
+    return runsBeforeConnectionMove(action) && !migrating ? current : assigned;
   }
 
   /** Returns whether an action is executed before its connection moves. */

@@ -73,7 +73,7 @@ final class UpgradeToSeries4 {
   private void block(Element block) {
     Set<Element> leaving = new HashSet<>();
     Map<String, Element> first = new HashMap<>();
-    boolean isUnsetPair = block.children().stream().anyMatch(UpgradeToSeries4::isUnsetPair);
+    boolean unsets = block.children().stream().anyMatch(UpgradeToSeries4::isUnsetPair);
     for (Element pair : block.children("nvpair")) {
       if (pair.has("id-ref")) {
         if (pair.has("name")) {
@@ -83,7 +83,7 @@ final class UpgradeToSeries4 {
       }
       if (!pair.has("value") || dropped(block, pair)) {
         leaving.add(pair);
-      } else if (!isUnsetPair && first.putIfAbsent(pair.get("name", ""), pair) != null) {
+      } else if (!unsets && first.putIfAbsent(pair.get("name", ""), pair) != null) {
         // Of several pairs with the same name, only the first has an effect (CF-18).
         leaving.add(pair);
       }

@@ -105,7 +105,7 @@ public final class NodeReader {
 
   /** Merges the utilization blocks of an element. Invalid amounts count as 0 (PL-47). */
   static Map<String, Integer> utilization(Cluster cluster, Element owner) {
-    Map<String, Integer> checkAmounts = new LinkedHashMap<>();
+    Map<String, Integer> amounts = new LinkedHashMap<>();
     Map<String, String> texts = new LinkedHashMap<>();
     NvSets.merge(cluster, owner, "utilization", RuleInput.none(), texts, null);
     texts.forEach(
@@ -116,8 +116,8 @@ public final class NodeReader {
                 "utilization " + name + " [" + text + "] is no integer; 0 is used",
                 "give an integer");
           }
-          checkAmounts.put(name, Integers.parse(text, 0));
+          amounts.put(name, Integers.parse(text, 0));
         });
-    return checkAmounts;
+    return amounts;
   }
 }

@@ -145,10 +145,10 @@ public final class OperationSettings {
     if (cluster.policyOnFail.isEmpty()) {
       return Optional.empty();
     }
-    String instanceView = cluster.policyOnFail.get(resource.id + "/" + task);
+    String ofInstance = cluster.policyOnFail.get(resource.id + "/" + task);
     int colon = resource.id.lastIndexOf(':');
-    return instanceView != null || colon < 0
-        ? Optional.ofNullable(instanceView)
+    return ofInstance != null || colon < 0
+        ? Optional.ofNullable(ofInstance)
         : Optional.ofNullable(
             cluster.policyOnFail.get(resource.id.substring(0, colon) + "/" + task));
   }

@@ -38,12 +38,12 @@ public final class OrderConstraints {
   private static void readSimple(
       Cluster cluster, Element constraint, String firstId, String thenId) {
     List<Resource> firsts = OrderReferences.resolve(cluster, constraint, firstId);
-    List<Resource> findThenActions = OrderReferences.resolve(cluster, constraint, thenId);
-    if (firsts == null || findThenActions == null) {
+    List<Resource> thens = OrderReferences.resolve(cluster, constraint, thenId);
+    if (firsts == null || thens == null) {
       return;
     }
     Resource first = firsts.get(0);
-    Resource then = findThenActions.get(0);
+    Resource then = thens.get(0);
     Task firstTask = task(constraint, "first-action", Task.START);
     Task thenTask = task(constraint, "then-action", firstTask);
     OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);

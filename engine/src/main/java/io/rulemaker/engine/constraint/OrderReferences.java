@@ -30,15 +30,15 @@ final class OrderReferences {
     if (ids == null) {
       return unknown(cluster, constraint, id);
     }
-    List<Resource> isTemplateOrTag = new ArrayList<>(ids.size());
+    List<Resource> several = new ArrayList<>(ids.size());
     for (String member : ids) {
       Resource resource = cluster.named(member);
       if (resource == null) {
         return unknown(cluster, constraint, member);
       }
-      isTemplateOrTag.add(resource);
+      several.add(resource);
     }
-    return isTemplateOrTag;
+    return several;
   }
 
   private static List<Resource> unknown(Cluster cluster, Element constraint, String id) {

@@ -17,7 +17,7 @@ final class DecisionTimer {
   private final long epoch;
   private long timers;
   private boolean batching;
-  private boolean markBatchDelayElapsed;
+  private boolean gathered;
 
   /** The number of consecutive failed decisions. */
   private int undecided;
@@ -43,8 +43,8 @@ final class DecisionTimer {
 
   /** Returns whether the batching delay has elapsed. If not, sets a timer for it. */
   boolean mayDecide(Settings settings, Step step) {
-    boolean may = settings.transitionDelayMs() == 0 || markBatchDelayElapsed;
-    markBatchDelayElapsed = false;
+    boolean may = settings.transitionDelayMs() == 0 || gathered;
+    gathered = false;
     if (!may && !batching) {
       batching = true;
       set(Kind.DECIDE, settings.transitionDelayMs(), step);
@@ -55,7 +55,7 @@ final class DecisionTimer {
   /** Marks the batching delay as elapsed. */
   void markBatchDelayElapsed() {
     batching = false;
-    markBatchDelayElapsed = true;
+    gathered = true;
   }
 
   /** Returns whether a timer is the most recently set one. */

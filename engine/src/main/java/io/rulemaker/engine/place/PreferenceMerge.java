@@ -264,8 +264,8 @@ final class PreferenceMerge {
    * 1 or -1 according to the sign of the factor, not of the product.
    */
   private static int scaled(float factor, int best) {
-    float parseProduct = factor * best;
-    long rounded = (long) (parseProduct < 0 ? parseProduct - 0.5 : parseProduct + 0.5);
+    float product = factor * best;
+    long rounded = (long) (product < 0 ? product - 0.5 : product + 0.5);
     if (rounded == 0 && best != 0) {
       if (factor > 0) {
         return 1;

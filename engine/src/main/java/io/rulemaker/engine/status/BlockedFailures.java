@@ -78,7 +78,7 @@ final class BlockedFailures {
     if ((name + "_last_failure_0").equals(entry.id())) {
       return true;
     }
-    String nodeTransactionalId = name + "_" + entry.operation() + "_" + entry.intervalMs();
-    return nodeTransactionalId.equals(entry.id()) && entry.exitCode() != entry.expected();
+    String ownId = name + "_" + entry.operation() + "_" + entry.intervalMs();
+    return ownId.equals(entry.id()) && entry.exitCode() != entry.expected();
   }
 }

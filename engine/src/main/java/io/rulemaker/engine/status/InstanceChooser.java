@@ -27,7 +27,7 @@ final class InstanceChooser {
     final Map<Node, List<Resource>> byNode = new HashMap<>();
 
     /** All instances before this index have a location. */
-    int firstUnlocated;
+    int firstWithoutPlace;
   }
 
   InstanceChooser(Cluster cluster) {
@@ -78,11 +78,11 @@ final class InstanceChooser {
 
   private static Primitive firstUnlocated(Clone clone, Places known, String name) {
     List<Resource> instances = clone.instances;
-    while (known.firstUnlocated < instances.size()
-        && hasLocation(instances.get(known.firstUnlocated))) {
-      known.firstUnlocated++;
+    while (known.firstWithoutPlace < instances.size()
+        && hasLocation(instances.get(known.firstWithoutPlace))) {
+      known.firstWithoutPlace++;
     }
-    for (int i = known.firstUnlocated; i < instances.size(); i++) {
+    for (int i = known.firstWithoutPlace; i < instances.size(); i++) {
       Resource instance = instances.get(i);
       if (!instance.isBlocked() && !hasLocation(instance)) {
         return memberNamed(instance, name);

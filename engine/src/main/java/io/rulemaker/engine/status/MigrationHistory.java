@@ -54,9 +54,9 @@ final class MigrationHistory {
             id,
             route.target,
             e -> isMigration(e, Task.MIGRATE_FROM, "migrate_source", route.source));
-    boolean hasStateChangedSince = hasStateChangedSince(id, route.source, departure);
+    boolean movedOn = hasStateChangedSince(id, route.source, departure);
     boolean targetChanged = hasNewerState(id, route.target, departure, arrival, false);
-    if (hasStateChangedSince && (arrival != null || targetChanged)) {
+    if (movedOn && (arrival != null || targetChanged)) {
       return;
     }
     if (arrival != null && arrival.ended(OK)) {
@@ -82,7 +82,7 @@ final class MigrationHistory {
     if (activeThere) {
       activation.activate(history.resource, target, false);
       recordPartialMigration(history.resource.seen, cluster.nodes.named(route.source), target);
-    } else if (!hasStateChangedSince) {
+    } else if (!movedOn) {
       disallowMigration(history);
     }
   }

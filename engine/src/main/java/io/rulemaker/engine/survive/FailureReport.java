@@ -235,11 +235,11 @@ public final class FailureReport {
 
   /** Simulates a failure. If it could be a network partition, simulates both sides. */
   SimulatedFailure play(FailureCase loss) {
-    SimulatedFailure simulatedFailures = simulateAffectedParts(loss);
+    SimulatedFailure played = simulateAffectedParts(loss);
     return votes
         .fromOtherPartition(loss)
-        .map(other -> simulatedFailures.beside(simulateAffectedParts(other)))
-        .orElse(simulatedFailures);
+        .map(other -> played.beside(simulateAffectedParts(other)))
+        .orElse(played);
   }
 
   /**

@@ -61,12 +61,12 @@ public final class OscillationDetector {
       return;
     }
     List<Map<String, Set<String>>> placements = placements(snapshot, policies);
-    Set<String> findOscillating = findOscillating(placements);
-    if (findOscillating.isEmpty()
+    Set<String> restless = findOscillating(placements);
+    if (restless.isEmpty()
         || !findOscillating(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
       return; // the cluster converges, or would oscillate even without user policies
     }
-    String moved = findOscillating.iterator().next();
+    String moved = restless.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
     Map<String, Set<String>> before = placements.get(placements.size() - 2);
     Derivation rule = rule(cluster, moved, policies.user().get());
@@ -160,16 +160,16 @@ public final class OscillationDetector {
       return Set.of();
     }
     boolean returns = placements.subList(0, last - 1).contains(placements.get(last));
-    Set<String> findOscillating = new TreeSet<>();
+    Set<String> restless = new TreeSet<>();
     for (String resource : placements.get(last).keySet()) {
       boolean moved = moved(placements, resource, last);
       long moves =
           IntStream.rangeClosed(1, last).filter(i -> moved(placements, resource, i)).count();
       if (returns && moved || last == MAX_SCHEDULER_RUNS && moves >= MAX_SCHEDULER_RUNS / 2) {
-        findOscillating.add(resource);
+        restless.add(resource);
       }
     }
-    return findOscillating;
+    return restless;
   }
 
   private static boolean moved(

@@ -96,9 +96,9 @@ final class OrderCycles {
     if (Booleans.isTrue(previous.get("sequential")) && !firsts.isEmpty()) {
       firsts = firsts.subList(firsts.size() - 1, firsts.size());
     }
-    List<Resource> findThenActions = names.members(set);
-    if (Booleans.isTrue(set.get("sequential")) && !findThenActions.isEmpty()) {
-      findThenActions = findThenActions.subList(0, 1);
+    List<Resource> thens = names.members(set);
+    if (Booleans.isTrue(set.get("sequential")) && !thens.isEmpty()) {
+      thens = thens.subList(0, 1);
     }
     // An intermediate event keeps the number of edges linear in the sizes of the sets.
     Event between = new Event(order.id() + "/" + previous.id(), "", false);
@@ -108,7 +108,7 @@ final class OrderCycles {
         edge(order, done, between);
       }
     }
-    for (Resource then : findThenActions) {
+    for (Resource then : thens) {
       Event begins = up(then, set.get("action", "start"), false);
       if (begins != null) {
         edge(order, between, begins);

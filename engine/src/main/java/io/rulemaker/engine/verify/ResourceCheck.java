@@ -202,12 +202,10 @@ final class ResourceCheck {
 
   /** Warns about a resource without a monitor, which would be shown as "Started" forever. */
   private void monitor(Primitive primitive) {
-    boolean handleMonitorResult =
+    boolean looked =
         primitive.operations.stream()
             .anyMatch(o -> o.name().equals("monitor") && o.intervalMs() > 0);
-    if (!handleMonitorResult
-        && !primitive.config.fenceDevice()
-        && !primitive.config.remoteConnection()) {
+    if (!looked && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
       cluster.warn(
           primitive.config.definition(),
           "no monitor: the cluster does not notice when it dies",

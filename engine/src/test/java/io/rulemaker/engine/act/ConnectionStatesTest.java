@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.rulemaker.engine.model.Action;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.InstanceCounter;
 import io.rulemaker.engine.model.Kind;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Ordering;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Role;
+import io.rulemaker.engine.model.TestModels;
 import io.rulemaker.engine.order.Decided;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,14 +23,13 @@ class ConnectionStatesTest {
   private final Cluster cluster = Decided.of("", "").decision().cluster();
   private final Node host = cluster.nodes.named("node1");
   private final Node node = cluster.nodes.create("far", "far", true);
-  private Primitive connection = InstanceCounter.primitive("far", InstanceCounter.CONNECTION, 0);
+  private Primitive connection = TestModels.primitive("far", TestModels.CONNECTION, 0);
 
   /** Sets up a connection that is running and stays running, modified by the given keywords. */
   private void given(String words) {
     List<String> given = List.of(words.split(" "));
     connection =
-        InstanceCounter.primitive(
-            "far", InstanceCounter.CONNECTION, given.contains("reconnects") ? 1 : 0);
+        TestModels.primitive("far", TestModels.CONNECTION, given.contains("reconnects") ? 1 : 0);
     connection.connectTo(node);
     connection.placement.become(given.contains("stops") ? Role.STOPPED : Role.STARTED);
     connection.placement.assign(given.contains("unassigned") ? null : host, 0);
@@ -115,7 +114,7 @@ class ConnectionStatesTest {
   void ordersActionOnGuestRelativeToLauncherAndConnection(
       String task, String words, String expected) {
     given(words);
-    InstanceCounter.primitive("guest", InstanceCounter.DUMMY, 0).launch(connection);
+    TestModels.primitive("guest", TestModels.DUMMY, 0).launch(connection);
     if (words.equals("broken")) {
       connection.launcher().seen.fail(false);
     }
@@ -128,7 +127,7 @@ class ConnectionStatesTest {
    */
   private String relations(String task) {
     String[] parts = task.split("_(?=\\d)");
-    Primitive web = InstanceCounter.primitive("web", InstanceCounter.DUMMY, 0);
+    Primitive web = TestModels.primitive("web", TestModels.DUMMY, 0);
     Action action = cluster.newAction("web_" + task, web, parts[0], node);
     int before = cluster.orderings.size();
     new ConnectionOrderings(cluster).add(action);

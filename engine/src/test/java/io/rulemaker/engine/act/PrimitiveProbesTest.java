@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.rulemaker.engine.model.AgentName;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Discovery;
-import io.rulemaker.engine.model.InstanceCounter;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Ordering;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Role;
+import io.rulemaker.engine.model.TestModels;
 import io.rulemaker.engine.order.Decided;
 import io.rulemaker.engine.request.Actions;
 import io.rulemaker.engine.value.Task;
@@ -24,7 +24,7 @@ class PrimitiveProbesTest {
   private final Node host = cluster.nodes.named("node1");
 
   private static Primitive connection(Primitive launcher) {
-    Primitive connection = InstanceCounter.primitive("far", InstanceCounter.CONNECTION, 0);
+    Primitive connection = TestModels.primitive("far", TestModels.CONNECTION, 0);
     if (launcher != null) {
       launcher.launch(connection);
     }
@@ -63,10 +63,10 @@ class PrimitiveProbesTest {
     List<String> given = List.of(words.split(" "));
     AgentName agent =
         given.contains("device")
-            ? InstanceCounter.FENCE_DEVICE
-            : given.contains("connection") ? InstanceCounter.CONNECTION : InstanceCounter.DUMMY;
-    Primitive a = InstanceCounter.primitive("A", agent, 0);
-    Primitive launcher = InstanceCounter.primitive("guest", InstanceCounter.DUMMY, 0);
+            ? TestModels.FENCE_DEVICE
+            : given.contains("connection") ? TestModels.CONNECTION : TestModels.DUMMY;
+    Primitive a = TestModels.primitive("A", agent, 0);
+    Primitive launcher = TestModels.primitive("guest", TestModels.DUMMY, 0);
     Node node = given.contains("member") ? host : cluster.nodes.create("far", "far", true);
     if (node.remote) {
       node.online(true);

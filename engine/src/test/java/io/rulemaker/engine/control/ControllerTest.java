@@ -311,14 +311,14 @@ class ControllerTest extends ControllerSteps {
    * Returns the number of decisions made when the first {@code circular} decisions contain starts
    * that wait for themselves.
    */
-  private int decisions(int deadlockedActions) {
+  private int decisions(int circular) {
     List<Decision> made = new ArrayList<>();
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
     cluster(
         false,
         snapshot -> {
           Decision next = scheduler.schedule(snapshot);
-          made.add(made.size() < deadlockedActions ? startsWaitForThemselves(next) : next);
+          made.add(made.size() < circular ? startsWaitForThemselves(next) : next);
           return made.get(made.size() - 1);
         });
     run();
@@ -436,7 +436,7 @@ class ControllerTest extends ControllerSteps {
     open.remove(demote);
     step(new Event.AttributeChanged("n1", "master-db", "5"));
     OperationRequest asked = demote.request();
-    OperationRequest withStartParameters =
+    OperationRequest asStarted =
         new OperationRequest(
             asked.resource(),
             asked.agent(),
@@ -449,7 +449,7 @@ class ControllerTest extends ControllerSteps {
             asked.startDelayMs());
     step(
         new Event.OperationFinished(
-            demote.key(), demote.node(), withStartParameters, OperationResult.done(0)));
+            demote.key(), demote.node(), asStarted, OperationResult.done(0)));
     List<String> tasks = new ArrayList<>();
     while (!open.isEmpty()) {
       if (open.get(0).node().equals("n1")) {

@@ -130,7 +130,7 @@ class CrmshRoundTripTest extends CrmshTest {
       files = all.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
     }
     int statements = 0;
-    int xmlEscaped = 0;
+    int inXml = 0;
     for (Path file : files) {
       Element cib = CibReader.read(file);
       SchemaUpgrade.upgrade(cib, notice -> {});
@@ -139,10 +139,9 @@ class CrmshRoundTripTest extends CrmshTest {
       new CrmshLoader(again, false).load(printed);
       assertSame(file, cib.child("configuration"), again);
       statements += (int) printed.lines().filter(line -> line.matches("[a-z_]+ .*")).count();
-      xmlEscaped += (int) printed.lines().filter(line -> line.startsWith("xml ")).count();
+      inXml += (int) printed.lines().filter(line -> line.startsWith("xml ")).count();
     }
-    assertTrue(
-        xmlEscaped < statements / 20, xmlEscaped + " of " + statements + " statements are XML");
+    assertTrue(inXml < statements / 20, inXml + " of " + statements + " statements are XML");
   }
 
   private static void assertSame(Path file, Element one, Element other) {

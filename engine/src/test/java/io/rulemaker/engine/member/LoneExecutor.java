@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class LoneExecutor {
   static final long EPOCH = 65;
-  private static final long PATIENCE_MS = 60_000;
+  private static final long TIMEOUT_MS = 60_000;
   private static final String INSTANCE = "x#1";
 
   /**
@@ -44,7 +44,7 @@ final class LoneExecutor {
               new QuorumCounter.Settings(Set.of("a"), false, false, false, null),
               1_000,
               INSTANCE),
-          PATIENCE_MS,
+          TIMEOUT_MS,
           null);
 
   /** Whether the executor requested a probe of the resources started on its node. */
@@ -138,7 +138,7 @@ final class LoneExecutor {
   /** Isolates the executor until it applies the no-quorum policy. */
   LoneExecutor alone() {
     step(new MemberInput.Viewed(new ClusterView(++views, List.of("x"))));
-    nowMs += PATIENCE_MS;
+    nowMs += TIMEOUT_MS;
     step(new MemberInput.TimerFired("alone"));
     return this;
   }

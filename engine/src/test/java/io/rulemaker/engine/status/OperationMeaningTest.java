@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.model.Action;
 import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.InstanceCounter;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.OnFail;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Role;
+import io.rulemaker.engine.model.TestModels;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.value.Score;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,7 +43,7 @@ class OperationMeaningTest {
   /** Replaces the resource with a remote connection that has a reconnect interval. */
   private void reconnects() {
     Primitive before = web;
-    web = InstanceCounter.primitive("web", InstanceCounter.CONNECTION, 1);
+    web = TestModels.primitive("web", TestModels.CONNECTION, 1);
     web.placement.allow(before.placement.allowed());
     history = new ResourceHistory(node, web);
   }

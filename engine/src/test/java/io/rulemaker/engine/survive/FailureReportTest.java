@@ -166,10 +166,10 @@ class FailureReportTest {
     for (SimulatedFailure one : singles) {
       for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
         FailureForecast put = report.both(one, other);
-        FailureForecast simulatedFailures = report.play(one.loss().and(other.loss())).forecast();
-        assertEquals(simulatedFailures.stops(), put.stops(), put.loss());
-        assertEquals(simulatedFailures.twice(), put.twice(), put.loss());
-        assertEquals(simulatedFailures.away().keySet(), put.away().keySet(), put.loss());
+        FailureForecast played = report.play(one.loss().and(other.loss())).forecast();
+        assertEquals(played.stops(), put.stops(), put.loss());
+        assertEquals(played.twice(), put.twice(), put.loss());
+        assertEquals(played.away().keySet(), put.away().keySet(), put.loss());
       }
     }
   }

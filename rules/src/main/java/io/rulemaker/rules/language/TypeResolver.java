@@ -105,9 +105,8 @@ final class TypeResolver {
           WordSuggester.proposal(
               name, PARTS.subList(0, 3).stream().map(each -> ROOT + each + ".*").toList(), null);
     } else {
-      String isSimilar =
-          WordSuggester.of(simple, all().map(Class::getSimpleName).toList()).orElse("");
-      for (Class<?> type : all().filter(each -> each.getSimpleName().equals(isSimilar)).toList()) {
+      String near = WordSuggester.of(simple, all().map(Class::getSimpleName).toList()).orElse("");
+      for (Class<?> type : all().filter(each -> each.getSimpleName().equals(near)).toList()) {
         types.add(type);
         meant = "did you mean [" + type.getName() + "]";
       }

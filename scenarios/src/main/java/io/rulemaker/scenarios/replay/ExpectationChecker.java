@@ -66,12 +66,12 @@ record ExpectationChecker(
       return outcome(e.line(), what + e.count(), what + view.failCount(e.resource(), e.node()));
     }
     if (expectation instanceof Flagged e) {
-      boolean hasStatusFlag =
+      boolean flagged =
           primitives(e.resource()).stream().anyMatch(p -> view.hasStatusFlag(p, e.flag()));
       return outcome(
           e.line(),
           e.resource() + " is " + e.flag(),
-          e.resource() + (hasStatusFlag ? " is " : " is not ") + e.flag());
+          e.resource() + (flagged ? " is " : " is not ") + e.flag());
     }
     if (expectation instanceof Quorum e) {
       return outcome(

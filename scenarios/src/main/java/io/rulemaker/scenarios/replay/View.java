@@ -101,13 +101,13 @@ final class View {
   /** Returns whether the cluster shows a flag for a primitive, or one of its instances. */
   boolean hasStatusFlag(String primitive, String flag) {
     for (Primitive instance : instances(primitive)) {
-      boolean hasStatusFlag =
+      boolean flagged =
           switch (flag) {
             case "blocked" -> instance.isBlocked();
             case "unmanaged" -> !instance.isManaged();
             default -> instance.hasFailed();
           };
-      if (hasStatusFlag) {
+      if (flagged) {
         return true;
       }
     }

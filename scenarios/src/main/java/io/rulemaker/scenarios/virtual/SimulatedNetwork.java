@@ -33,7 +33,7 @@ public final class SimulatedNetwork {
   private final Map<Way, Long> lastArrivalMs = new HashMap<>();
   private final Deque<Message> sent = new ArrayDeque<>();
   private final Map<String, Long> extraLatencyMs = new HashMap<>();
-  private final Set<String> setViewFrozen = new HashSet<>();
+  private final Set<String> unaware = new HashSet<>();
 
   /** The isolated machines. A machine appears several times if its faults overlap. */
   private final List<String> isolated = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class SimulatedNetwork {
   private boolean brokers;
   private End transactionOwner;
   private int duplicatesPermille;
-  private boolean setAcceptsUnknownSenders = true;
+  private boolean hearsStrangers = true;
   private int dropPermille;
   private long slowestMs = 3;
   private long numbers;
@@ -150,7 +150,7 @@ public final class SimulatedNetwork {
      */
     private void notice(End other, long delayMs) {
       boolean heard = hears(other);
-      if (setViewFrozen.contains(machine)
+      if (unaware.contains(machine)
           || isDisconnectedFromBrokers()
           || heard == expected.getOrDefault(other, sees.contains(other))) {
         return;
@@ -261,7 +261,7 @@ public final class SimulatedNetwork {
    * is true.
    */
   public void setAcceptsUnknownSenders(boolean hears) {
-    setAcceptsUnknownSenders = hears;
+    hearsStrangers = hears;
   }
 
   /** Sets how many of 1000 messages are lost even though both endpoints are connected. */
@@ -356,8 +356,8 @@ public final class SimulatedNetwork {
   /** Suspends or resumes updates of a machine's view. */
   public void setViewFrozen(String machine, boolean isUnaware) {
     if (isUnaware) {
-      setViewFrozen.add(machine);
-    } else if (setViewFrozen.remove(machine)) {
+      unaware.add(machine);
+    } else if (unaware.remove(machine)) {
       scheduleReachabilityChecks();
     }
   }
@@ -369,7 +369,7 @@ public final class SimulatedNetwork {
   public void cutOff(Set<String> machines) {
     cutOff = Set.copyOf(machines);
     for (End end : ends) {
-      if (!setViewFrozen.contains(end.machine)) {
+      if (!unaware.contains(end.machine)) {
         List.copyOf(end.sees).stream().filter(e -> !end.hears(e)).forEach(e -> end.apply(e, false));
         ends.stream().filter(end::hears).forEach(e -> end.apply(e, true));
       }
@@ -465,7 +465,7 @@ public final class SimulatedNetwork {
     scheduleDelivery(
         way,
         () -> {
-          boolean heard = setAcceptsUnknownSenders || to.sees.contains(from);
+          boolean heard = hearsStrangers || to.sees.contains(from);
           boolean lost = dropPermille > 0 && from != to && chance.permille(dropPermille);
           if (to.attached && heard && !lost) {
             to.receiver.received(from.machine, message);

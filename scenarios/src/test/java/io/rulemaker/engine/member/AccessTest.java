@@ -112,55 +112,54 @@ class AccessTest {
 
   /** Returns the description of every command, followed by the users who may run it. */
   static Stream<String> commands() {
-    return pendingRequests(cluster(), "admin").keySet().stream();
+    return wishes(cluster(), "admin").keySet().stream();
   }
 
-  private static Map<String, Command> pendingRequests(ScriptedCluster cluster, String user) {
+  private static Map<String, Command> wishes(ScriptedCluster cluster, String user) {
     Element shown = seen(cluster, user);
-    Map<String, Command> pendingRequests = new LinkedHashMap<>();
-    pendingRequests.put(
+    Map<String, Command> wishes = new LinkedHashMap<>();
+    wishes.put(
         "change what is one's own: webmaster admin",
         change(changed(shown, "db", "description", "new")));
-    pendingRequests.put(
+    wishes.put(
         "change something else: admin", change(changed(shown, "power", "description", "new")));
-    pendingRequests.put("change the lists: admin", change(changed(shown, "p1", "kind", "write")));
-    pendingRequests.put(
+    wishes.put("change the lists: admin", change(changed(shown, "p1", "kind", "write")));
+    wishes.put(
         "attribute of one's own node: webmaster admin",
         new Command.Happen(new Event.AttributeChanged("b", "k", "v")));
-    pendingRequests.put(
+    wishes.put(
         "attribute of another node: admin",
         new Command.Happen(new Event.AttributeChanged("c", "k", "v")));
-    pendingRequests.put(
+    wishes.put(
         "dampened attribute: webmaster admin",
         new Command.Dampen(new Event.AttributeChanged("b", "d", "v"), 100));
-    pendingRequests.put(
+    wishes.put(
         "dampened attribute elsewhere: admin",
         new Command.Dampen(new Event.AttributeChanged("c", "d", "v"), 100));
-    pendingRequests.put(
+    wishes.put(
         "clean up: admin", new Command.Happen(new Event.HistoryCleared("nothing", null, true)));
-    pendingRequests.put(
-        "ticket: admin", new Command.Happen(new Event.TicketChanged("t", true, null)));
-    pendingRequests.put("leave: ", new Command.Happen(new Event.ShutdownRequested("c")));
-    pendingRequests.put("fence: ", new Command.FenceNow("c", "off"));
-    pendingRequests.put("confirm: ", new Command.ConfirmDown("c"));
-    pendingRequests.put(
+    wishes.put("ticket: admin", new Command.Happen(new Event.TicketChanged("t", true, null)));
+    wishes.put("leave: ", new Command.Happen(new Event.ShutdownRequested("c")));
+    wishes.put("fence: ", new Command.FenceNow("c", "off"));
+    wishes.put("confirm: ", new Command.ConfirmDown("c"));
+    wishes.put(
         "add a member: ",
         new Command.AddMembers(List.of(new Command.Place("d", List.of("10.0.0.4:7800")))));
-    pendingRequests.put("remove a member: ", new Command.RemoveMember("c"));
-    pendingRequests.put("recover: ", new Command.Recover());
-    pendingRequests.put("keep a change: ", new Command.ConfirmChange());
-    pendingRequests.put("collect: ", new Command.Collect("c", 0, 1, 0));
-    pendingRequests.put("record: ", new Command.Record(0, 0));
-    pendingRequests.put("history: ", new Command.History(null));
-    pendingRequests.put("what happened lately: ", new Command.LookBack(null));
-    pendingRequests.put("ask the leader how things are: ", new Command.Query());
-    return pendingRequests;
+    wishes.put("remove a member: ", new Command.RemoveMember("c"));
+    wishes.put("recover: ", new Command.Recover());
+    wishes.put("keep a change: ", new Command.ConfirmChange());
+    wishes.put("collect: ", new Command.Collect("c", 0, 1, 0));
+    wishes.put("record: ", new Command.Record(0, 0));
+    wishes.put("history: ", new Command.History(null));
+    wishes.put("what happened lately: ", new Command.LookBack(null));
+    wishes.put("ask the leader how things are: ", new Command.Query());
+    return wishes;
   }
 
   @Test
   void coversEveryCommandType() {
     Set<Class<?>> tried = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
-    pendingRequests(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
+    wishes(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
     tried.add(Command.AskedBy.class);
     Set<Class<?>> all = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
     all.addAll(List.of(Command.class.getPermittedSubclasses()));
@@ -175,7 +174,7 @@ class AccessTest {
       // the leader, and a follower that forwards the command
       for (String asked : List.of("a", "b")) {
         ScriptedCluster cluster = cluster();
-        Command command = pendingRequests(cluster, user).get(wish);
+        Command command = wishes(cluster, user).get(wish);
         Reply reply = cluster.machine(asked).answer(by(user, command));
         cluster.run(10_000);
         assertTrue(cluster.machine("c").up());
@@ -198,7 +197,7 @@ class AccessTest {
   @Test
   void deniesUnauthorizedChangeWithGuessedVersion() {
     ScriptedCluster cluster = cluster();
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     CibVersion now = CibVersion.of(leader.state().cib());
     String next = now.adminEpoch() + "." + (now.epoch() + 1);
     Element evil = changed(cluster, "power", "type", "Evil");

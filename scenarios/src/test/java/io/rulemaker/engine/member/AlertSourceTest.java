@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.alert.AlertEvent;
 import io.rulemaker.engine.alert.AlertEvent.Kind;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
+import io.rulemaker.engine.member.ScriptedCluster.Machine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests which alert events are raised and which nodes call the alert agents (L-36). */
 class AlertSourceTest {
 
-  private static List<String> told(LocalCommandRunner machine, Kind kind, String... variables) {
+  private static List<String> told(Machine machine, Kind kind, String... variables) {
     return machine.alerts.stream()
         .filter(event -> event.kind() == kind)
         .map(
@@ -30,7 +30,7 @@ class AlertSourceTest {
   void raisesResourceAlertOnNodeThatRanOperation() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String host = cluster.placesOf("db").iterator().next();
-    for (LocalCommandRunner machine : cluster.machines.values()) {
+    for (Machine machine : cluster.machines.values()) {
       List<String> operations =
           told(machine, Kind.RESOURCE, "rsc", "task", "interval", "rc", "target_rc", "node");
       assertEquals(
@@ -49,13 +49,13 @@ class AlertSourceTest {
     cluster.machine("c").powerOff();
     cluster.settle();
     for (String name : List.of("a", "b")) {
-      LocalCommandRunner machine = cluster.machine(name);
+      Machine machine = cluster.machine(name);
       assertEquals(List.of("c lost"), told(machine, Kind.NODE, "node", "desc"));
       assertEquals(List.of("c reboot 0"), told(machine, Kind.FENCING, "node", "task", "rc"));
     }
     cluster.machine("c").start();
     cluster.settle();
-    LocalCommandRunner back = cluster.machine("c");
+    Machine back = cluster.machine("c");
     assertTrue(told(back, Kind.FENCING, "node").isEmpty(), "what was before it joined is no news");
     assertEquals(
         List.of("c lost", "c member"), told(cluster.machine("a"), Kind.NODE, "node", "desc"));
@@ -86,7 +86,7 @@ class AlertSourceTest {
     forget(cluster);
     cluster.machine("a").powerOff();
     cluster.run(20_000);
-    LocalCommandRunner left = cluster.machine("c");
+    Machine left = cluster.machine("c");
     assertTrue(told(left, Kind.FENCING, "node").stream().noneMatch("b"::equals));
     assertTrue(told(left, Kind.ATTRIBUTE, "attribute_name").stream().noneMatch("k"::equals));
   }
@@ -95,12 +95,12 @@ class AlertSourceTest {
   void raisesAttributeAlertsOnEveryNodeForChangeAndRemoval() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     forget(cluster);
-    LocalCommandRunner a = cluster.machine("a");
+    Machine a = cluster.machine("a");
     a.answer(new Command.Happen(new Event.AttributeChanged("b", "ping", "100")));
     cluster.settle();
     a.answer(new Command.Happen(new Event.AttributeChanged("b", "ping", null)));
     cluster.settle();
-    for (LocalCommandRunner machine : cluster.machines.values()) {
+    for (Machine machine : cluster.machines.values()) {
       assertEquals(
           List.of("b ping 100", "b ping "),
           told(machine, Kind.ATTRIBUTE, "node", "attribute_name", "attribute_value"));
@@ -112,7 +112,7 @@ class AlertSourceTest {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     String host = cluster.placesOf("db").iterator().next();
     String leader = cluster.machine("a").state().leader();
-    for (LocalCommandRunner machine : cluster.machines.values()) {
+    for (Machine machine : cluster.machines.values()) {
       List<String> starts =
           told(machine, Kind.RESOURCE, "rsc", "task", "node").stream()
               .filter(("db start " + host)::equals)

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
+import io.rulemaker.engine.member.ScriptedCluster.Machine;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * cannot reach.
  */
 class AwaitedExecutorsTest {
-  private static final String SEARCH_DIRECTORIES =
+  private static final String PLACES =
       """
       <constraints><rsc_location id="l" rsc="db" score="100" node="x"/>
       <rsc_location id="l-x" rsc="x" score="200" node="HOST"/>
@@ -35,7 +35,7 @@ class AwaitedExecutorsTest {
         "<nvpair id=\"o-9\" name=\"startup-fencing\" value=\"" + startupFencing + "\"/>";
     String cib =
         ScriptedCluster.cib(true)
-            .replace("<constraints/>", SEARCH_DIRECTORIES.replace("HOST", host))
+            .replace("<constraints/>", PLACES.replace("HOST", host))
             .replace("</cluster_property_set>", options + "</cluster_property_set>");
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
     cluster.addExecutor("x");
@@ -111,7 +111,7 @@ class AwaitedExecutorsTest {
   @Test
   void fencesConnectedExecutorImmediatelyIfLostBeforeRegistering() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner x = cluster.machine("x");
+    Machine x = cluster.machine("x");
     x.stall(true);
     cluster.machine("a").powerOff();
     cluster.until(() -> "b".equals(cluster.machine("b").state().leader()));
@@ -203,7 +203,7 @@ class AwaitedExecutorsTest {
   @Test
   void avoidsMultipleActiveWhenExecutorLeavesBeforeBeingProbed() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner x = cluster.machine("x");
+    Machine x = cluster.machine("x");
     restartAllMembers(cluster);
     while (!(x.answer(new Command.Query()) instanceof Reply.State)) {
       cluster.run(1);
@@ -223,7 +223,7 @@ class AwaitedExecutorsTest {
   @Test
   void doesNotFenceExecutorThatStartsLaterThanMembers() {
     ScriptedCluster cluster = cluster(true);
-    cluster.machines.values().forEach(LocalCommandRunner::powerOff);
+    cluster.machines.values().forEach(Machine::powerOff);
     cluster.run(1_000);
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).start());
     cluster.run(3_000);

@@ -68,13 +68,13 @@ class CibValidatorTest {
   @Test
   void rejectsInvalidCibBeforePersistingIt() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
+    ScriptedCluster.Machine asked = cluster.machine("b");
     Element configuration = withParameter("x".repeat(200_000), 1).child("configuration").copy();
     Reply reply =
         asked.answer(new Command.ChangeConfiguration(null, configuration, "long", "the test"));
     assertEquals(Reply.Kind.INVALID, ((Reply.Refused) reply).kind());
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertTrue(ScriptedCluster.text(machine.disk().cib()).length() < 100_000);
     }
   }

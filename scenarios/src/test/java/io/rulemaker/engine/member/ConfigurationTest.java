@@ -23,8 +23,7 @@ class ConfigurationTest {
   }
 
   /** Returns a change that adds a tag with the given id and has no other effect. */
-  private static Command change(
-      ScriptedCluster.LocalCommandRunner machine, String expected, String id) {
+  private static Command change(ScriptedCluster.Machine machine, String expected, String id) {
     Element configuration = machine.state().cib().child("configuration").copy();
     configuration
         .getOrCreateChild("tags")
@@ -40,7 +39,7 @@ class ConfigurationTest {
   @Test
   void acknowledgesChangeOnceQuorumHasPersistedIt() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
+    ScriptedCluster.Machine asked = cluster.machine("b");
     String before = version(asked.state().cib());
     long request = asked.ask(change(asked, before, "mine"));
     cluster.until(
@@ -52,7 +51,7 @@ class ConfigurationTest {
         });
     assertInstanceOf(Reply.Done.class, asked.reply(request));
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "mine"));
       assertTrue(ScriptedCluster.text(machine.state().cib()).contains("\"mine\""));
       assertEquals(version(cluster.machine("a").state().cib()), version(machine.disk().cib()));
@@ -62,8 +61,8 @@ class ConfigurationTest {
   @Test
   void rejectsOneOfTwoConcurrentChangesAsConflict() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner one = cluster.machine("b");
-    ScriptedCluster.LocalCommandRunner other = cluster.machine("c");
+    ScriptedCluster.Machine one = cluster.machine("b");
+    ScriptedCluster.Machine other = cluster.machine("c");
     String before = version(one.state().cib());
     long first = one.ask(change(one, before, "first"));
     long second = other.ask(change(other, before, "second"));
@@ -82,7 +81,7 @@ class ConfigurationTest {
     cluster.machine("b").kill();
     cluster.machine("c").kill();
     cluster.settle();
-    ScriptedCluster.LocalCommandRunner alone = cluster.machine("a");
+    ScriptedCluster.Machine alone = cluster.machine("a");
     Reply reply = alone.answer(change(alone, null, "mine"));
     assertEquals(Reply.Kind.NO_QUORUM, ((Reply.Refused) reply).kind());
     assertFalse(has(alone.disk(), "mine"));
@@ -93,7 +92,7 @@ class ConfigurationTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").powerOff();
     cluster.settle();
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     assertInstanceOf(Reply.Done.class, leader.answer(change(leader, null, "mine")));
     leader.powerOff();
     cluster.machine("c").start();
@@ -105,7 +104,7 @@ class ConfigurationTest {
   @Test
   void keepsUnconfirmedChangeAcrossFailover() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     String before = version(leader.state().cib());
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
     Command trial =
@@ -114,7 +113,7 @@ class ConfigurationTest {
     assertInstanceOf(Reply.Refused.class, leader.answer(trial), "one at a time");
     leader.powerOff();
     cluster.settle();
-    ScriptedCluster.LocalCommandRunner next = cluster.machine("b");
+    ScriptedCluster.Machine next = cluster.machine("b");
     UnconfirmedChange known = UnconfirmedChange.of(next.state().cib()).orElseThrow();
     assertEquals(before, known.before());
     assertTrue(has(next.disk(), "mine"));
@@ -126,16 +125,16 @@ class ConfigurationTest {
   @Test
   void neverAcknowledgesChangeStoredOnlyByMinority() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     cluster.part(List.of("a"), List.of("b", "c"));
     long request = leader.ask(change(leader, null, "lonely"));
     cluster.run(5_000);
     assertInstanceOf(Reply.Refused.class, leader.reply(request));
-    ScriptedCluster.LocalCommandRunner other = cluster.machine("b");
+    ScriptedCluster.Machine other = cluster.machine("b");
     assertInstanceOf(Reply.Done.class, other.answer(change(other, null, "quorate")));
     cluster.heal();
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "quorate"), machine.name);
       assertFalse(has(machine.disk(), "lonely"), machine.name);
     }
@@ -153,7 +152,7 @@ class ConfigurationTest {
     cluster.machine("c").disk(new MemberDocument(0, 0, newer));
     cluster.startAll();
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "newer"), machine.name);
     }
   }
@@ -173,7 +172,7 @@ class ConfigurationTest {
     cluster.settle();
     cluster.machine("c").start();
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertTrue(has(machine.disk(), "newer"), machine.name);
     }
   }
@@ -182,7 +181,7 @@ class ConfigurationTest {
   void commitsChangeDespiteFullDiskOnOneMember() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("c").diskWorks(false);
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("c");
+    ScriptedCluster.Machine asked = cluster.machine("c");
     assertInstanceOf(Reply.Done.class, asked.answer(change(asked, null, "mine")));
     assertFalse(has(asked.disk(), "mine"));
     assertTrue(has(cluster.machine("b").disk(), "mine"));
@@ -202,7 +201,7 @@ class ConfigurationTest {
   @Test
   void shutsDownFollowerGracefullyWithoutFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    ScriptedCluster.LocalCommandRunner leaver = cluster.machine("c");
+    ScriptedCluster.Machine leaver = cluster.machine("c");
     leaver.answer(new Command.Happen(new Event.ShutdownRequested("c")));
     cluster.until(() -> leaver.left != null);
     assertTrue(leaver.left.startsWith("clean"), leaver.left);
@@ -214,7 +213,7 @@ class ConfigurationTest {
   @Test
   void stopsLeaderResourcesAndHandsOverOnShutdown() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     assertTrue(leader.running().contains("db") || leader.running().contains("power"));
     leader.ask(new Command.Happen(new Event.ShutdownRequested("a")));
     cluster.until(() -> leader.left != null);
@@ -229,11 +228,10 @@ class ConfigurationTest {
   @Test
   void shutsDownAllMembersGracefully() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       machine.ask(new Command.Happen(new Event.ShutdownRequested(machine.name)));
     }
-    cluster.until(
-        () -> cluster.machines.values().stream().noneMatch(ScriptedCluster.LocalCommandRunner::up));
+    cluster.until(() -> cluster.machines.values().stream().noneMatch(ScriptedCluster.Machine::up));
     assertEquals(List.of(), cluster.fenced);
     cluster.machines.values().forEach(m -> assertEquals(Set.of(), m.running(), m.name + m.left));
   }

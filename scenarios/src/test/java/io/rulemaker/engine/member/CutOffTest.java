@@ -87,7 +87,7 @@ class CutOffTest {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.cutOff(true, "a", "b", "c");
     cluster.run(10 * ScriptedCluster.LEASE_MS);
-    ScriptedCluster.LocalCommandRunner late = cluster.machine("c");
+    ScriptedCluster.Machine late = cluster.machine("c");
     late.blind(true);
     cluster.cutOff(false, "a", "b", "c");
     cluster.run(ScriptedCluster.LEASE_MS / 2);

@@ -73,7 +73,7 @@ class DecisionFailureTest {
     cluster.machine("a").kill();
     cluster.settle();
     assertFalse(cluster.decidedWith.isEmpty());
-    cluster.machines.values().forEach(ScriptedCluster.LocalCommandRunner::powerOff);
+    cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
     cluster.startAll();
     cluster.settle();
     assertFalse(cluster.decidedWith.toString().contains("bad"), cluster.decidedWith.toString());
@@ -123,7 +123,7 @@ class DecisionFailureTest {
     happens(cluster, "b");
     cluster.settle();
     assertEquals(1, cluster.decidedWith.stream().filter("a with fatal"::equals).count());
-    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.LocalCommandRunner::up));
+    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(known(cluster, "c").setAside("fatal").why().contains("lost"));
   }
 

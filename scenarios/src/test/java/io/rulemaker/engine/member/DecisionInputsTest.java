@@ -21,7 +21,7 @@ class DecisionInputsTest {
   /** Returns a cluster without fencing that has converged after the given option was set. */
   private static ScriptedCluster changed(String option, String value) {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+    ScriptedCluster.Machine a = cluster.machine("a");
     Element configuration = a.state().cib().child("configuration").copy();
     configuration
         .child("crm_config")
@@ -48,7 +48,7 @@ class DecisionInputsTest {
   @Test
   void savesConfigurationErrorsInErrorSeriesAndReportsThemOnce() {
     ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+    ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
     cluster.settle();
     assertTrue(cluster.kept.size() > 1);

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
+import io.rulemaker.engine.member.ScriptedCluster.Machine;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * an executor to start a resource without the next leader's knowledge.
  */
 class DeposedLeaderTest {
-  private static final String SEARCH_DIRECTORIES =
+  private static final String PLACES =
       """
       <constraints>
       <rsc_location id="l-c" rsc="db" score="50" node="c"/>
@@ -30,11 +30,11 @@ class DeposedLeaderTest {
       """;
 
   private ScriptedCluster cluster;
-  private LocalCommandRunner x;
+  private Machine x;
 
   @BeforeEach
   void begin() {
-    String cib = ScriptedCluster.cib(true).replace("<constraints/>", SEARCH_DIRECTORIES);
+    String cib = ScriptedCluster.cib(true).replace("<constraints/>", PLACES);
     cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
     x = cluster.addExecutor("x");
     cluster.startAll();

@@ -55,7 +55,7 @@ class EveryMessageTest {
     }
     send(cluster, "stranger", sample(kind, cluster, "c"));
     cluster.run(5 * ScriptedCluster.LEASE_MS);
-    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.LocalCommandRunner::up));
+    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertEquals(List.of(), cluster.fenced);
     assertEquals(epoch, cluster.machine("b").state().epoch());
     settles(cluster);

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
+import io.rulemaker.engine.member.ScriptedCluster.Machine;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.ActualState.Service;
 import java.util.List;
@@ -50,7 +50,7 @@ class ExecutorNodeTest {
   @Test
   void registersExecutorThatHasHigherEpochThanLeader() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner executor = host(cluster);
+    Machine executor = host(cluster);
     MemberDocument kept = executor.disk();
     executor.powerOff();
     executor.disk(new MemberDocument(1_000_000, kept.writtenIn(), kept.cib()));
@@ -61,16 +61,16 @@ class ExecutorNodeTest {
     assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
   }
 
-  private static LocalCommandRunner host(ScriptedCluster cluster) {
+  private static Machine host(ScriptedCluster cluster) {
     return cluster.machine(cluster.placesOf("db").iterator().next());
   }
 
-  private static LocalCommandRunner other(ScriptedCluster cluster, LocalCommandRunner executor) {
+  private static Machine other(ScriptedCluster cluster, Machine executor) {
     return cluster.machine(executor.name.equals("x") ? "y" : "x");
   }
 
   /** Queries the cluster state through an executor, which forwards the request to the leader. */
-  private static Reply.State state(LocalCommandRunner executor) {
+  private static Reply.State state(Machine executor) {
     return (Reply.State) executor.answer(new Command.Query());
   }
 
@@ -85,7 +85,7 @@ class ExecutorNodeTest {
   @Test
   void runsResourcesButDoesNotVote() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     assertTrue(Set.of("x", "y").contains(host.name));
     Reply.State state = state(host);
     assertEquals(host.name, state.node());
@@ -100,7 +100,7 @@ class ExecutorNodeTest {
   @Test
   void fencesLostExecutorBeforeRecoveringItsResources() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     cluster.fencingWorks(false);
     host.kill();
     cluster.run(5_000);
@@ -115,7 +115,7 @@ class ExecutorNodeTest {
   @Test
   void recoversResourcesOfLostExecutorWhenFencingIsDisabled() {
     ScriptedCluster cluster = cluster(false);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     host.powerOff();
     cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
     cluster.settle();
@@ -131,7 +131,7 @@ class ExecutorNodeTest {
   @Test
   void doesNotRestartResourcesAfterLeaderFailover() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     int started = performed(cluster, "start").size();
     cluster.machine("a").powerOff();
     cluster.settle();
@@ -149,7 +149,7 @@ class ExecutorNodeTest {
   @Test
   void doesNotDuplicateStartIssuedByPreviousLeader() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     cluster.startMs = 10_000;
     cluster.virtual.world().injectServiceFailure("db", host.name, 7);
     cluster.until(() -> !performed(cluster, "stop").isEmpty());
@@ -169,7 +169,7 @@ class ExecutorNodeTest {
   @Test
   void stopsResourceDeletedWhileExecutorWasDisconnected() {
     ScriptedCluster cluster = cluster(false);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     cluster.part(List.of("a", "b", "c"), List.of(host.name));
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     Element configuration = cluster.machine("a").state().cib().child("configuration").copy();
@@ -188,7 +188,7 @@ class ExecutorNodeTest {
   @Test
   void probesRestartedExecutor() {
     ScriptedCluster cluster = cluster(false);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     cluster.performed.clear();
     host.kill();
     host.start();
@@ -202,7 +202,7 @@ class ExecutorNodeTest {
   @Test
   void keepsResourcesWithoutLeaderThenAppliesNoQuorumPolicy() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     cluster.part(List.of("a", "b", "c"), List.of("x", "y"));
     cluster.fencingWorks(false);
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS - 1_000);
@@ -218,7 +218,7 @@ class ExecutorNodeTest {
   @Test
   void shutsDownGracefullyAfterResourcesAreStopped() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     Reply reply = host.answer(new Command.Happen(new Event.ShutdownRequested(host.name)));
     assertInstanceOf(Reply.Done.class, reply);
     cluster.until(() -> host.left != null);
@@ -231,7 +231,7 @@ class ExecutorNodeTest {
   @Test
   void shutsDownGracefullyWithoutLeader() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     host.kill(); // after the restart, a probe finds the running resource
     host.start();
     cluster.settle();
@@ -259,7 +259,7 @@ class ExecutorNodeTest {
             "a",
             "b",
             "c");
-    LocalCommandRunner x = cluster.addExecutor("x");
+    Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
     cluster.until(() -> x.running().contains("db"));
@@ -296,7 +296,7 @@ class ExecutorNodeTest {
   void stopsResourcesBeforeLeavingWithoutLeader() {
     String cib = with("no-quorum-policy", "ignore");
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
-    LocalCommandRunner x = cluster.addExecutor("x");
+    Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
     cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
@@ -315,7 +315,7 @@ class ExecutorNodeTest {
   @Test
   void stopsFollowingLeaderOfMinorityPartition() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
+    Machine host = host(cluster);
     cluster.part(List.of("a"), List.of("b", "c"));
     cluster.until(() -> "b".equals(leader(host)));
     cluster.until(() -> cluster.placesOf("db").size() == 1);
@@ -327,7 +327,7 @@ class ExecutorNodeTest {
     assertEquals(epoch, last.epoch());
   }
 
-  private static String leader(LocalCommandRunner executor) {
+  private static String leader(Machine executor) {
     return executor.answer(new Command.Query()) instanceof Reply.State state
         ? state.leader()
         : null;
@@ -336,8 +336,8 @@ class ExecutorNodeTest {
   @Test
   void listsExecutorsInNodesUpUntilTheyLeaveOrAreFenced() {
     ScriptedCluster cluster = cluster(true);
-    LocalCommandRunner host = host(cluster);
-    LocalCommandRunner other = other(cluster, host);
+    Machine host = host(cluster);
+    Machine other = other(cluster, host);
     assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
     other.answer(new Command.Happen(new Event.ShutdownRequested(other.name)));
     cluster.until(() -> other.left != null);
@@ -364,7 +364,7 @@ class ExecutorNodeTest {
                     "</constraints>",
                     "<rsc_location id=\"l\" rsc=\"db\" score=\"100\" node=\"x\"/></constraints>"));
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
-    LocalCommandRunner x = cluster.addExecutor("x");
+    Machine x = cluster.addExecutor("x");
     cluster.addExecutor("y");
     cluster.startAll();
     cluster.settle();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class FailedStepTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
-  private final ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+  private final ScriptedCluster.Machine leader = cluster.machine("a");
 
   /**
    * Returns a command that is nested too deeply to be copied. The message parser would reject it.
@@ -34,7 +34,7 @@ class FailedStepTest {
     return ScriptedCluster.text(leader.state().cib().child("configuration"));
   }
 
-  private void isAnsweredWithTheNumberInTheLog(ScriptedCluster.LocalCommandRunner asked) {
+  private void isAnsweredWithTheNumberInTheLog(ScriptedCluster.Machine asked) {
     cluster.toleratesFailures = true;
     long epoch = leader.state().epoch();
     String before = configuration();
@@ -45,7 +45,7 @@ class FailedStepTest {
     String id = cluster.failures.get(0).id();
     assertTrue(text.startsWith("internal error, nothing was changed [" + id + "]"), text);
     cluster.settle();
-    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.LocalCommandRunner::up));
+    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(leader.state().epoch() > epoch, "what the leader knew is not trusted any more");
     assertEquals(before, configuration());
     assertEquals(1, cluster.placesOf("db").size());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 class FenceDeviceRepairTest {
   private ScriptedCluster cluster;
-  private ScriptedCluster.LocalCommandRunner a;
+  private ScriptedCluster.Machine a;
 
   private static String cib(String hosts) {
     String device =
@@ -44,7 +44,7 @@ class FenceDeviceRepairTest {
     assertEquals(Set.of(), cluster.placesOf("db"));
   }
 
-  private static Command change(ScriptedCluster.LocalCommandRunner at, String from, String to) {
+  private static Command change(ScriptedCluster.Machine at, String from, String to) {
     String text = ScriptedCluster.text(at.state().cib());
     assertTrue(text.contains(from), text);
     Element configuration = TestDocuments.parse(text.replace(from, to)).child("configuration");
@@ -57,7 +57,7 @@ class FenceDeviceRepairTest {
     return a.reply(request);
   }
 
-  private static boolean stores(ScriptedCluster.LocalCommandRunner machine, String text) {
+  private static boolean stores(ScriptedCluster.Machine machine, String text) {
     return ScriptedCluster.text(machine.disk().cib()).contains(text);
   }
 
@@ -105,7 +105,7 @@ class FenceDeviceRepairTest {
   @Test
   void acknowledgesCorrectionOnOnlyOneSideOfPartition() {
     start("typo", "a", "b");
-    ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
+    ScriptedCluster.Machine b = cluster.machine("b");
     cluster.part(List.of("a"), List.of("b"));
     cluster.run(20_000);
     long ofA = a.ask(change(a, "typo", "a b from-a"));

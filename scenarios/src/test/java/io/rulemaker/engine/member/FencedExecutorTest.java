@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.member.ScriptedCluster.LocalCommandRunner;
+import io.rulemaker.engine.member.ScriptedCluster.Machine;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests fencing of a connected executor at an operator's request. */
 class FencedExecutorTest {
   private static ScriptedCluster cluster;
-  private static LocalCommandRunner host;
-  private static LocalCommandRunner other;
+  private static Machine host;
+  private static Machine other;
 
   private static void begin() {
     cluster = ExecutorNodeTest.cluster(true);

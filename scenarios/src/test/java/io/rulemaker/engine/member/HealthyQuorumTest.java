@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 class HealthyQuorumTest {
   private static final String DEVICE = "primitive power stonith:fence_lab\n";
-  private static final String WATCHDOG_SEED_MASK = "property stonith-watchdog-timeout=10s\n";
+  private static final String WATCHDOGS = "property stonith-watchdog-timeout=10s\n";
   private static final String DB_ON_N2 = "primitive db Dummy\nlocation home db 100: n2\n";
 
   private static final Timing TIMING = new Timing(1_000, 100, 3_000, 500, -1);
@@ -80,7 +80,7 @@ class HealthyQuorumTest {
 
   @Test
   void completesWatchdogWaitDespiteCrashLoopOfAnotherNode() throws Exception {
-    start(5, WATCHDOG_SEED_MASK + DB_ON_N2);
+    start(5, WATCHDOGS + DB_ON_N2);
     SimulatedMachine crashing = cluster.machine("n5");
     cluster.machine("n2").powerOff("power loss");
     for (int i = 0; i < 12; i++) {
@@ -124,7 +124,7 @@ class HealthyQuorumTest {
   @Test
   void flappingMemberDoesNotTakeTheKafkaTransactionalIdFromTheLeader() throws Exception {
     brokers = true;
-    start(5, WATCHDOG_SEED_MASK + DB_ON_N2);
+    start(5, WATCHDOGS + DB_ON_N2);
     cluster.machine("n5").powerOff("power loss");
     for (int i = 0; i < 2; i++) {
       cluster.network().isolate("n4");
@@ -153,7 +153,7 @@ class HealthyQuorumTest {
 
   @Test
   void restartedServiceDoesNotBlockTheClusterForTheWatchdogWait() throws Exception {
-    start(3, WATCHDOG_SEED_MASK + DB_ON_N2);
+    start(3, WATCHDOGS + DB_ON_N2);
     cluster.machine("n3").kill();
     cluster.pass(1_500);
     cluster.machine("n3").start();
@@ -165,7 +165,7 @@ class HealthyQuorumTest {
 
   @Test
   void watchdogFencingOnRequestSucceedsIfTheHostRebootsQuickly() throws Exception {
-    start(3, WATCHDOG_SEED_MASK + DB_ON_N2);
+    start(3, WATCHDOGS + DB_ON_N2);
     List<Reply> replies = new ArrayList<>();
     cluster.leader().service().ask(new Command.FenceNow("n3", "reboot"), replies::add);
     cluster.pass(3_000);
@@ -217,7 +217,7 @@ class HealthyQuorumTest {
 
   @Test
   void idleMemberThatLearnsOfItsFencingIsReset() throws Exception {
-    start(3, WATCHDOG_SEED_MASK + DB_ON_N2);
+    start(3, WATCHDOGS + DB_ON_N2);
     SimulatedService idle = cluster.machine("n3").service();
     long epoch = cluster.leader().state().epoch();
 
@@ -271,6 +271,24 @@ class HealthyQuorumTest {
     cluster.pass(60_000);
 
     assertEquals("n3", cluster.machine("n2").state().leader());
+  }
+
+  @Test
+  void twoCrashLoopsDoNotBlockRecoveryInTurns() throws Exception {
+    start(5, WATCHDOGS + DB_ON_N2 + "primitive app Dummy\nlocation edge app 100: n5\n");
+    for (int second = 0; second < 180; second++) {
+      for (String name : List.of("n4", "n5")) {
+        int phase = (second + (name.equals("n4") ? 2 : 0)) % 4;
+        if (phase == 0) {
+          cluster.machine(name).powerOff("crash");
+        } else if (phase == 2) {
+          cluster.boot(cluster.machine(name));
+        }
+      }
+      cluster.pass(1_000);
+    }
+
+    assertEquals(1, cluster.world().nodesOf("app").size());
   }
 
   private void setBatchLimit(String value) {

@@ -12,23 +12,22 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that no message can exhaust the range of epochs. */
 class ImplausibleEpochTest {
-  private static final long STREAMING_THRESHOLD = (1L << 50) - 100;
+  private static final long HUGE = (1L << 50) - 100;
 
   @Test
   void ignoresImplausibleEpochInAnyMessageFromAnySender() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
-    SampleMessages samples =
-        new SampleMessages("c", STREAMING_THRESHOLD, cluster.machine("a").state().cib());
+    SampleMessages samples = new SampleMessages("c", HUGE, cluster.machine("a").state().cib());
     for (Class<?> kind : MemberMessage.class.getPermittedSubclasses()) {
       if (kind != MemberMessage.Forward.class) {
         sendFromAll(cluster, samples.of(kind));
       }
     }
-    DocumentOrder document = new DocumentOrder(0, STREAMING_THRESHOLD, 1, 0);
-    sendFromAll(cluster, new MemberMessage.Hello("c#1", STREAMING_THRESHOLD, null, null));
-    sendFromAll(cluster, new MemberMessage.Deny(1, STREAMING_THRESHOLD, null, "no"));
+    DocumentOrder document = new DocumentOrder(0, HUGE, 1, 0);
+    sendFromAll(cluster, new MemberMessage.Hello("c#1", HUGE, null, null));
+    sendFromAll(cluster, new MemberMessage.Deny(1, HUGE, null, "no"));
     sendFromAll(cluster, new MemberMessage.Claim(1, document, 0, 0));
-    VoteAnswer answer = new VoteAnswer("w", 1, 0, null, STREAMING_THRESHOLD, null, 0, document);
+    VoteAnswer answer = new VoteAnswer("w", 1, 0, null, HUGE, null, 0, document);
     cluster.machines.values().forEach(each -> each.step(new MemberInput.WitnessAnswered(answer)));
     assertSurvivesElections(cluster, 1L << 20);
   }
@@ -37,10 +36,10 @@ class ImplausibleEpochTest {
   void preventsExecutorFromRaisingEpochIncrementally() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (int bits = 30; bits < 50; bits++) {
-      Message registerExecutor = new MemberMessage.Attend(1L << bits, "x#1", 0, 0, List.of());
+      Message attend = new MemberMessage.Attend(1L << bits, "x#1", 0, 0, List.of());
       cluster
           .machine(cluster.machine("a").state().leader())
-          .step(new MemberInput.Heard("x", registerExecutor));
+          .step(new MemberInput.Heard("x", attend));
       cluster.run(ScriptedCluster.LEASE_MS);
     }
     assertSurvivesElections(cluster, 1L << 33);
@@ -49,11 +48,8 @@ class ImplausibleEpochTest {
   @Test
   void doesNotPersistImplausibleEpochOnWitness() {
     Witness witness = new Witness(Witness.WitnessState.blank("w"), 0);
-    DocumentOrder document = new DocumentOrder(0, STREAMING_THRESHOLD, 1, 0);
-    witness.answer(
-        new AskVote("a", STREAMING_THRESHOLD, 1_000, DocumentOrder.OLDEST, null, 0),
-        0,
-        ballot -> {});
+    DocumentOrder document = new DocumentOrder(0, HUGE, 1, 0);
+    witness.answer(new AskVote("a", HUGE, 1_000, DocumentOrder.OLDEST, null, 0), 0, ballot -> {});
     witness.answer(new AskVote("a", 64, 1_000, document, document, 0), 0, ballot -> {});
     assertEquals(Witness.WitnessState.blank("w"), witness.ballot());
   }

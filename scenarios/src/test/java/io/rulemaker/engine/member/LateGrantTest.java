@@ -34,7 +34,7 @@ class LateGrantTest implements Watcher {
 
   @Test
   void ignoresDelayedVoteOnMinorityLeader() {
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     cluster.machine("c").powerOff();
     cluster.machine("b").powerOff();
     cluster.settle();

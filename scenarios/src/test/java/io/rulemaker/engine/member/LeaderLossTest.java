@@ -54,7 +54,7 @@ class LeaderLossTest {
     cluster.settle();
     assertEquals(Set.of("b"), cluster.placesOf("db"));
     cluster.performed.clear();
-    ScriptedCluster.LocalCommandRunner late = cluster.machine("c");
+    ScriptedCluster.Machine late = cluster.machine("c");
     late.blind(true);
     cluster.machine("a").powerOff();
     cluster.run(60);
@@ -76,7 +76,7 @@ class LeaderLossTest {
     assertEquals(Set.of("c"), cluster.placesOf("db"));
     cluster.performed.clear();
     cluster.cut("a", "c"); // actions sent to c are lost, but updates reach b
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+    ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.Happen(attribute("c", "standby", "on")));
     cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
     a.answer(new Command.Happen(attribute("c", "standby", null)));
@@ -101,7 +101,7 @@ class LeaderLossTest {
     cluster.settle();
     assertEquals(Set.of("c"), cluster.placesOf("db"));
     cluster.cut("a", "c");
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+    ScriptedCluster.Machine a = cluster.machine("a");
     Element configuration = a.state().cib().child("configuration").copy();
     configuration.child("resources").removeChildren(any -> true);
     configuration.child("constraints").removeChildren(any -> true);
@@ -112,7 +112,7 @@ class LeaderLossTest {
     assertEquals(Set.of(), cluster.placesOf("db"), cluster.describe());
   }
 
-  private static String status(ScriptedCluster.LocalCommandRunner machine) {
+  private static String status(ScriptedCluster.Machine machine) {
     return ScriptedCluster.text(machine.state().cib().child("status"));
   }
 
@@ -183,7 +183,7 @@ class LeaderLossTest {
     cluster.heal();
     cluster.settle();
     String leader = cluster.machine("a").state().leader();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertEquals(leader, machine.state().leader(), cluster.describe());
       assertEquals(
           cluster.machine("a").state().epoch(), machine.state().epoch(), cluster.describe());
@@ -205,7 +205,7 @@ class LeaderLossTest {
         cluster.performed.stream().allMatch(order -> order.epoch() >= epoch),
         "an old leader's orders");
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertEquals("b", machine.state().leader(), cluster.describe());
     }
   }

@@ -25,7 +25,7 @@ class MissedMessagesTest {
     cluster.startAll();
     cluster.until(() -> cluster.placesOf("db").equals(Set.of("b")));
     cluster.settle();
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     long epoch = leader.state().epoch();
     cluster.machine("b").blind(true);
     cluster.part(List.of("a"), List.of("b"));
@@ -49,8 +49,8 @@ class MissedMessagesTest {
   @Test
   void resynchronizesFollowerThatMissedLastStatusUpdate() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
-    ScriptedCluster.LocalCommandRunner other = cluster.machine("c");
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.Machine other = cluster.machine("c");
     long epoch = leader.state().epoch();
     drop(cluster, leader, other);
     leader.step(new MemberInput.Happened(new Event.AttributeChanged("a", "rack", "5")));
@@ -68,9 +68,7 @@ class MissedMessagesTest {
    * the leader's messages.
    */
   private static void drop(
-      ScriptedCluster cluster,
-      ScriptedCluster.LocalCommandRunner leader,
-      ScriptedCluster.LocalCommandRunner other) {
+      ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
     DocumentOrder order = DocumentOrder.of(leader.disk());
     long epoch = leader.state().epoch();
     List<String> rest = List.of("a", "b");
@@ -85,8 +83,8 @@ class MissedMessagesTest {
   @Test
   void rejectsActionReceivedWhileNotFollowingLeader() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
-    ScriptedCluster.LocalCommandRunner other = cluster.machine("c");
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.Machine other = cluster.machine("c");
     drop(cluster, leader, other);
     leader.step(new MemberInput.Happened(new Event.HistoryCleared("db", "c", false)));
     cluster.run(20);
@@ -105,7 +103,7 @@ class MissedMessagesTest {
     assertEquals(List.of(), cluster.statuses);
   }
 
-  private static boolean knowsRack(ScriptedCluster.LocalCommandRunner machine) {
+  private static boolean knowsRack(ScriptedCluster.Machine machine) {
     return ScriptedCluster.text(machine.state().cib().child("status")).contains("\"rack\"");
   }
 }

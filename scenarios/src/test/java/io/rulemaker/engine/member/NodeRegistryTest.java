@@ -39,7 +39,7 @@ class NodeRegistryTest {
   @Test
   void fencesNodeThatSurvivorsNeverSawJoinBeforeRecovery() {
     ScriptedCluster cluster = three();
-    ScriptedCluster.LocalCommandRunner c = cluster.machine("c");
+    ScriptedCluster.Machine c = cluster.machine("c");
     c.powerOff();
     cluster.settle();
     assertEquals(Set.of("a", "b"), named(cluster, "b"));
@@ -107,7 +107,7 @@ class NodeRegistryTest {
   @Test
   void doesNotFenceNodesThatReturnAfterFullPowerFailure() {
     ScriptedCluster cluster = three();
-    cluster.machines.values().forEach(ScriptedCluster.LocalCommandRunner::powerOff);
+    cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
     cluster.run(1_000);
     assertEquals(Set.of("a", "b", "c"), named(cluster, "a"));
     cluster.startAll();
@@ -120,14 +120,14 @@ class NodeRegistryTest {
   void fencesNodeMissingAfterPowerFailureOnlyWithStartupFencing() {
     for (boolean fence : List.of(true, false)) {
       ScriptedCluster cluster = three();
-      ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+      ScriptedCluster.Machine a = cluster.machine("a");
       Element configuration = a.state().cib().child("configuration").copy();
       Element options = configuration.child("crm_config");
       set(options.child("cluster_property_set"), "startup-fencing", !fence);
       Element stronger = new Element("cluster_property_set").set("id", "p").set("score", "5");
       set(options.add(stronger), "startup-fencing", fence);
       a.answer(new Command.ChangeConfiguration(null, configuration, "an option", "the test"));
-      cluster.machines.values().forEach(ScriptedCluster.LocalCommandRunner::powerOff);
+      cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
       cluster.run(1_000);
       a.start();
       cluster.machine("b").start();
@@ -158,7 +158,7 @@ class NodeRegistryTest {
   void unregistersGracefullyLeavingNodeWithoutFencing() {
     ScriptedCluster cluster = three();
     for (String leaver : List.of("c", "a")) {
-      ScriptedCluster.LocalCommandRunner machine = cluster.machine(leaver);
+      ScriptedCluster.Machine machine = cluster.machine(leaver);
       machine.answer(new Command.Happen(new Event.ShutdownRequested(leaver)));
       cluster.until(() -> machine.left != null);
       assertTrue(machine.left.startsWith("clean"), machine.left);
@@ -190,7 +190,7 @@ class NodeRegistryTest {
     assertEquals(Set.of("a", "b"), named(cluster, "a"));
   }
 
-  private static boolean expectedDown(ScriptedCluster.LocalCommandRunner asked, String node) {
+  private static boolean expectedDown(ScriptedCluster.Machine asked, String node) {
     return asked.state().cib().child("status").children("node_state").stream()
         .anyMatch(state -> node.equals(state.get("uname")) && "down".equals(state.get("expected")));
   }
@@ -201,7 +201,7 @@ class NodeRegistryTest {
     cluster.startAll();
     cluster.settle();
     cluster.machine("a").diskWorks(false); // b cannot be removed from the registry
-    ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
+    ScriptedCluster.Machine b = cluster.machine("b");
     b.answer(new Command.Happen(new Event.ShutdownRequested("b")));
     cluster.until(() -> b.left != null);
     assertTrue(b.left.startsWith("clean"), b.left);
@@ -214,7 +214,7 @@ class NodeRegistryTest {
   @Test
   void shutsDownLeaderEvenIfFollowersCannotPersist() {
     ScriptedCluster cluster = three();
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+    ScriptedCluster.Machine a = cluster.machine("a");
     cluster.machine("b").diskWorks(false);
     cluster.machine("c").diskWorks(false);
     a.answer(new Command.Happen(new Event.ShutdownRequested("a")));

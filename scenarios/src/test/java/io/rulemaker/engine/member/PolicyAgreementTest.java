@@ -30,34 +30,33 @@ class PolicyAgreementTest {
 
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
 
-  private static Command load(ScriptedCluster.LocalCommandRunner machine, String text) {
+  private static Command load(ScriptedCluster.Machine machine, String text) {
     return load(machine, "site.drl", text);
   }
 
-  private static Command load(
-      ScriptedCluster.LocalCommandRunner machine, String name, String text) {
+  private static Command load(ScriptedCluster.Machine machine, String name, String text) {
     Element configuration = machine.state().cib().child("configuration").copy();
     ConfiguredPolicies.put(configuration, new PolicySource(name, text));
     return new Command.ChangeConfiguration(null, configuration, "policies", "the test");
   }
 
   private String refusal(String node, String text) {
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine(node);
+    ScriptedCluster.Machine asked = cluster.machine(node);
     Reply.Refused refused =
         assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, text)), "it is refused");
     assertEquals(Reply.Kind.INVALID, refused.kind());
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertEquals(List.of(), ConfiguredPolicies.of(machine.disk().cib()), "no disk has them");
     }
     return refused.text();
   }
 
   private void loads(String node) {
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine(node);
+    ScriptedCluster.Machine asked = cluster.machine(node);
     assertInstanceOf(Reply.Done.class, asked.answer(load(asked, TEXT)));
     cluster.settle();
-    for (ScriptedCluster.LocalCommandRunner machine : cluster.machines.values()) {
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       if (machine.up()) {
         assertEquals(1, ConfiguredPolicies.of(machine.disk().cib()).size(), machine.name);
       }
@@ -87,7 +86,7 @@ class PolicyAgreementTest {
   /** Each member writes a file with the policy's name. */
   @Test
   void rejectsUnsafePolicyFileName() {
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
+    ScriptedCluster.Machine asked = cluster.machine("b");
     for (String name : List.of("", "/", "../../etc/passwd", "a\nb", "x".repeat(300))) {
       Reply.Refused refused =
           assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, name, TEXT)), name);
@@ -105,7 +104,7 @@ class PolicyAgreementTest {
   @Test
   void acceptsOtherChangesWhilePolicyCheckIsPending() {
     cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
+    ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     Element configuration = asked.state().cib().child("configuration").copy();
     configuration.getOrCreateChild("tags").add(new Element("tag").set("id", "t"));
@@ -118,7 +117,7 @@ class PolicyAgreementTest {
   @Test
   void stopsWaitingForMemberLostDuringPolicyCheck() {
     cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
+    ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     cluster.run(50);
     cluster.machine("c").kill();
@@ -129,7 +128,7 @@ class PolicyAgreementTest {
   @Test
   void failsPendingPolicyChangeWhenLeaderIsLost() {
     cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
-    ScriptedCluster.LocalCommandRunner asked = cluster.machine("b");
+    ScriptedCluster.Machine asked = cluster.machine("b");
     long waits = asked.ask(load(asked, TEXT));
     cluster.run(50);
     cluster.machine("a").kill();

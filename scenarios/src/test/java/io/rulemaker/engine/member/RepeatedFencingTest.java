@@ -40,7 +40,7 @@ class RepeatedFencingTest {
     cluster.fenced.clear();
     live(5);
     assertEquals(Map.of(), fencings(), "what did not help is not repeated");
-    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.LocalCommandRunner::up));
+    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(
         cluster.machine("a").state().notes().toString().contains("was fenced several times"),
         cluster.machine("a").state().notes().toString());

@@ -55,7 +55,7 @@ final class ScriptedCluster implements Watcher {
       </cib>
       """;
 
-  final Map<String, LocalCommandRunner> machines = new TreeMap<>();
+  final Map<String, Machine> machines = new TreeMap<>();
 
   /** The actions dispatched to agents, on any node. */
   final List<PerformOperation> performed = new ArrayList<>();
@@ -107,7 +107,7 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** A machine, whose disk and resources outlive its service. */
-  final class LocalCommandRunner {
+  final class Machine {
     final String name;
 
     /** The reason why its service exited, or null if it has not. */
@@ -120,7 +120,7 @@ final class ScriptedCluster implements Watcher {
     private final Map<Long, Reply> replies = new LinkedHashMap<>();
     private long requests;
 
-    private LocalCommandRunner(SimulatedMachine simulated) {
+    private Machine(SimulatedMachine simulated) {
       this.simulated = simulated;
       this.name = simulated.name();
     }
@@ -227,8 +227,8 @@ final class ScriptedCluster implements Watcher {
     virtual.machines().forEach(this::add);
   }
 
-  private LocalCommandRunner add(SimulatedMachine simulated) {
-    LocalCommandRunner machine = new LocalCommandRunner(simulated);
+  private Machine add(SimulatedMachine simulated) {
+    Machine machine = new Machine(simulated);
     machines.put(machine.name, machine);
     return machine;
   }
@@ -262,17 +262,17 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Adds an executor. */
-  LocalCommandRunner addExecutor(String name) {
+  Machine addExecutor(String name) {
     virtual.addExecutors(List.of(name), ISOLATION_TIMEOUT_MS, new Script());
     return add(virtual.machine(name));
   }
 
-  LocalCommandRunner machine(String name) {
+  Machine machine(String name) {
     return machines.get(name);
   }
 
   void startAll() {
-    machines.values().forEach(LocalCommandRunner::start);
+    machines.values().forEach(Machine::start);
   }
 
   /** Makes all fence devices work or fail. */
@@ -349,7 +349,7 @@ final class ScriptedCluster implements Watcher {
   }
 
   private boolean settled() {
-    for (LocalCommandRunner machine : machines.values()) {
+    for (Machine machine : machines.values()) {
       if (machine.isAskable()) {
         Reply.State state = machine.state();
         if (state.leader() == null || !state.settled()) {
@@ -362,7 +362,7 @@ final class ScriptedCluster implements Watcher {
 
   String describe() {
     StringBuilder text = new StringBuilder();
-    for (LocalCommandRunner machine : machines.values()) {
+    for (Machine machine : machines.values()) {
       if (machine.isAskable()) {
         Reply.State state = machine.state();
         text.append(

@@ -25,7 +25,7 @@ class TwoNodesTest {
     return cluster;
   }
 
-  private static Command change(ScriptedCluster.LocalCommandRunner machine, String id) {
+  private static Command change(ScriptedCluster.Machine machine, String id) {
     Element configuration = machine.state().cib().child("configuration").copy();
     configuration
         .getOrCreateChild("tags")
@@ -45,9 +45,9 @@ class TwoNodesTest {
   @Test
   void recordsExecutorThatJoinedSoleMemberOncePeerReturns() {
     ScriptedCluster cluster = two(true);
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
-    ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
-    ScriptedCluster.LocalCommandRunner x = cluster.addExecutor("x");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    ScriptedCluster.Machine x = cluster.addExecutor("x");
     cluster.fencingWorks(false);
     b.kill();
     cluster.run(3_000);
@@ -67,8 +67,8 @@ class TwoNodesTest {
   @Test
   void keepsAcknowledgedChangeOverWritesOfFencedPeer() {
     ScriptedCluster cluster = two(true);
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
-    ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
     long together = b.disk().writtenIn();
     cluster.fencingWorks(false);
     cluster.part(List.of("a"), List.of("b"));
@@ -129,8 +129,8 @@ class TwoNodesTest {
       ScriptedCluster cluster = two(false);
       cluster.virtual.network().slowestMs(1 + random.nextInt(120));
       cluster.disksTake(1 + random.nextInt(100));
-      ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
-      ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
+      ScriptedCluster.Machine a = cluster.machine("a");
+      ScriptedCluster.Machine b = cluster.machine("b");
       a.pause(true);
       cluster.cutOff(true, "a");
       cluster.until(() -> "b".equals(b.state().leader()) && b.state().quorate());
@@ -151,8 +151,8 @@ class TwoNodesTest {
   @Test
   void deniesSoleQuorumToJoinerUntilItHasConfiguration() {
     ScriptedCluster cluster = two(true);
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
-    ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
     b.powerOff();
     cluster.settle();
     assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
@@ -179,7 +179,7 @@ class TwoNodesTest {
   @Test
   void keepsChangeOverUnchangedPeerLeaderWithoutFencing() {
     ScriptedCluster cluster = two(false);
-    ScriptedCluster.LocalCommandRunner a = cluster.machine("a");
+    ScriptedCluster.Machine a = cluster.machine("a");
     cluster.part(List.of("a"), List.of("b"));
     cluster.run(3_000);
     assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));

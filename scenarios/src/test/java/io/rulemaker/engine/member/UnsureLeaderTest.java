@@ -22,7 +22,7 @@ class UnsureLeaderTest {
   void doesNotFenceAfterLosingAllFollowersWhilePaused() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.performed.clear();
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     leader.pause(true);
     cluster.part(List.of("c"), List.of("a", "b"));
     cluster.run(30);
@@ -64,7 +64,7 @@ class UnsureLeaderTest {
   @Test
   void dispatchesNoActionsWhileLeaderIsCandidateForNewEpoch() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    ScriptedCluster.LocalCommandRunner leader = cluster.machine("a");
+    ScriptedCluster.Machine leader = cluster.machine("a");
     long epoch = leader.state().epoch();
     cluster.part(List.of("c"), List.of("a", "b"));
     cluster.run(3_000); // c becomes leader in a higher epoch

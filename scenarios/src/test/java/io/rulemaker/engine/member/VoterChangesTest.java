@@ -122,7 +122,7 @@ class VoterChangesTest {
   void lowersExpectedVotesOnGracefulLeaveWithAllowDownscale() {
     ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
     for (String leaver : List.of("c", "b")) {
-      ScriptedCluster.LocalCommandRunner machine = cluster.machine(leaver);
+      ScriptedCluster.Machine machine = cluster.machine(leaver);
       machine.answer(new Command.Happen(new Event.ShutdownRequested(leaver)));
       cluster.until(() -> machine.left != null);
       cluster.settle();
@@ -140,7 +140,7 @@ class VoterChangesTest {
     ScriptedCluster cluster = cluster(false, true, "a", "b", "c");
     cluster.machine("c").powerOff();
     cluster.settle();
-    ScriptedCluster.LocalCommandRunner b = cluster.machine("b");
+    ScriptedCluster.Machine b = cluster.machine("b");
     b.answer(new Command.Happen(new Event.ShutdownRequested("b")));
     cluster.until(() -> b.left != null);
     assertTrue(b.left.startsWith("clean"), b.left);

@@ -66,7 +66,7 @@ class ClaimsTest {
               + "|(?<target>a ping target of (\\S+) is reached from no node)");
 
   /** The separator between two simultaneous failures. */
-  private static final String MAX_CONCURRENT_AGENTS = ", and (?!its )";
+  private static final String AT_ONCE = ", and (?!its )";
 
   private static final Pattern TWICE = Pattern.compile("(\\S+) was started on .* while .*");
 
@@ -170,7 +170,7 @@ class ClaimsTest {
   private void check(FailureForecast forecast) throws Exception {
     List<StepAction> actions = new ArrayList<>();
     Set<String> mayNotRun = new TreeSet<>();
-    for (String loss : forecast.loss().split(MAX_CONCURRENT_AGENTS)) {
+    for (String loss : forecast.loss().split(AT_ONCE)) {
       actions.addAll(actions(loss));
       Matcher broken = LOSS.matcher(loss);
       if (broken.matches() && broken.group("broken") != null) {
@@ -180,11 +180,11 @@ class ClaimsTest {
     }
     // Power off nodes last: a service cannot be broken twice, or on a node that is already off.
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
-    Played simulatedFailures = play(begin(forecast), actions.stream().distinct().toList());
+    Played played = play(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();
     Map<String, Long> awayMs = new TreeMap<>();
-    for (String service : simulatedFailures.before.keySet()) {
-      long ms = simulatedFailures.awayMs(service);
+    for (String service : played.before.keySet()) {
+      long ms = played.awayMs(service);
       if (ms < 0) {
         stopped.add(service);
       } else if (ms > 0) {
@@ -276,7 +276,7 @@ class ClaimsTest {
   }
 
   private Played play(Element begin, List<StepAction> actions) throws Exception {
-    Played simulatedFailures = new Played();
+    Played played = new Played();
     Replay.run(
         new Scenario(
             "claims",
@@ -288,8 +288,8 @@ class ClaimsTest {
             new Scenario.Quorum(votes.twoNode(), votes.waitForAll(), false, null),
             new Scenario.Times(-1, -1, -1, -1, -1),
             List.of(new Step(1, null, actions, List.of()))),
-        simulatedFailures);
-    return simulatedFailures;
+        played);
+    return played;
   }
 
   /** Records the effects of a failure. */

@@ -178,7 +178,7 @@ public final class BusBench {
     long[] took = new long[count + 1];
     Semaphore places = new Semaphore(atOnce);
     AtomicInteger refused = new AtomicInteger();
-    long recordStepStart = System.nanoTime();
+    long began = System.nanoTime();
     for (int i = 0; i < count; i++) {
       if (!places.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new IOException("an event was not answered");
@@ -198,7 +198,7 @@ public final class BusBench {
     if (!places.tryAcquire(atOnce, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
       throw new IOException("an event was not answered");
     }
-    took[count] = System.nanoTime() - recordStepStart;
+    took[count] = System.nanoTime() - began;
     if (refused.get() > 0) {
       throw new IOException(refused.get() + " events were refused");
     }

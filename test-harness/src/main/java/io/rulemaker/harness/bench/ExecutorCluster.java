@@ -111,13 +111,13 @@ record ExecutorCluster(int executors, int places) {
    */
   private static boolean isMonitored(Element history) {
     boolean started = false;
-    boolean isRepeatRun = false;
+    boolean repeats = false;
     for (Element entry : history.children("lrm_rsc_op")) {
       boolean well = "0".equals(entry.get("rc-code"));
       started |= well && "start".equals(entry.get("operation"));
-      isRepeatRun |= well && MONITOR_INTERVAL_MS.equals(entry.get("interval"));
+      repeats |= well && MONITOR_INTERVAL_MS.equals(entry.get("interval"));
     }
     // Also require a start, because the history of a stopped resource keeps its last monitor.
-    return started && isRepeatRun && history.id().startsWith("r");
+    return started && repeats && history.id().startsWith("r");
   }
 }

@@ -189,8 +189,8 @@ final class InstanceDifferences {
     if (!score.matches() || !cluster.isContainer(score.group(3))) {
       return false;
     }
-    String undoCommand = "score " + (score.group(1).equals("+") ? "-" : "+") + " " + score.group(2);
-    return all.stream().noneMatch(l -> l.startsWith(undoCommand));
+    String opposite = "score " + (score.group(1).equals("+") ? "-" : "+") + " " + score.group(2);
+    return all.stream().noneMatch(l -> l.startsWith(opposite));
   }
 
   /**

@@ -204,12 +204,10 @@ final class RandomHistory {
     setMigrationNodes(
         entries.add(entry, node, new Operation("migrate_to", 0, failure, 0)), node, target);
     if (draft.chance(50)) {
-      Element handleArrival = entries.resource(histories.get(target), resource.id(), resource);
+      Element arrived = entries.resource(histories.get(target), resource.id(), resource);
       int rc = draft.chance(50) ? 0 : 1;
       setMigrationNodes(
-          entries.add(handleArrival, target, new Operation("migrate_from", 0, rc, 0)),
-          node,
-          target);
+          entries.add(arrived, target, new Operation("migrate_from", 0, rc, 0)), node, target);
     }
   }
 

@@ -360,7 +360,7 @@ final class ConvergenceChecker {
    */
   private void checkNoPendingActions() {
     Reply.State state = leading();
-    List<String> left = summary(state.cib().copy(), cluster.machine(state.node()).nowMs() / 1000);
+    List<String> left = summary(state.cib().copy(), cluster.machine(state.node()).wallMs() / 1000);
     if (!left.isEmpty()) {
       List<String> onPaper = findPendingActions(cluster.machine(state.node()).service());
       List<String> more = new ArrayList<>(onPaper);

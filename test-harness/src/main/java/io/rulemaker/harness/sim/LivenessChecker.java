@@ -115,7 +115,9 @@ final class LivenessChecker implements Watcher {
   public void called(String node, OperationRequest request) {
     if (!cluster.fences()
         && !request.meta().containsKey("clone_max")
-        && cluster.world().nodesOf(request.resource()).size() > 1) {
+        && request.task().equals("start")
+        && cluster.world().nodesOf(request.resource()).stream()
+            .anyMatch(other -> !other.equals(node))) {
       forbidsDisruption = false; // without fencing, recovery from multiple active stops both copies
     }
     if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {

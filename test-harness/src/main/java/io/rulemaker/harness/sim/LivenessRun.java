@@ -116,7 +116,7 @@ public final class LivenessRun {
     if (recovery) {
       injectTransientFaults();
     }
-    boolean slowCore = chance.percent(15);
+    boolean slowCore = !recovery && chance.percent(25);
     if (slowCore) {
       long writeMs = timeout.ms() * chance.between(50, 150) / 100;
       core.forEach(machine -> machine.disk().setExtraLatency(writeMs));
@@ -175,8 +175,8 @@ public final class LivenessRun {
         cluster.witness() == null ? Set.of() : Set.of(Kind.ISOLATED, Kind.FLAPPING_LINK);
     return Stream.of(Kind.values())
         .filter(kind -> !two || !kind.affectsNetwork() || decidedByWitness.contains(kind))
-        // Each return of the member can interrupt an election before slow disks store its votes.
-        .filter(kind -> !slowCore || (kind != Kind.CRASH_LOOP && kind != Kind.FLAPPING_LINK))
+        // These faults can interrupt each election before slow disks have stored its votes.
+        .filter(kind -> !slowCore || !(kind == Kind.CRASH_LOOP || kind.affectsNetwork()))
         .toList();
   }
 

@@ -152,10 +152,12 @@ class SafetyChecker implements Watcher {
 
   /**
    * Under {@code freeze}, a partition without quorum may restart or move the resources that are
-   * active in it (Q-5), and no others.
+   * active in it (Q-5), and no others. Under {@code demote} this holds for unpromoted instances
+   * (Q-3).
    */
   private boolean isFrozenRecovery(SimulatedService leader, OperationRequest request) {
-    return policy(leader).equals("freeze")
+    boolean demotable = request.meta().containsKey("promoted_max") && !request.is(Task.PROMOTE);
+    return (policy(leader).equals("freeze") || (policy(leader).equals("demote") && demotable))
         && lastStartedOn.getOrDefault(primitive(request), Set.of()).stream().anyMatch(leader::sees);
   }
 

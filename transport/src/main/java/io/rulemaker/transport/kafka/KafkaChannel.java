@@ -253,10 +253,10 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   private void read() {
-    var handleArrival = consumer.poll(Duration.ofMillis(settings.heartbeatMs() / 2));
-    handleArrival.forEach(this::read);
+    var arrived = consumer.poll(Duration.ofMillis(settings.heartbeatMs() / 2));
+    arrived.forEach(this::read);
     if (settings.executor()) {
-      polling.after(handleArrival, System.nanoTime());
+      polling.after(arrived, System.nanoTime());
     }
   }
 

@@ -34,14 +34,14 @@ final class PresencePolling {
   /**
    * Pauses reading once records have arrived, and resumes it after the interval.
    *
-   * @param handleArrival the records of the last poll
+   * @param arrived the records of the last poll
    * @param now the current {@link System#nanoTime} value
    */
-  void after(ConsumerRecords<byte[], byte[]> handleArrival, long now) {
+  void after(ConsumerRecords<byte[], byte[]> arrived, long now) {
     if (pollingPaused && now - lastPollNs >= intervalNs) {
       consumer.resume(presence);
       pollingPaused = false;
-    } else if (!pollingPaused && !handleArrival.records(presence.get(0)).isEmpty()) {
+    } else if (!pollingPaused && !arrived.records(presence.get(0)).isEmpty()) {
       consumer.pause(presence);
       pollingPaused = true;
       lastPollNs = now;

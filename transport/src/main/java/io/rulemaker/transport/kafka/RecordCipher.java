@@ -158,9 +158,9 @@ final class RecordCipher {
     }
     Mac mac = Mac.getInstance("HmacSHA256");
     mac.init(new SecretKeySpec(secrets.of(by), "HmacSHA256"));
-    SecretKeySpec deriveSecret =
+    SecretKeySpec derived =
         new SecretKeySpec(mac.doFinal(instance.getBytes(StandardCharsets.UTF_8)), "AES");
-    keys.put(name, deriveSecret);
-    return deriveSecret;
+    keys.put(name, derived);
+    return derived;
   }
 }

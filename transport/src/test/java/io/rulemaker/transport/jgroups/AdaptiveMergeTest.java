@@ -29,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
  * configuration.
  */
 class AdaptiveMergeTest {
-  private static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
-  private static final long PATIENCE_MS = 60_000;
+  private static final int LOSS_DETECTION_MS = 1_000;
+  private static final long TIMEOUT_MS = 60_000;
 
   /** Longer than the period of frequent announcements after a view change, in ms. */
-  private static final long FAULT_FREE_PERIOD_MS = 6_000;
+  private static final long CALM_MS = 6_000;
 
   private static final long WATCH_MS = 3_000;
 
@@ -79,7 +79,7 @@ class AdaptiveMergeTest {
   void suppressesMergeProbesUntilAnotherPartitionIsSeen() throws Exception {
     start();
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
-    Thread.sleep(FAULT_FREE_PERIOD_MS);
+    Thread.sleep(CALM_MS);
     int before = calls.get();
     Thread.sleep(WATCH_MS);
     int made = calls.get() - before;
@@ -88,9 +88,8 @@ class AdaptiveMergeTest {
 
     executor.shut = true;
     await("views apart", () -> sizes().equals(List.of(2, 2, 1)));
-    Thread.sleep(
-        FAULT_FREE_PERIOD_MS); // The members calm down, because none of their configured peers is
-                               // missing.
+    Thread.sleep(CALM_MS); // The members calm down, because none of their configured peers is
+    // missing.
     executor.shut = false;
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
   }
@@ -110,7 +109,7 @@ class AdaptiveMergeTest {
               addresses.subList(0, 2),
               Set.of("n0", "n1"),
               new TlsSockets(key, Set.of()),
-              DEFAULT_FAILURE_TIMEOUT_MS);
+              LOSS_DETECTION_MS);
       String name = "n" + i;
       channel
           .getProtocolStack()
@@ -127,7 +126,7 @@ class AdaptiveMergeTest {
   }
 
   private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.currentTimeMillis() + PATIENCE_MS;
+    long deadline = System.currentTimeMillis() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
       assertTrue(System.currentTimeMillis() < deadline, () -> "no " + what);
       Thread.sleep(20);

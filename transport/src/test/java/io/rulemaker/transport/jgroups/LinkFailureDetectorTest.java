@@ -11,10 +11,10 @@ import org.jgroups.util.Util;
 import org.junit.jupiter.api.Test;
 
 class LinkFailureDetectorTest {
-  private static final long IDLE_TIMEOUT_MS = 700;
+  private static final long SILENCE_MS = 700;
 
   private final Address s2 = Util.createRandomAddress("s2");
-  private final LinkFailureDetector watch = new LinkFailureDetector(IDLE_TIMEOUT_MS);
+  private final LinkFailureDetector watch = new LinkFailureDetector(SILENCE_MS);
   private long nowMs = 10_000;
 
   LinkFailureDetectorTest() {

@@ -39,8 +39,8 @@ class LossyLinksTest {
   /** The index of the executor node, which appears only in its own configuration. */
   private static final int EXECUTOR = 2;
 
-  private static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
-  private static final long PATIENCE_MS = 60_000;
+  private static final int LOSS_DETECTION_MS = 1_000;
+  private static final long TIMEOUT_MS = 60_000;
 
   @TempDir Path dir;
 
@@ -75,7 +75,7 @@ class LossyLinksTest {
               own,
               directory,
               new LinkFailures(),
-              JGroupsStack.silenceMs(DEFAULT_FAILURE_TIMEOUT_MS),
+              JGroupsStack.silenceMs(LOSS_DETECTION_MS),
               now -> links = now) {
             @Override
             void transmit(int link, Address to, byte[] packet) throws Exception {
@@ -87,11 +87,7 @@ class LossyLinksTest {
       transport.setBindAddress(own.get(0).getAddress()).setBindPort(own.get(0).getPort());
       channel =
           JGroupsStack.channel(
-              transport,
-              firsts,
-              members,
-              new TlsSockets(key, Set.of()),
-              DEFAULT_FAILURE_TIMEOUT_MS);
+              transport, firsts, members, new TlsSockets(key, Set.of()), LOSS_DETECTION_MS);
       channel.addAddressGenerator(() -> NodeAddress.of("n" + number, own));
       channel.setReceiver(this);
       channel.connect("lossy");
@@ -150,7 +146,7 @@ class LossyLinksTest {
   }
 
   private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-    long deadline = System.currentTimeMillis() + PATIENCE_MS;
+    long deadline = System.currentTimeMillis() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
       assertTrue(System.currentTimeMillis() < deadline, () -> "no " + what);
       Thread.sleep(20);

@@ -91,8 +91,8 @@ class KafkaPermissionsTest {
     broker.allow(all);
     try (WatchedMember member = member(cluster)) {
       String line = member.awaitTrouble(0);
-      String matchesSource = "brokers [" + broker.sasl() + "] do not allow this node ";
-      assertTrue(line.startsWith(matchesSource + missing.replace("NAME", cluster)), line);
+      String says = "brokers [" + broker.sasl() + "] do not allow this node ";
+      assertTrue(line.startsWith(says + missing.replace("NAME", cluster)), line);
       int mark = member.mark();
       obey(line);
       member.awaitView(mark);

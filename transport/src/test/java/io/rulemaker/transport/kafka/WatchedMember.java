@@ -22,7 +22,7 @@ final class WatchedMember implements AutoCloseable {
   /** Short, because the tests spend most of their time waiting for it. */
   static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
-  private static final long PATIENCE_MS = 60_000;
+  private static final long TIMEOUT_MS = 60_000;
   private static final String PACKAGE = "io.rulemaker.transport.kafka";
 
   /** The Kafka client class that logs each rejected connection attempt. */
@@ -104,7 +104,7 @@ final class WatchedMember implements AutoCloseable {
 
   /** Waits for the first matching line after a mark and returns it. */
   String await(int mark, Predicate<String> fits, String what) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_MS * 1_000_000;
+    long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
     synchronized (said) {
       for (int next = mark; ; next++) {
         while (next >= said.size()) {

@@ -51,7 +51,7 @@ final class ConfigurationChange {
    * The uncommitted version that this change supersedes, which some members may have persisted;
    * null if none.
    */
-  CibVersion corruptMessage;
+  CibVersion insteadOf;
 
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */
   Element cib;

@@ -107,9 +107,9 @@ record DocumentBuilder(Core core, WritingLeader leader) {
     ConfiguredPolicies.keep(former, configuration);
     leader.complete(configuration);
     CibVersion next =
-        change.corruptMessage == null
+        change.insteadOf == null
             ? version.afterConfigurationChange()
-            : change.corruptMessage.afterStatusChange();
+            : change.insteadOf.afterStatusChange();
     next.writeTo(change.cib);
     if (change.undoAfterMs > 0) {
       new UnconfirmedChange(

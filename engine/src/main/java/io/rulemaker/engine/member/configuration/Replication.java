@@ -334,7 +334,7 @@ public final class Replication {
       ConfigurationChange instead =
           new ConfigurationChange(same, "a change of the voters was undone");
       instead.voters = core.votes.voters();
-      instead.corruptMessage = CibVersion.of(underWay.cib);
+      instead.insteadOf = CibVersion.of(underWay.cib);
       use(inForce);
       waiting.addFirst(instead);
       next();

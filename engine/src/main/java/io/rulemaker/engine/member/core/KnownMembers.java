@@ -46,9 +46,13 @@ public final class KnownMembers {
     return changed;
   }
 
-  /** Adopts the member list from a {@code Hello}; older releases do not send one. */
+  /**
+   * Adopts the member list from a {@code Hello} with a newer CIB. For the same CIB the lists may
+   * differ, if it has none and each member uses its own file.
+   */
   public boolean learn(MemberMessage.Hello hello) {
     return hello.document() != null
+        && hello.document().compareTo(order) > 0
         && Members.parse(hello.members())
             .map(others -> learn(others, hello.document()))
             .orElse(false);

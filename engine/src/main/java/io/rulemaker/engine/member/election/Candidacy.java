@@ -177,11 +177,12 @@ public final class Candidacy {
             || election.hasLateVoteRequest()
             || (!election.enough() && core.enough(core.view()));
     return rounds < (promising ? 2 * usual : usual)
+        || election.isLeaderFailing()
         || (election.needsPendingVotes() && core.nowMs() - requestedMs < MAX_DISK_WAIT_MS);
   }
 
-  private void conclude(boolean onTimeout) {
-    if (election == null || (!onTimeout && (!election.complete() || mayMissMembers()))) {
+  private void conclude(boolean timeIsOver) {
+    if (election == null || (!timeIsOver && (!election.complete() || mayMissMembers()))) {
       return;
     }
     boolean again = election.isHigherEpochPromised() || election.otherLeader() != null;
@@ -191,7 +192,9 @@ public final class Candidacy {
       retryAfter(waitMs);
       return;
     }
-    if (again && !enough && attempts < ATTEMPTS) {
+    // A winner retries once for a rival with a higher epoch, which it would otherwise fence.
+    boolean rival = election.isHigherEpochPromised() && !election.isReelection() && attempts == 0;
+    if (again && (!enough || rival) && attempts < ATTEMPTS) {
       attempts++;
       // A competing candidate needs about as long as this one to persist its vote.
       retryAfter(election.otherLeader() != null ? core.leaseMs() : core.leaseMs() / 8 + persistMs);

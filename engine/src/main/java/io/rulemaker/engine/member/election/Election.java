@@ -34,6 +34,12 @@ public final class Election {
   /** The members that were asked in this round. */
   private final Set<String> asked = new HashSet<>();
 
+  /** The members that denied their vote for a leader that this member has lost. */
+  private final Set<String> loyal = new HashSet<>();
+
+  /** Whether one of them has voted in this round. */
+  private boolean converted;
+
   private boolean requested;
 
   /** Whether a member became connected during this round. */
@@ -58,6 +64,7 @@ public final class Election {
   void requestVotes() {
     requested = true;
     hasLateVoteRequest = false;
+    converted = false;
     pending.clear();
     asked.clear();
     asked.addAll(core.others());
@@ -128,6 +135,13 @@ public final class Election {
     return hasLateVoteRequest;
   }
 
+  /**
+   * Returns whether some, but not all, followers of a lost leader have just noticed its failure.
+   */
+  boolean isLeaderFailing() {
+    return converted && !loyal.isEmpty();
+  }
+
   /** Returns whether the vote request has been sent. */
   boolean requested() {
     return requested;
@@ -156,6 +170,7 @@ public final class Election {
       denials.remove(sender);
       pending.remove(sender);
       grants.put(sender, grant);
+      converted |= loyal.remove(sender);
     }
   }
 
@@ -171,6 +186,8 @@ public final class Election {
       pending.remove(sender);
       if (denial.promised() > epoch || !followsLostLeader(denial)) {
         denials.put(sender, denial);
+      } else {
+        loyal.add(sender);
       }
     }
   }
@@ -196,6 +213,7 @@ public final class Election {
     denials.keySet().retainAll(core.view());
     pending.retainAll(core.view());
     asked.retainAll(core.view());
+    loyal.retainAll(core.view());
     for (String member : core.others()) {
       if (requested && asked.add(member)) {
         hasLateVoteRequest = true;

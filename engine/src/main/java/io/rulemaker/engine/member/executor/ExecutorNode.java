@@ -67,7 +67,7 @@ public final class ExecutorNode implements Participant {
   private String instance;
   private List<String> view = List.of();
   private String leader;
-  private boolean handleRegistrationResponse;
+  private boolean attended;
   private boolean promiseFailed;
   private boolean dismissed;
   private String noQuorumPolicy = "stop";
@@ -128,7 +128,7 @@ public final class ExecutorNode implements Participant {
     reports = new Reports(settings.node(), instance);
     reports.add(new Event.RemoteJoined(settings.node()), null, nowMs);
     here.beginAnew(instance);
-    handleRegistrationResponse = false;
+    attended = false;
   }
 
   /** Returns the instance name by which leaders currently identify this node. */
@@ -195,7 +195,7 @@ public final class ExecutorNode implements Participant {
 
   private void handleLeaderLoss() {
     leader = null;
-    handleRegistrationResponse = false;
+    attended = false;
     commands.leaderLost();
   }
 
@@ -290,7 +290,7 @@ public final class ExecutorNode implements Participant {
       if (!disk.isBusy()) {
         disk.promise(beat.epoch(), this::promised); // retry: disk space may be available again
       }
-    } else if (!handleRegistrationResponse) {
+    } else if (!attended) {
       registerExecutor();
     } else {
       reports.dueForResend(nowMs, beat.leaseMs() / 2).forEach(each -> out.send(sender, each));
@@ -345,8 +345,8 @@ public final class ExecutorNode implements Participant {
     if (word.missed()) { // regular probes miss resources deleted since then
       out.add(new MemberOutput.LookForStarted(instance));
     }
-    if (!handleRegistrationResponse) {
-      handleRegistrationResponse = true;
+    if (!attended) {
+      attended = true;
       reports.open().forEach(each -> out.send(leader, each));
       if (leaving && !dismissed) { // an earlier leader may not have replicated the request
         Event wish = new Event.ShutdownRequested(settings.node());
@@ -367,7 +367,7 @@ public final class ExecutorNode implements Participant {
       here.ended(done);
     }
     MemberMessage.Report report = reports.add(event, null, nowMs);
-    if (leader != null && handleRegistrationResponse) {
+    if (leader != null && attended) {
       out.send(leader, report);
     }
     leaveWhenEmpty();
@@ -393,7 +393,7 @@ public final class ExecutorNode implements Participant {
 
   private void asked(long request, Command command) {
     String executor = "executor [" + settings.node() + "] ";
-    if (leader != null && handleRegistrationResponse) {
+    if (leader != null && attended) {
       commands.forward(request, command, leader);
     } else if (command.requestsShutdownOf(settings.node()) && nowMs - heardMs >= patienceMs) {
       String what = executor + "stops its resources and leaves, without a leader";

@@ -332,10 +332,14 @@ public final class FencingCoordinator {
   public boolean isQuarantined(String node) {
     Long lastMs = restartedMs.get(node);
     boolean crashLoop = lastMs != null && core.nowMs() - lastMs < CRASH_LOOP_MS;
+    // Two crashing nodes would otherwise take turns, so a crash loop sits out all waits.
     return running.stream()
+        .filter(one -> !one.outlived)
         .anyMatch(
             one ->
-                !one.outlived && waitsForWatchdog(one, node) && (crashLoop || one.client != null));
+                crashLoop
+                    ? waitsForWatchdog(one, one.order.request().target())
+                    : waitsForWatchdog(one, node) && one.client != null);
   }
 
   /** Records the instance running on a node; fencings of earlier instances do not apply to it. */

@@ -262,7 +262,7 @@ public final class Leadership implements WritingLeader {
 
   /** Adds the derived events for executors to a list of events. */
   private List<Event> completed(List<Event> news) {
-    List<Event> events = executors.completed(news);
+    List<Event> events = executors.completed(news.stream().map(this::withoutLostQuorum).toList());
     for (Event event : events) {
       if (event instanceof Event.FencingFinished fencing
           && fencing.confirmsTargetDown()
@@ -271,6 +271,19 @@ public final class Leadership implements WritingLeader {
       }
     }
     return events;
+  }
+
+  /** A deferred event may still report a quorum that was lost while it waited. */
+  private Event withoutLostQuorum(Event event) {
+    return event instanceof Event.MembershipChanged change && change.quorate() && !term.quorate()
+        ? new Event.MembershipChanged(
+            change.leader(),
+            change.joined(),
+            change.lost(),
+            change.left(),
+            false,
+            change.histories())
+        : event;
   }
 
   /** Executes the controller's effects. Rejects deferred actions if a new decision is due. */

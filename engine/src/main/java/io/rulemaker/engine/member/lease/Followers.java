@@ -132,11 +132,6 @@ public final class Followers {
         || (core.witness.isReconfirmed() && core.enough(core.witness.with(members, epoch)));
   }
 
-  /** Returns whether all followers have responded since {@link #revalidate}. */
-  boolean haveAllResponded() {
-    return respondedSince(revalidatedMs).size() == all.size();
-  }
-
   /**
    * Invalidates the responses to all heartbeats sent so far, including responses that have yet to
    * arrive.

@@ -105,9 +105,9 @@ public final class LeaseGuard {
   }
 
   /**
-   * Defers work until a quorum, or all members of a minority, have responded to a new heartbeat. A
-   * leader whose own link has failed loses its followers one at a time. It must neither fence the
-   * first using the votes of the others, nor stop the resources of the last for lack of quorum.
+   * Defers work until a quorum has answered a new heartbeat, or for one lease in a minority. A
+   * leader whose own link has failed loses its followers one by one. It must neither fence the
+   * first with the votes of the others, nor stop the resources of the last for lack of quorum.
    */
   public void revalidate() {
     followers.revalidate();
@@ -182,7 +182,7 @@ public final class LeaseGuard {
   }
 
   private boolean isConfirmed() {
-    return quorate.getAsBoolean() ? followers.fresh() : followers.haveAllResponded();
+    return quorate.getAsBoolean() ? followers.fresh() : followers.others().isEmpty();
   }
 
   /**

@@ -257,10 +257,10 @@ final class Role {
     boolean leadsQuorum =
         leading != null && (leading.term().hasConfirmedQuorum() || candidacy.isReelection());
     FollowedLeader following = follower.supportedLeader();
-    String findRejectionReason = vote.findRejectionReason(sender, claim, leadsQuorum, following);
-    if (findRejectionReason != null) {
+    String objection = vote.findRejectionReason(sender, claim, leadsQuorum, following);
+    if (objection != null) {
       String known = following == null ? null : following.leader();
-      vote.deny(sender, claim, leading != null ? core.node() : known, findRejectionReason);
+      vote.deny(sender, claim, leading != null ? core.node() : known, objection);
       return;
     }
     resign(sender + " leads");
@@ -333,7 +333,7 @@ final class Role {
             .anyMatch(other -> !other.equals(voter) && !term.followers().has(other));
     if (!term.quorate()
         && !regrouped
-        && more
+        && (more || term.guard().waits())
         && core.enough(core.view())
         && grant.epoch() == term.epoch()) {
       regrouped = true;

@@ -254,15 +254,15 @@ public enum SafetyFault {
   private static final int WITNESS_DOWNTIME_MS = 5_000;
 
   private final Deed injector;
-  private final Predicate<ClusterStack> isSupportedBy;
+  private final Predicate<ClusterStack> suits;
 
   SafetyFault(Deed injector) {
     this(injector, stack -> true);
   }
 
-  SafetyFault(Deed injector, Predicate<ClusterStack> isSupportedBy) {
+  SafetyFault(Deed injector, Predicate<ClusterStack> suits) {
     this.injector = injector;
-    this.isSupportedBy = isSupportedBy;
+    this.suits = suits;
   }
 
   /** Returns the violations for a service that should not have been affected. */
@@ -292,7 +292,7 @@ public enum SafetyFault {
 
   /** Returns whether this fault can be injected into the given cluster stack. */
   public boolean isSupportedBy(ClusterStack stack) {
-    return isSupportedBy.test(stack) && (!needsExecutors() || stack.hasExecutors());
+    return suits.test(stack) && (!needsExecutors() || stack.hasExecutors());
   }
 
   /** Returns whether the service has to run on executors. */

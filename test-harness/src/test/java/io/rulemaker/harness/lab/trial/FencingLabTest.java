@@ -36,7 +36,7 @@ class FencingLabTest {
    * needs one to two seconds; this limit shows that the cluster does not wait for a fence agent
    * timeout.
    */
-  private static final long EXPIRY_WARNING_MS = 20_000;
+  private static final long SOON_MS = 20_000;
 
   private static LiveCluster cluster;
 
@@ -146,7 +146,7 @@ class FencingLabTest {
     System.out.println(
         "fenced after " + (fenced - lost) + " ms, started after " + (started - lost) + " ms");
     assertTrue(lost < fenced && fenced <= started, lost + " " + fenced + " " + started);
-    assertTrue(started - lost < EXPIRY_WARNING_MS, () -> "it took " + (started - lost) + " ms");
+    assertTrue(started - lost < SOON_MS, () -> "it took " + (started - lost) + " ms");
   }
 
   @Test

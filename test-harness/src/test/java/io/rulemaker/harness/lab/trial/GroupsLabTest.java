@@ -71,7 +71,7 @@ class GroupsLabTest {
     return cib.replace("\"em1\"", "\"eth0\"");
   }
 
-  private static String chooseOtherHost(String node) {
+  private static String otherThan(String node) {
     return node.equals("s1") ? "s2" : "s1";
   }
 
@@ -87,17 +87,16 @@ class GroupsLabTest {
     assertEquals(cluster.nodesOf("vip_samba"), cluster.nodesOf("smb"));
 
     String web = cluster.nodesOf("httpd").iterator().next();
-    cluster.command("s1", "resource", "move", "web", chooseOtherHost(web));
+    cluster.command("s1", "resource", "move", "web", otherThan(web));
     cluster.settle();
-    assertEquals(Set.of(chooseOtherHost(web)), cluster.nodesOf("httpd"));
-    assertEquals("<html>hello " + chooseOtherHost(web) + "</html>", page());
+    assertEquals(Set.of(otherThan(web)), cluster.nodesOf("httpd"));
+    assertEquals("<html>hello " + otherThan(web) + "</html>", page());
     // No constraint keeps Samba on its node: it may have moved to make room.
     String samba = cluster.nodesOf("smb").iterator().next();
-    cluster.command("s1", "resource", "move", "samba", chooseOtherHost(samba));
+    cluster.command("s1", "resource", "move", "samba", otherThan(samba));
     cluster.settle();
-    assertEquals(Set.of(chooseOtherHost(samba)), cluster.nodesOf("smb"));
-    assertTrue(
-        cluster.lab().attempt(chooseOtherHost(samba), "/etc/init.d/smb", "status").succeeded());
+    assertEquals(Set.of(otherThan(samba)), cluster.nodesOf("smb"));
+    assertTrue(cluster.lab().attempt(otherThan(samba), "/etc/init.d/smb", "status").succeeded());
     assertFalse(cluster.lab().attempt(samba, "/etc/init.d/smb", "status").succeeded());
 
     cluster.command("s1", "resource", "clear", "web");
@@ -137,7 +136,7 @@ class GroupsLabTest {
     cluster.await("the database runs", () -> cluster.nodesOf("mysql_svc").size() == 1);
     cluster.settle();
     String primary = cluster.nodesOf("mysql_svc").iterator().next();
-    String standby = chooseOtherHost(primary);
+    String standby = otherThan(primary);
     assertEquals(primary, promoted());
     assertTrue(cluster.lab().attempt(primary, "mountpoint", "-q", "/var/lib/mysql").succeeded());
 

@@ -34,7 +34,7 @@ class PackageLabTest {
       """;
 
   /** A command that lists the files installed or created by the package, found by name. */
-  private static final String LIST_ARTIFACTS_SCRIPT =
+  private static final String TRACES =
       "find /etc /run /usr /var/lib /var/log /var/cache/rulemaker -name '*rulemaker*'"
           + " ! -path '/var/lib/containers/*' 2> /dev/null | sort";
 
@@ -59,7 +59,7 @@ class PackageLabTest {
   void leavesNoFilesAfterPurge() throws LabException, IOException {
     bareHosts(1);
     String host = lab.plan().hosts().get(0).name();
-    String before = lab.script(host, LIST_ARTIFACTS_SCRIPT);
+    String before = lab.script(host, TRACES);
     lab.run(host, "dpkg", "--install", "/shared/after.deb");
     lab.script(
         host,
@@ -83,7 +83,7 @@ class PackageLabTest {
         crm_simulate -sL
         """);
     lab.run(host, "dpkg", "--purge", "rulemaker-commands", "rulemaker");
-    assertEquals(before, lab.script(host, LIST_ARTIFACTS_SCRIPT));
+    assertEquals(before, lab.script(host, TRACES));
     assertEquals("", lab.script(host, "pgrep -a java || true"));
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestReporter;
 class SurviveLabTest {
   private static final String SERVER = "httpd";
   private static final long STOPPED_MS = 15_000;
-  private static final long STEADY_PERIOD_MS = 2_000;
+  private static final long STEADY_MS = 2_000;
   private static final int ASK_EVERY_MS = 10;
 
   /** Tolerance for rounding: the report gives whole seconds. */
@@ -107,8 +107,7 @@ class SurviveLabTest {
     } else {
       double said = forecast.path("away").path(SERVER).asDouble();
       cluster.await("the page is missed", () -> client.lost(begin) > 0);
-      cluster.await(
-          "the page is back", () -> isSteady(System.currentTimeMillis() - STEADY_PERIOD_MS));
+      cluster.await("the page is back", () -> isSteady(System.currentTimeMillis() - STEADY_MS));
       cluster.settle();
       double measured =
           client.longestOutage(begin).map(WebMonitor.Outage::milliseconds).orElse(0L) / 1000.0;

@@ -5,12 +5,12 @@ import io.rulemaker.engine.value.Score;
 import java.util.Map;
 
 /** Creates resources for tests that need no surrounding configuration. */
-public final class InstanceCounter {
+public final class TestModels {
   public static final AgentName DUMMY = new AgentName("ocf", "heartbeat", "Dummy");
   public static final AgentName CONNECTION = new AgentName("ocf", "pacemaker", "remote");
   public static final AgentName FENCE_DEVICE = new AgentName("stonith", null, "fence_dummy");
 
-  private InstanceCounter() {}
+  private TestModels() {}
 
   /** Creates a top-level primitive with default settings except for the given arguments. */
   public static Primitive primitive(String id, AgentName agent, long reconnectIntervalMs) {
