@@ -137,6 +137,11 @@ public final class SimulatedMachine {
     }
   }
 
+  /** Returns whether this machine's member list names none of the given machines. */
+  public boolean knowsNoneOf(List<SimulatedMachine> peers) {
+    return peers.stream().noneMatch(peer -> quorum.members().contains(peer.name()));
+  }
+
   RandomChoices chance() {
     return chance;
   }

@@ -275,7 +275,11 @@ class HealthyQuorumTest {
 
   @Test
   void twoCrashLoopsDoNotBlockRecoveryInTurns() throws Exception {
-    start(5, WATCHDOGS + DB_ON_N2 + "primitive app Dummy\nlocation edge app 100: n5\n");
+    start(
+        5,
+        WATCHDOGS
+            + DB_ON_N2
+            + "primitive app Dummy meta resource-stickiness=1000\nlocation edge app 100: n5\n");
     for (int second = 0; second < 180; second++) {
       for (String name : List.of("n4", "n5")) {
         int phase = (second + (name.equals("n4") ? 2 : 0)) % 4;

@@ -96,7 +96,7 @@ final class MembershipChanger {
 
   private void something() {
     SimulatedMachine machine = chance.pick(cluster.machines());
-    boolean alone = cluster.machines().size() == 1;
+    boolean indispensable = cluster.machines().size() == 1 || isOnlyContact(machine);
     boolean many = cluster.machines().size() >= MAX_MEMBERS;
     if (!underWay.isEmpty()) {
       return; // Make one change at a time, as an operator would.
@@ -108,12 +108,12 @@ final class MembershipChanger {
         }
       }
       case 2 -> {
-        if (!alone) {
+        if (!indispensable) {
           remove(machine, () -> {});
         }
       }
       default -> {
-        if (!alone && isSafeToRemove(machine)) {
+        if (!indispensable && isSafeToRemove(machine)) {
           machine.setBroken(true);
           broken = machine;
           remove(
@@ -143,6 +143,18 @@ final class MembershipChanger {
 
   private static boolean isAtLeastAsRecent(MemberDocument copy, MemberDocument other) {
     return DocumentOrder.of(copy).compareTo(DocumentOrder.of(other)) >= 0;
+  }
+
+  /** A member that missed all later additions could not find the cluster without this machine. */
+  private boolean isOnlyContact(SimulatedMachine machine) {
+    for (SimulatedMachine member : cluster.machines()) {
+      List<SimulatedMachine> rest =
+          cluster.machines().stream().filter(other -> other != machine && other != member).toList();
+      if (member != machine && !rest.isEmpty() && member.knowsNoneOf(rest)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void add(String name) {

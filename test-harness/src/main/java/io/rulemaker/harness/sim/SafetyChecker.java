@@ -183,7 +183,7 @@ class SafetyChecker implements Watcher {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
       if (!request.meta().containsKey("clone_max")) {
-        nodes.clear();
+        nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));
       }
       nodes.add(request.node());
     }
@@ -258,6 +258,9 @@ class SafetyChecker implements Watcher {
             && result.exitCode() == ExitCode.NOT_RUNNING;
     if (stopped || notThere) {
       mayRun.computeIfAbsent(request.resource(), r -> new TreeSet<>()).remove(node);
+    }
+    if (request.probes() && !notThere) { // a failed probe, too, makes a resource count as active
+      lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>()).add(node);
     }
     if (request.is(Task.PROMOTE)) {
       checkPromoted(request);

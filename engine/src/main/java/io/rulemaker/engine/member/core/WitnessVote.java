@@ -275,7 +275,7 @@ public final class WitnessVote {
       return 0;
     }
     waitingSinceMs = waitingSinceMs < 0 ? core.nowMs() : waitingSinceMs;
-    return core.nowMs() - waitingSinceMs < leaseMs() ? last.heldMs() + 1 : 0;
+    return last.sentMs() - waitingSinceMs < leaseMs() ? last.heldMs() + 1 : 0;
   }
 
   /** Stops waiting for the holder of the vote. */

@@ -120,7 +120,11 @@ public final class Executors {
     }
     // Earlier leaders may have acknowledged reports that this leader has not seen.
     boolean missed = message.taken() > publisher.lastProcessedReport(node, message.instance());
-    publisher.took(new Taken(node, message.instance(), message.taken()));
+    Runnable acknowledge =
+        () -> publisher.took(new Taken(node, message.instance(), message.taken()));
+    if (!missed) {
+      acknowledge.run();
+    }
     boolean heldLost = before == null && isMarkedLost(node);
     boolean anew =
         (previouslyLost.remove(node) && !other) || missed || (heldLost && unprobed.isUnknown(node));
@@ -129,6 +133,10 @@ public final class Executors {
     } else if (heldLost) {
       control.take(
           new Event.HistoryCleared(node, null, true)); // clears only the history of its connection
+    }
+    if (missed) {
+      // Only after the probe is recorded, or the next leader would trust the outdated history.
+      term.whenSure(acknowledge);
     }
     if (!message.instance().equals(before)) {
       initialRegistrations.put(node, message);

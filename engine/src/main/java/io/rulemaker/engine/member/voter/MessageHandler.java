@@ -134,6 +134,7 @@ record MessageHandler(Core core, PendingCommands commands, Role role) {
 
   private void heartbeat(String sender, MemberMessage.Heartbeat beat) {
     core.observeEpoch(beat.epoch());
+    role.observe(sender, beat);
     if (role.leading() != null) {
       if (role.leading().partition().shouldYieldTo(beat)) {
         role.candidacy()

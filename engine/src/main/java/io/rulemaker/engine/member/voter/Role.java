@@ -24,7 +24,10 @@ import io.rulemaker.engine.port.ClusterView;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +48,12 @@ final class Role {
   private final StalledLeaderDetector stalledLeader;
   private Leadership leading;
   private boolean gone;
+
+  /** When this member last lost its leader, in ms. */
+  private long leaderLostMs = Long.MIN_VALUE;
+
+  /** The last heartbeat of each leader, by node name. */
+  private final Map<String, MemberMessage.Heartbeat> heartbeats = new HashMap<>();
 
   /** Whether {@link #admit} has campaigned since the view changed or a quorum existed. */
   private boolean regrouped;
@@ -258,6 +267,9 @@ final class Role {
         leading != null && (leading.term().hasConfirmedQuorum() || candidacy.isReelection());
     FollowedLeader following = follower.supportedLeader();
     String objection = vote.findRejectionReason(sender, claim, leadsQuorum, following);
+    if (objection == null && isPrematureMinority(sender, claim)) {
+      objection = "a quorum is connected";
+    }
     if (objection != null) {
       String known = following == null ? null : following.leader();
       vote.deny(sender, claim, leading != null ? core.node() : known, objection);
@@ -271,6 +283,28 @@ final class Role {
     core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
     recovery.handleVoteRequest(claim);
     vote.grant(sender, claim);
+  }
+
+  /** Records a heartbeat of any leader. */
+  void observe(String leader, MemberMessage.Heartbeat beat) {
+    heartbeats.put(leader, beat);
+  }
+
+  /**
+   * Returns whether a request comes from the leader of a minority, which would stop this member's
+   * resources, while the connected quorum has had no time to replace its leader.
+   */
+  private boolean isPrematureMinority(String sender, MemberMessage.Claim claim) {
+    MemberMessage.Heartbeat beat = heartbeats.get(sender);
+    if (beat == null
+        || beat.epoch() != claim.epoch()
+        || beat.quorate()
+        || leaderLostMs < core.nowMs() - core.leaseMs()) {
+      return false;
+    }
+    List<String> joined = new ArrayList<>(beat.followers());
+    joined.add(core.node());
+    return !core.enough(Set.copyOf(joined)) && core.enough(core.view());
   }
 
   /**
@@ -392,6 +426,7 @@ final class Role {
 
   /** Stops following a lost leader and looks for a new one. */
   void handleLeaderLoss() {
+    leaderLostMs = core.nowMs();
     electionTimer.lost(follower.following().leader());
     follower.unbind();
     core.broadcastHello(); // prompts a candidate that this member rejected to retry
