@@ -225,10 +225,8 @@ public final class JoinCommand implements Callable<Integer> {
       Path key = cluster.beside(ClusterCommand.KEY);
       DurableFile.create(key, Files.readAllBytes(from.resolve(ClusterCommand.KEY)), Access.PRIVATE);
       ClusterKey shared = ClusterKey.read(key);
-      if (executor
-          && shared
-              .isMemberKey()) { // an executor must not keep the members' key; replace it with its
-        // own
+      if (executor && shared.isMemberKey()) {
+        // An executor must not keep the members' key; replace it with its own.
         Path own = cluster.beside(ClusterCommand.KEY + ".own");
         shared.issue(self, own);
         DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);

@@ -93,9 +93,8 @@ public final class FileConfigurationStore implements ConfigurationStore {
       try {
         directory.write(file, content);
       } catch (IOException e) {
-        removeOld(
-            FILES_RETAINED_WHEN_FULL); // the disk may be full; the new version matters more than
-                                       // old ones
+        // The disk may be full; the new version matters more than old ones.
+        removeOld(FILES_RETAINED_WHEN_FULL);
         directory.write(file, content);
       }
       if (number % 10 == 0) {

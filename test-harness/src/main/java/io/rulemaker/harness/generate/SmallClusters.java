@@ -185,10 +185,9 @@ public final class SmallClusters {
     if (clone != null && percent(50)) {
       order(clone, singles.get(random.nextInt(singles.size())), null);
     }
-    String dependent =
-        singles.get(
-            0); // Use the first resource: it depends on no other single resource, which could
-                // conflict with the following constraints.
+    // Use the first resource: it depends on no other single resource, which could conflict with the
+    // following constraints.
+    String dependent = singles.get(0);
     if (promotable != null && percent(60)) {
       colocate(dependent, promotable, "Promoted", "INFINITY");
       order(promotable, dependent, "promote");

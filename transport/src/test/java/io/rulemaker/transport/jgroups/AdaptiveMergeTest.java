@@ -88,8 +88,8 @@ class AdaptiveMergeTest {
 
     executor.shut = true;
     await("views apart", () -> sizes().equals(List.of(2, 2, 1)));
-    Thread.sleep(CALM_MS); // The members calm down, because none of their configured peers is
-    // missing.
+    // The members calm down, because none of their configured peers is missing.
+    Thread.sleep(CALM_MS);
     executor.shut = false;
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
   }

@@ -8,8 +8,8 @@ package io.rulemaker.engine.member.core;
  * @param instance the identity of this process
  */
 public record ForwardIds(String instance) {
-/** All ids are below this one; the service uses the higher ones for requests of its own. */
-public static final long LIMIT = 1L << 60;
+  /** All ids are below this one; the service uses the higher ones for requests of its own. */
+  public static final long LIMIT = 1L << 60;
 
   /** Returns the id under which a request is forwarded to the leader. */
   public long idOf(long request) {

@@ -61,8 +61,8 @@ public record ReportHandler(
               known
                   && report.instance().equals(instance)
                   && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
-          if (!next) { // a duplicate, or an earlier report was lost, in which case both will be
-            // resent
+          if (!next) {
+            // A duplicate, or an earlier report was lost, in which case both will be resent.
             if (attending.has(node) && !report.instance().equals(instance)) {
               // Another instance has registered for this node since, so the sender must register
               // again.

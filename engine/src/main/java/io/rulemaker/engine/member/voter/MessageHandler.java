@@ -127,8 +127,8 @@ record MessageHandler(Core core, PendingCommands commands, Role role) {
         && denial.epoch() == leading.epoch()
         && denial.promised() > leading.epoch()
         && denial.leader() == null) {
-      role.campaignToAdmit(); // the sender has no leader and has promised a higher epoch that no
-      // member leads
+      // The sender has no leader and has promised a higher epoch that no member leads.
+      role.campaignToAdmit();
     }
   }
 
@@ -137,9 +137,8 @@ record MessageHandler(Core core, PendingCommands commands, Role role) {
     role.observe(sender, beat);
     if (role.leading() != null) {
       if (role.leading().partition().shouldYieldTo(beat)) {
-        role.candidacy()
-            .abandon(); // otherwise both would keep winning in turn, each with an earlier vote
-        // request
+        // Otherwise both would keep winning in turn, each with an earlier vote request.
+        role.candidacy().abandon();
         role.resign(sender + " leads more members");
       }
     } else if (role.follower().isBoundTo(sender, beat.epoch())) {

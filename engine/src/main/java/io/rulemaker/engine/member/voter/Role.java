@@ -335,8 +335,9 @@ final class Role {
       return; // wait to be added or readmitted
     }
     if (core.cutOff() && electionTimer.ignoresQuorum()) {
-      return; // as leader it would start resources that other members run; its own keep running
-      // without a leader
+      // As leader it would start resources that other members run; its own keep running without a
+      // leader.
+      return;
     }
     boolean leadsQuorum = leading != null && leading.term().hasConfirmedQuorum();
     ifLeading(lead -> lead.term().guard().freeze());
