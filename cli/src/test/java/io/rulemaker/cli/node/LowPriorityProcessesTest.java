@@ -2,6 +2,10 @@ package io.rulemaker.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +25,18 @@ class LowPriorityProcessesTest {
     return ProcessHandle.current()
         .descendants()
         .filter(each -> each.info().command().orElse("").endsWith("/java"))
+        .filter(LowPriorityProcessesTest::runsEndless)
         .findFirst();
+  }
+
+  /** Tests that run concurrently start JVMs, too. The JDK truncates long command lines. */
+  private static boolean runsEndless(ProcessHandle process) {
+    try {
+      byte[] command = Files.readAllBytes(Path.of("/proc/" + process.pid() + "/cmdline"));
+      return new String(command, StandardCharsets.UTF_8).contains(Endless.class.getName());
+    } catch (IOException e) {
+      return false; // it has exited
+    }
   }
 
   @Test
