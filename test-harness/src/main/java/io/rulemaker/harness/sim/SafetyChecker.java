@@ -48,7 +48,7 @@ class SafetyChecker implements Watcher {
   private final Map<String, Long> newestEpoch = new HashMap<>();
   private final Map<String, Set<String>> mayRun = new TreeMap<>();
 
-  /** By primitive: where it was started last, or ever if it is cloned. */
+  /** By primitive: the nodes where a leader may consider it active; all past ones for a clone. */
   private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
 
   private final Set<String> unconfirmed = new TreeSet<>();

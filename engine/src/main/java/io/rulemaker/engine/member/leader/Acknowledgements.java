@@ -53,12 +53,12 @@ final class Acknowledgements {
   /**
    * Sends an acknowledgement immediately.
    *
-   * @param anew whether the executor's status was discarded. The executor then probes the resources
-   *     it started, because regular probes miss resources that are no longer configured.
+   * @param reprobe whether the executor's status was discarded. The executor then probes the
+   *     resources it started, because regular probes miss resources that are no longer configured.
    */
-  void send(String node, boolean anew) {
+  void send(String node, boolean reprobe) {
     due.remove(node);
-    if (anew) {
+    if (reprobe) {
       executorsToReprobe.add(node);
     }
     String instance = executors.instance(node);

@@ -262,19 +262,21 @@ public final class SafetyTestRun {
   /**
    * Waits until exactly one host holds the address and serves the page steadily.
    *
-   * @param anew whether a host must have acquired the address after {@code struck}
+   * @param afterFault whether a host must have acquired the address after {@code struck}
    * @return the time at which steady service began, or the time of the timeout, in ms since the
    *     epoch
    */
   private static long awaitService(
-      WebMonitor web, AddressMonitor addresses, long struck, boolean anew) throws LabException {
+      WebMonitor web, AddressMonitor addresses, long struck, boolean afterFault)
+      throws LabException {
     long since = 0;
     long now = struck;
     while (now - struck < LIMIT_MS) {
       now = System.currentTimeMillis();
       boolean served =
           addresses.holders().size() == 1
-              && (!anew || addresses.history().stream().anyMatch(taken -> taken.from() >= struck))
+              && (!afterFault
+                  || addresses.history().stream().anyMatch(taken -> taken.from() >= struck))
               && web.pageSince(Math.max(struck, now - RECENT_RESPONSE_WINDOW_MS)).isPresent();
       since = !served ? 0 : since == 0 ? now : since;
       // An outage takes a moment to show, so a response that predates the fault must not count as
