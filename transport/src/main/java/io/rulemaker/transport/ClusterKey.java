@@ -10,18 +10,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
+import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * The PKCS12 key file that authenticates a host as a node of a cluster. Members share the cluster's
@@ -49,7 +52,7 @@ public final class ClusterKey {
   private static final String COMMON = "common";
 
   /** The certificate validity, which is effectively unlimited: operators rotate keys manually. */
-  private static final int VALID_DAYS = 36_500;
+  private static final Duration VALIDITY = Duration.ofDays(36_500);
 
   private static final Set<PosixFilePermission> OTHERS =
       EnumSet.of(
@@ -76,18 +79,17 @@ public final class ClusterKey {
    * @throws LinkException if the file already exists or cannot be written
    */
   public static void generate(Path file) throws LinkException {
-    Path target = file.toAbsolutePath();
-    if (Files.exists(target)) {
+    if (Files.exists(file)) {
       throw new LinkException(
-          "cluster key [" + file + "] exists already; remove it to make another", null);
+          "cluster key [" + file + "] already exists; remove it to generate a new one", null);
     }
-    // keytool creates world-readable files, so run it in a private directory.
-    try (TemporaryDirectory workshop = beside(target)) {
-      Path made = workshop.file("key.p12");
-      Keytool.generateKeyPair(
-          made, new String(PASSWORD), ALIAS, "CN=rulemaker cluster", VALID_DAYS, List.of());
-      DurableFile.create(target, Files.readAllBytes(made), Access.PRIVATE);
-    } catch (IOException e) {
+    try {
+      KeyPair keys = Certificates.newKeyPair();
+      X500Principal name = new X500Principal("CN=rulemaker cluster");
+      Certificate certificate =
+          Certificates.issue(name, keys.getPublic(), name, keys.getPrivate(), VALIDITY, List.of());
+      write(newStore(ALIAS, keys.getPrivate(), certificate), file);
+    } catch (IOException | GeneralSecurityException e) {
       throw new LinkException("cluster key [" + file + "] cannot be written: " + text(e), e);
     }
   }
@@ -100,27 +102,22 @@ public final class ClusterKey {
    * @throws LinkException if this is not the members' key, or the file cannot be written
    */
   public void issue(String node, Path target) throws LinkException {
-    try (TemporaryDirectory workshop = beside(target)) {
-      Path made = workshop.file("key.p12");
-      Path signed = workshop.file("node.crt");
-      String password = new String(PASSWORD);
-      Keytool.generateKeyPair(
-          made, password, NODE, "CN=" + node + ", OU=executor", VALID_DAYS, List.of());
-      Keytool.sign(made, NODE, password, file, ALIAS, VALID_DAYS, signed);
-      KeyStore own = open(made);
-      Certificate certificate;
-      try (InputStream in = Files.newInputStream(signed)) {
-        certificate = CertificateFactory.getInstance("X.509").generateCertificate(in);
-      }
-      Certificate[] chain = {certificate, store.getCertificate(ALIAS)};
-      own.setKeyEntry(NODE, own.getKey(NODE, PASSWORD), PASSWORD, chain);
+    try {
+      KeyPair keys = Certificates.newKeyPair();
+      Certificate certificate =
+          Certificates.issue(
+              new X500Principal("CN=" + node + ", OU=executor"),
+              keys.getPublic(),
+              certificate().getSubjectX500Principal(),
+              clusterPrivateKey(),
+              VALIDITY,
+              List.of());
+      KeyStore own = newStore(NODE, keys.getPrivate(), certificate, certificate());
       own.setKeyEntry(SECRET, new SecretKeySpec(secretOf(node), "AES"), PASSWORD, null);
       own.setKeyEntry(COMMON, new SecretKeySpec(common(), "AES"), PASSWORD, null);
-      ByteArrayOutputStream content = new ByteArrayOutputStream();
-      own.store(content, PASSWORD);
-      DurableFile.create(target, content.toByteArray(), Access.PRIVATE);
+      write(own, target);
     } catch (IOException | GeneralSecurityException e) {
-      throw new LinkException("a key for [" + node + "] cannot be made: " + text(e), e);
+      throw new LinkException("cannot issue a key for [" + node + "]: " + text(e), e);
     }
   }
 
@@ -136,12 +133,14 @@ public final class ClusterKey {
       open.retainAll(OTHERS);
       if (!open.isEmpty()) {
         throw new LinkException(
-            "cluster key [" + file + "] is open to others; run: chmod 600 " + file, null);
+            "cluster key [" + file + "] is accessible to other users; run: chmod 600 " + file,
+            null);
       }
       KeyStore store = open(file);
       if (!store.isKeyEntry(ALIAS) && !store.isKeyEntry(NODE)) {
         throw new LinkException(
-            "cluster key [" + file + "] holds no entry [" + ALIAS + "]; copy it anew", null);
+            "cluster key [" + file + "] has no entry [" + ALIAS + "]; copy it from another member",
+            null);
       }
       return new ClusterKey(file, store);
     } catch (IOException | GeneralSecurityException e) {
@@ -151,9 +150,19 @@ public final class ClusterKey {
     }
   }
 
-  private static TemporaryDirectory beside(Path target) throws IOException {
-    return new TemporaryDirectory(
-        Files.createTempDirectory(target.toAbsolutePath().getParent(), ".key"));
+  private static KeyStore newStore(String alias, PrivateKey key, Certificate... chain)
+      throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry(alias, key, PASSWORD, chain);
+    return store;
+  }
+
+  private static void write(KeyStore store, Path file)
+      throws IOException, GeneralSecurityException {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    store.store(content, PASSWORD);
+    DurableFile.create(file.toAbsolutePath(), content.toByteArray(), Access.PRIVATE);
   }
 
   private static KeyStore open(Path file) throws IOException, GeneralSecurityException {
@@ -189,7 +198,7 @@ public final class ClusterKey {
     try {
       shown.verify(cluster.getPublicKey());
     } catch (GeneralSecurityException e) {
-      throw new CertificateException("it is no certificate of this cluster", e);
+      throw new CertificateException("the certificate was not issued by this cluster", e);
     }
   }
 
@@ -221,7 +230,7 @@ public final class ClusterKey {
    */
   public byte[] secret(String purpose) throws LinkException {
     try {
-      return deriveSecret(root(), purpose);
+      return deriveSecret(clusterPrivateKey().getEncoded(), purpose);
     } catch (GeneralSecurityException e) {
       throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
     }
@@ -258,19 +267,19 @@ public final class ClusterKey {
 
   private byte[] common() throws GeneralSecurityException {
     return isMemberKey()
-        ? deriveSecret(root(), "all nodes")
+        ? deriveSecret(clusterPrivateKey().getEncoded(), "all nodes")
         : store.getKey(COMMON, PASSWORD).getEncoded();
   }
 
   private byte[] secretOf(String executor) throws GeneralSecurityException {
-    return deriveSecret(root(), "executor " + executor);
+    return deriveSecret(clusterPrivateKey().getEncoded(), "executor " + executor);
   }
 
-  private byte[] root() throws GeneralSecurityException {
+  private PrivateKey clusterPrivateKey() throws GeneralSecurityException {
     if (!isMemberKey()) {
       throw new GeneralSecurityException("it is the key of an executor, not of a member");
     }
-    return store.getKey(ALIAS, PASSWORD).getEncoded();
+    return (PrivateKey) store.getKey(ALIAS, PASSWORD);
   }
 
   private static byte[] deriveSecret(byte[] from, String purpose) throws GeneralSecurityException {

@@ -336,7 +336,7 @@ class JGroupsLinkSecurityTest {
     ClusterKey.generate(open);
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r-----"));
     assertEquals(
-        "cluster key [" + open + "] is open to others; run: chmod 600 " + open,
+        "cluster key [" + open + "] is accessible to other users; run: chmod 600 " + open,
         refusal(settings("127.0.0.1:5405", open)));
   }
 
@@ -360,7 +360,7 @@ class JGroupsLinkSecurityTest {
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
     byte[] before = Files.readAllBytes(key);
     assertEquals(
-        "cluster key [" + key + "] exists already; remove it to make another",
+        "cluster key [" + key + "] already exists; remove it to generate a new one",
         assertThrows(LinkException.class, () -> ClusterKey.generate(key)).getMessage());
     assertEquals(before.length, Files.readAllBytes(key).length);
     try (var left = Files.list(dir)) {

@@ -1,92 +1,70 @@
 package io.rulemaker.cli.https;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
+import java.security.KeyException;
 import java.security.PrivateKey;
-import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 
 /** Reads and writes keys and certificates in PEM format. */
 final class Pem {
-  private static final String CERTIFICATE = "CERTIFICATE";
-  private static final String PRIVATE_KEY = "PRIVATE KEY";
-  private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
-
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s+([A-Za-z0-9+/=\\s]*)-----END \\1-----");
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----");
 
   private Pem() {}
 
-  /** Returns a certificate in PEM format. */
-  static String write(X509Certificate certificate) throws GeneralSecurityException {
-    return block(CERTIFICATE, certificate.getEncoded());
+  /** Returns certificates and keys in PEM format. */
+  static String write(List<?> objects) throws IOException {
+    StringWriter text = new StringWriter();
+    try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
+      for (Object object : objects) {
+        writer.writeObject(object);
+      }
+    }
+    return text.toString();
   }
 
-  /** Returns a private key in PEM format. */
-  static String write(PrivateKey key) {
-    return block(PRIVATE_KEY, key.getEncoded());
-  }
-
-  private static String block(String title, byte[] bytes) {
-    return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
-        .formatted(title, Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes));
-  }
-
-  /** Returns all certificates in a PEM text, in order of appearance. */
+  /**
+   * Returns all certificates in a PEM text, in order. Uses only the JDK, because every remote
+   * command calls this and loading Bouncy Castle's signed jars is slow.
+   */
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> certificates = new ArrayList<>();
-    Matcher blocks = BLOCK.matcher(text);
-    while (blocks.find()) {
-      if (blocks.group(1).equals(CERTIFICATE)) {
-        byte[] bytes = decode(blocks.group(2));
-        certificates.add(
-            (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes)));
-      }
+    for (Matcher block = CERTIFICATE.matcher(text); block.find(); ) {
+      byte[] pem = block.group().getBytes(StandardCharsets.US_ASCII);
+      certificates.add(
+          (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(pem)));
     }
     return certificates;
   }
 
+  /** Returns the first unencrypted private key in a PEM text: PKCS #8, PKCS #1 or SEC 1. */
   static PrivateKey privateKey(String text) throws GeneralSecurityException {
-    String other = null;
-    Matcher blocks = BLOCK.matcher(text);
-    while (blocks.find()) {
-      if (blocks.group(1).equals(PRIVATE_KEY)) {
-        return privateKey(decode(blocks.group(2)));
+    try (PEMParser parser = new PEMParser(new StringReader(text))) {
+      for (Object block = parser.readObject(); block != null; block = parser.readObject()) {
+        Object key = block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block;
+        if (key instanceof PrivateKeyInfo info) {
+          return new JcaPEMKeyConverter().getPrivateKey(info);
+        }
       }
-      other = blocks.group(1).endsWith(PRIVATE_KEY) ? blocks.group(1) : other;
+    } catch (IOException | IllegalStateException | IllegalArgumentException e) {
+      throw new KeyException("malformed PEM content: " + e.getMessage(), e);
     }
-    throw new CertificateException(
-        other == null
-            ? "there is no private key in it; append it to the certificates"
-            : "[" + other + "] is not read; turn it into PKCS8: openssl pkcs8 -topk8 -nocrypt");
-  }
-
-  private static PrivateKey privateKey(byte[] bytes) throws GeneralSecurityException {
-    GeneralSecurityException last = null;
-    for (String algorithm : ALGORITHMS) {
-      try {
-        return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(bytes));
-      } catch (GeneralSecurityException e) {
-        last = e; // the key may be of another type
-      }
-    }
-    throw new CertificateException("its private key is none of " + ALGORITHMS, last);
-  }
-
-  private static byte[] decode(String text) throws CertificateException {
-    try {
-      return Base64.getMimeDecoder().decode(text);
-    } catch (IllegalArgumentException e) {
-      throw new CertificateException("it is damaged: " + e.getMessage(), e);
-    }
+    throw new KeyException("no private key found; append the unencrypted key to the certificates");
   }
 }

@@ -1,21 +1,22 @@
 package io.rulemaker.cli.https;
 
-import io.rulemaker.transport.Keytool;
-import io.rulemaker.transport.TemporaryDirectory;
+import io.rulemaker.transport.Certificates;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
+import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /**
  * The private key and certificates of a node's HTTPS server, stored in one PEM file with mode 0600.
@@ -23,12 +24,7 @@ import java.util.stream.Collectors;
  * @param chain the certificate chain, starting with the node's own certificate
  */
 public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
-  private static final String ALIAS = "https";
-
-  /** The password of keytool's temporary keystore, which is deleted immediately after use. */
-  private static final String PASSWORD = "rulemaker";
-
-  private static final int VALID_DAYS = 3650;
+  private static final Duration VALIDITY = Duration.ofDays(3650);
 
   public ServerCertificate {
     chain = List.copyOf(chain);
@@ -42,13 +38,13 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   public static ServerCertificate read(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new IOException(
-          "[" + file + "] does not exist; 'rulemaker cluster certificate make' makes it");
+          "[" + file + "] does not exist; 'rulemaker cluster certificate make' creates it");
     }
     String text = SecretFile.read(file);
     try {
       List<X509Certificate> chain = Pem.certificates(text);
       if (chain.isEmpty()) {
-        throw new IOException("certificate [" + file + "] holds no certificate in PEM");
+        throw new IOException("certificate [" + file + "] contains no certificate in PEM format");
       }
       ServerCertificate read = new ServerCertificate(Pem.privateKey(text), chain);
       read.requireMatchingKey(file);
@@ -70,7 +66,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
           case "RSA" -> "SHA256withRSA";
           default -> kind;
         };
-    java.security.Signature signature = java.security.Signature.getInstance(algorithm);
+    Signature signature = Signature.getInstance(algorithm);
     signature.initSign(key);
     signature.update(chain.get(0).getEncoded());
     byte[] signed = signature.sign();
@@ -88,56 +84,40 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
 
   private static IOException keyMismatchError(Path file, Exception cause) {
     return new IOException(
-        "certificate [" + file + "] does not belong to the key in it; put the node's own first",
+        "certificate ["
+            + file
+            + "] does not match its private key; put the node's certificate first",
         cause);
   }
 
   /**
-   * Generates a self-signed certificate and writes it to a file with mode 0600.
+   * Generates a key and a self-signed certificate.
    *
    * @param names the host names and addresses by which clients reach this node
    * @throws IOException if generation fails; the message is a single line for the operator
    */
-  public static void make(Path file, Collection<String> names) throws IOException {
-    try (TemporaryDirectory workshop = new TemporaryDirectory()) {
-      Path made = workshop.file("made.p12");
-      String alternatives =
-          names.stream()
-              .map(name -> (isAddress(name) ? "ip:" : "dns:") + name)
-              .collect(Collectors.joining(","));
-      Keytool.generateKeyPair(
-          made,
-          PASSWORD,
-          ALIAS,
-          "CN=" + names.iterator().next(),
-          VALID_DAYS,
-          List.of("san=" + alternatives));
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      try (InputStream in = Files.newInputStream(made)) {
-        store.load(in, PASSWORD.toCharArray());
-      }
-      String text =
-          Pem.write((X509Certificate) store.getCertificate(ALIAS))
-              + Pem.write((PrivateKey) store.getKey(ALIAS, PASSWORD.toCharArray()));
-      SecretFile.write(file, text);
+  public static ServerCertificate generate(Collection<String> names) throws IOException {
+    try {
+      KeyPair keys = Certificates.newKeyPair();
+      X500Principal name = new X500Principal("CN=" + names.iterator().next());
+      X509Certificate certificate =
+          Certificates.issue(name, keys.getPublic(), name, keys.getPrivate(), VALIDITY, names);
+      return new ServerCertificate(keys.getPrivate(), List.of(certificate));
     } catch (GeneralSecurityException e) {
-      throw new IOException("no certificate was made: " + e.getMessage(), e);
+      throw new IOException("cannot create a certificate for " + names + ": " + e.getMessage(), e);
     }
   }
 
-  private static boolean isAddress(String name) {
-    return name.contains(":") || name.matches("\\d{1,3}(\\.\\d{1,3}){3}");
+  /** Writes the result of {@link #generate} to a file with mode 0600. */
+  public static void make(Path file, Collection<String> names) throws IOException {
+    ServerCertificate generated = generate(names);
+    PemObject pkcs8 = new PemObject("PRIVATE KEY", generated.key().getEncoded());
+    SecretFile.write(file, generated.certificateChainPem() + Pem.write(List.of(pkcs8)));
   }
 
-  /**
-   * Returns the certificates in PEM format without the private key, for distribution to clients.
-   */
-  public String certificateChainPem() throws GeneralSecurityException {
-    StringBuilder text = new StringBuilder();
-    for (X509Certificate certificate : chain) {
-      text.append(Pem.write(certificate));
-    }
-    return text.toString();
+  /** Returns the certificates in PEM format without the private key, for clients to trust. */
+  public String certificateChainPem() throws IOException {
+    return Pem.write(chain);
   }
 
   /** Returns the expiry time of the node's own certificate in milliseconds since the Unix epoch. */

@@ -26,7 +26,7 @@ import picocli.CommandLine.ParentCommand;
     synopsisSubcommandLabel = "COMMAND",
     description = {
       "Manage the HTTPS certificate of this node. To use your own certificate"
-          + " authority, have it issue a certificate, and put the chain and the key (PKCS8)"
+          + " authority, have it issue a certificate, and put the chain and the unencrypted key"
           + " into one PEM file."
     })
 public final class CertificateCommand {

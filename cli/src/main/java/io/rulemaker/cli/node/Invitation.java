@@ -6,13 +6,11 @@ import io.rulemaker.cli.https.ServerCertificate;
 import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
-import io.rulemaker.transport.TemporaryDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.util.LinkedHashMap;
@@ -88,7 +86,7 @@ final class Invitation implements AutoCloseable {
    */
   Invitation(InetSocketAddress listen, int nodePort) throws IOException {
     this.nodePort = nodePort;
-    this.certificate = newCertificate();
+    this.certificate = ServerCertificate.generate(List.of("invitation"));
     try {
       Certificate[] chain = certificate.chain().toArray(Certificate[]::new);
       this.context = PeerTls.context(certificate.key(), chain, guests -> {});
@@ -110,14 +108,6 @@ final class Invitation implements AutoCloseable {
           e);
     }
     DaemonThread.begin(this::takeConnections, "invitation");
-  }
-
-  private static ServerCertificate newCertificate() throws IOException {
-    try (TemporaryDirectory workshop = new TemporaryDirectory()) {
-      Path file = workshop.file("invitation.pem");
-      ServerCertificate.make(file, List.of("invitation"));
-      return ServerCertificate.read(file);
-    }
   }
 
   /** Returns the port on which join requests are accepted. */
