@@ -76,7 +76,6 @@ class ArchitectureTest {
           "LocalBroker",
           "ManPagesCommand",
           "ReportCommand",
-          "TextDifference",
           "UploadedFiles",
           "WarmUpCommand");
 

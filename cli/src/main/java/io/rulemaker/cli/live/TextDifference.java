@@ -1,46 +1,22 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.transport.TemporaryDirectory;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.patch.Patch;
 import java.util.List;
 
-/** Compares two texts by running {@code diff -u}. */
+/** Compares two texts line by line. */
 final class TextDifference {
+  private static final int CONTEXT_LINES = 3;
+
   private TextDifference() {}
 
-  /**
-   * Returns the unified diff of two texts.
-   *
-   * @param before the label of the first text
-   * @param after the label of the second text
-   * @return the diff; empty if the texts are equal
-   */
-  static String between(String before, String first, String after, String second)
-      throws CommandFailure {
-    if (first.equals(second)) {
-      return "";
-    }
-    try (TemporaryDirectory folder = new TemporaryDirectory()) {
-      Path one = Files.writeString(folder.file("1"), first);
-      Path other = Files.writeString(folder.file("2"), second);
-      List<String> command =
-          List.of(
-              "diff",
-              "-u",
-              "--label=" + before,
-              "--label=" + after,
-              one.toString(),
-              other.toString());
-      Process diff = new ProcessBuilder(command).redirectErrorStream(true).start();
-      return new String(diff.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.UNAVAILABLE, "the program [diff] cannot be run: " + e.getMessage(), e);
-    }
+  /** Returns the unified diff of two texts, or an empty string if their lines are equal. */
+  static String between(String oldLabel, String oldText, String newLabel, String newText) {
+    List<String> oldLines = oldText.lines().toList();
+    Patch<String> patch = DiffUtils.diff(oldLines, newText.lines().toList());
+    return String.join(
+        "\n",
+        UnifiedDiffUtils.generateUnifiedDiff(oldLabel, newLabel, oldLines, patch, CONTEXT_LINES));
   }
 }
