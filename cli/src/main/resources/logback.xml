@@ -7,6 +7,8 @@
   </appender>
   <logger name="org.drools" level="WARN"/>
   <logger name="org.kie" level="WARN"/>
+  <!-- Jetty warns about malformed requests, so unauthenticated clients could flood the log. -->
+  <logger name="org.eclipse.jetty" level="ERROR"/>
   <!-- JGroups calls lost members errors; what matters of it is told by our own classes. -->
   <logger name="org.jgroups" level="ERROR"/>
   <logger name="io.rulemaker.transport.jgroups.LinkTransport" level="OFF"/>

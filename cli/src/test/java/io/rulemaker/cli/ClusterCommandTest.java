@@ -279,7 +279,7 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.NO_SUCH_THING, run("s1", "user", "remove", "alice"));
     Files.writeString(users, "damaged\n");
     assertEquals(ExitCodes.BAD_INPUT, run("s1", "user", "list"));
-    assertTrue(err.toString().contains("users:1: this is no user"), err.toString());
+    assertTrue(err.toString().contains("users:1: invalid user entry"), err.toString());
   }
 
   @Test

@@ -1,9 +1,12 @@
 package io.rulemaker.cli.https;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
+import static org.eclipse.jetty.http.HttpStatus.TOO_MANY_REQUESTS_429;
+import static org.eclipse.jetty.http.HttpStatus.UNAUTHORIZED_401;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -11,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class Authentication {
   private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
   private static final String SCHEME = "Basic ";
-  private static final int LONGEST = 512;
+  private static final int MAX_HEADER_LENGTH = 512;
 
   private final Users users;
   private final LoginRateLimiter attempts = new LoginRateLimiter(System::nanoTime);
@@ -21,66 +24,50 @@ final class Authentication {
   }
 
   /**
-   * Authenticates a request and returns its user.
+   * Returns the user who sent a request.
    *
-   * @throws HttpError if authentication fails or the user's role is below {@code atLeast}
+   * @throws HttpError 401 if the credentials are missing or invalid, 429 after repeated failures
    */
-  User admit(HttpExchange exchange, UserRole atLeast) throws HttpError {
-    users.look();
-    String[] parts = credentials(exchange.getRequestHeaders());
-    User user = users.findVerifiedUser(parts[0], parts[1]);
-    if (user == null) {
-      user = check(exchange, parts[0], parts[1]);
+  User authenticate(Request request) throws HttpError {
+    users.reloadIfChanged();
+    String[] credentials = credentials(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+    User user = users.findVerifiedUser(credentials[0], credentials[1]);
+    return user != null
+        ? user
+        : verify(credentials[0], credentials[1], Request.getRemoteAddr(request));
+  }
+
+  private User verify(String name, String token, String address) throws HttpError {
+    String client = name + "@" + address;
+    if (!attempts.allowed(client)) {
+      throw new HttpError(TOO_MANY_REQUESTS_429, "Too many failed logins; try again later.");
     }
-    if (user.role().compareTo(atLeast) < 0) {
-      throw new HttpError(
-          HttpError.FORBIDDEN,
-          String.format(
-              "user [%s] is a %s, which may read /, /status, /explain/RESOURCE and"
-                  + " /metrics; commands, which can show parameters, are for operators",
-              user.name(), user.role().text()));
+    User user = users.verify(name, token);
+    if (user == null) {
+      if (attempts.failed(client)) {
+        LOG.warn(
+            "Rejected HTTPS login of [{}] from {}: unknown user or invalid token", name, address);
+      }
+      throw new HttpError(UNAUTHORIZED_401, "Unknown user or invalid token.");
     }
     return user;
   }
 
-  private User check(HttpExchange exchange, String name, String token) throws HttpError {
-    String from = exchange.getRemoteAddress().getAddress().getHostAddress();
-    String who = name + "@" + from;
-    if (!attempts.allowed(who)) {
-      throw new HttpError(
-          HttpError.TOO_MANY_REQUESTS, "too many attempts failed; wait, then try again");
-    }
-    User user = users.check(name, token);
-    if (user == null) {
-      if (attempts.failed(who)) {
-        LOG.warn("Rejected HTTPS login of [{}] from {}: unknown user or invalid token", name, from);
+  private static String[] credentials(String header) throws HttpError {
+    if (header != null
+        && header.length() <= MAX_HEADER_LENGTH
+        && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+      try {
+        byte[] bytes = Base64.getDecoder().decode(header.substring(SCHEME.length()).strip());
+        String[] parts = new String(bytes, StandardCharsets.UTF_8).split(":", 2);
+        if (parts.length == 2 && parts[0].matches(User.NAME)) {
+          return parts;
+        }
+      } catch (IllegalArgumentException e) {
+        throw new HttpError(UNAUTHORIZED_401, "The credentials are not valid Base64.", e);
       }
-      throw unauthorized("unknown user, or another token");
     }
-    return user;
-  }
-
-  private static String[] credentials(Headers headers) throws HttpError {
-    String header = headers.getFirst("Authorization");
-    if (header == null) {
-      throw unauthorized("user and token are needed");
-    }
-    if (header.length() > LONGEST || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-      throw unauthorized("only HTTP Basic is taken: user and token");
-    }
-    try {
-      byte[] bytes = Base64.getDecoder().decode(header.substring(SCHEME.length()).strip());
-      String[] parts = new String(bytes, StandardCharsets.UTF_8).split(":", 2);
-      if (parts.length == 2 && parts[0].matches(User.NAME)) {
-        return parts;
-      }
-    } catch (IllegalArgumentException e) {
-      throw unauthorized("malformed user and token");
-    }
-    throw unauthorized("malformed user and token");
-  }
-
-  private static HttpError unauthorized(String text) {
-    return new HttpError(HttpError.UNAUTHORIZED, text);
+    throw new HttpError(
+        UNAUTHORIZED_401, "Specify a user name and token with HTTP Basic authentication.");
   }
 }

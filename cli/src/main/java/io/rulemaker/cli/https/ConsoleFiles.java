@@ -1,40 +1,14 @@
 package io.rulemaker.cli.https;
 
+import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
+
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Map;
-import java.util.Set;
+import org.eclipse.jetty.http.MimeTypes;
 
 /** The static files of the web console, which loads nothing from other sites. */
 final class ConsoleFiles {
-  private static final String FOLDER = "/console/";
-
-  /** Content types by file extension. */
-  private static final Map<String, String> TYPES =
-      Map.of(
-          "css", "text/css; charset=utf-8",
-          "html", Answer.HTML,
-          "js", "text/javascript; charset=utf-8",
-          "svg", "image/svg+xml");
-
-  private static final Set<String> NAMES =
-      Set.of(
-          "cluster.js",
-          "console.css",
-          "console.js",
-          "dialogs.js",
-          "failures.js",
-          "icon.svg",
-          "incidents.js",
-          "links.js",
-          "preact.module.js",
-          "policies.js",
-          "recipes.js",
-          "server.js",
-          "timeline.js",
-          "why.js",
-          "words.js");
-
   /** The content security policy: allows only the console's own files and forbids framing. */
   static final String SECURITY_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
@@ -42,28 +16,23 @@ final class ConsoleFiles {
 
   private ConsoleFiles() {}
 
-  /** Returns whether a path names a file of the console. */
-  static boolean has(String path) {
-    return path.equals("/")
-        || path.startsWith(FOLDER) && NAMES.contains(path.substring(FOLDER.length()));
+  static void send(Exchange exchange, String name) throws HttpError, IOException {
+    try {
+      byte[] content = read(name);
+      exchange.send(MimeTypes.DEFAULTS.getMimeByExtension(name) + ";charset=utf-8", content);
+    } catch (FileNotFoundException e) {
+      throw new HttpError(NOT_FOUND_404, e.getMessage(), e);
+    }
   }
 
-  static Answer get(String path) throws IOException {
-    String name = path.equals("/") ? "index.html" : path.substring(FOLDER.length());
-    return read("console/" + name, TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
-  }
-
-  /** Returns the OpenAPI description of the API. */
-  static Answer openApi() throws IOException {
-    return read("openapi.json", Answer.JSON);
-  }
-
-  private static Answer read(String name, String type) throws IOException {
-    try (InputStream file = ConsoleFiles.class.getResourceAsStream(name)) {
-      if (file == null) {
-        throw new IOException("[" + name + "] of the console is missing in this installation");
+  static byte[] read(String name) throws IOException {
+    boolean valid = name.matches("[a-z][a-z.]*\\.(css|html|js|svg)");
+    try (InputStream in =
+        valid ? ConsoleFiles.class.getResourceAsStream("console/" + name) : null) {
+      if (in == null) {
+        throw new FileNotFoundException("The console has no file '" + name + "'.");
       }
-      return new Answer(200, type, file.readAllBytes());
+      return in.readAllBytes();
     }
   }
 }

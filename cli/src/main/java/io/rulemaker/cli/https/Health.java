@@ -1,33 +1,60 @@
 package io.rulemaker.cli.https;
 
+import static org.eclipse.jetty.http.HttpStatus.OK_200;
+import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
+
 import io.rulemaker.cli.live.SafetyWarning;
 import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.fencing.sbd.SbdDevice;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Handles {@code /health}. The endpoint is unauthenticated, so it reveals no names or paths. */
-final class Health {
-  private Health() {}
+record Health(StateCache cache) implements Router.Endpoint {
+  private record Result(boolean healthy, String text) {}
 
-  /** Returns 503 if this node is impaired, otherwise 200; the body lists the warnings. */
-  static Answer of(StateCache cache) {
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    Result result;
     try {
-      Reply.State state = cache.state();
-      if (state.leader() == null) {
-        return Answer.text(HttpError.UNAVAILABLE, "no-leader\n");
-      }
-      return state.quorate()
-          ? of(state.node(), warnings(cache, state))
-          : Answer.text(HttpError.UNAVAILABLE, "no-quorum\n");
+      result = check(cache.state());
     } catch (HttpError e) {
-      return Answer.text(HttpError.UNAVAILABLE, "no-answer\n");
+      result = new Result(false, "no-answer");
     }
+    exchange.response().setStatus(result.healthy() ? OK_200 : SERVICE_UNAVAILABLE_503);
+    exchange.send(
+        "text/plain;charset=utf-8", (result.text() + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  private static List<SafetyWarning> warnings(StateCache cache, Reply.State state)
-      throws HttpError {
+  private Result check(Reply.State state) throws HttpError {
+    if (state.leader() == null) {
+      return new Result(false, "no-leader");
+    }
+    if (!state.quorate()) {
+      return new Result(false, "no-quorum");
+    }
+    List<SafetyWarning> warnings = warnings(state);
+    if (warnings.isEmpty()) {
+      return new Result(true, "ok");
+    }
+    // Only a warning that impairs this node fails the check, so that a load balancer does not drop
+    // all nodes because of a warning that they all report.
+    return new Result(
+        warnings.stream()
+            .noneMatch(
+                warning ->
+                    warning.kind() == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE
+                        && state.node().equals(warning.node())),
+        warnings.stream()
+            .map(warning -> warning.kind().id())
+            .distinct()
+            .collect(Collectors.joining(" ", "degraded: ", "")));
+  }
+
+  private List<SafetyWarning> warnings(Reply.State state) throws HttpError {
     if (state.cib() == null) {
       return List.of();
     }
@@ -36,27 +63,5 @@ final class Health {
     }
     StatusView view = cache.view();
     return SafetyWarning.of(view.state(), view.cluster());
-  }
-
-  /**
-   * Builds the response for a list of warnings. Only a warning that impairs this node yields 503,
-   * so that a load balancer does not drop all nodes because of a warning that they all report.
-   */
-  private static Answer of(String node, List<SafetyWarning> warnings) {
-    if (warnings.isEmpty()) {
-      return Answer.text(200, "ok\n");
-    }
-    boolean impaired =
-        warnings.stream()
-            .anyMatch(
-                warning ->
-                    warning.kind() == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE
-                        && node.equals(warning.node()));
-    return Answer.text(
-        impaired ? HttpError.UNAVAILABLE : 200,
-        warnings.stream()
-            .map(warning -> warning.kind().id())
-            .distinct()
-            .collect(Collectors.joining(" ", "degraded: ", "\n")));
   }
 }

@@ -10,12 +10,12 @@ import java.util.function.LongSupplier;
  */
 final class LoginRateLimiter {
   /** The maximum burst of failed attempts. */
-  static final int MOST = 10;
+  static final int MAX_BURST = 10;
 
   private static final long REFILL_INTERVAL_NANOS = 5_000_000_000L;
 
   /** The maximum number of tracked clients; early eviction does not harm a client. */
-  private static final int REMEMBERED = 1_000;
+  private static final int MAX_CLIENTS = 1_000;
 
   private final LongSupplier nanos;
   private final Map<String, Failures> failures =
@@ -24,7 +24,7 @@ final class LoginRateLimiter {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Failures> eldest) {
-          return size() > REMEMBERED;
+          return size() > MAX_CLIENTS;
         }
       };
 
@@ -36,30 +36,30 @@ final class LoginRateLimiter {
   }
 
   /** Returns whether another attempt is allowed. */
-  synchronized boolean allowed(String who) {
-    return now(who).count() < MOST;
+  synchronized boolean allowed(String client) {
+    return current(client).count() < MAX_BURST;
   }
 
   /**
    * Records a failed attempt. Returns true if the client had no other unexpired failures, in which
    * case the caller logs it.
    */
-  synchronized boolean failed(String who) {
-    Failures before = now(who);
-    failures.put(who, new Failures(before.count() + 1, before.sinceNanos()));
+  synchronized boolean failed(String client) {
+    Failures before = current(client);
+    failures.put(client, new Failures(before.count() + 1, before.sinceNanos()));
     return before.count() == 0;
   }
 
-  private Failures now(String who) {
+  private Failures current(String client) {
     long nowNanos = nanos.getAsLong();
-    Failures then = failures.get(who);
-    if (then == null) {
+    Failures recorded = failures.get(client);
+    if (recorded == null) {
       return new Failures(0, nowNanos);
     }
-    long forgiven = (nowNanos - then.sinceNanos()) / REFILL_INTERVAL_NANOS;
-    return forgiven >= then.count()
+    long expired = (nowNanos - recorded.sinceNanos()) / REFILL_INTERVAL_NANOS;
+    return expired >= recorded.count()
         ? new Failures(0, nowNanos)
         : new Failures(
-            then.count() - forgiven, then.sinceNanos() + forgiven * REFILL_INTERVAL_NANOS);
+            recorded.count() - expired, recorded.sinceNanos() + expired * REFILL_INTERVAL_NANOS);
   }
 }

@@ -31,9 +31,9 @@ final class PolicyReport {
   /**
    * A rule of a user policy.
    *
-   * @param concluded the facts that the rule currently concludes
+   * @param conclusions the facts that the rule currently concludes
    */
-  record Rule(String name, List<String> concluded) {}
+  record Rule(String name, List<String> conclusions) {}
 
   /** Returns all policies, sorted by name. */
   static List<Policy> of(StatusView view, PolicySet policies, UserRole role) {

@@ -1,5 +1,9 @@
 package io.rulemaker.cli.https;
 
+import static io.rulemaker.cli.https.ProblemList.Severity.ERROR;
+import static io.rulemaker.cli.https.ProblemList.Severity.INFO;
+import static io.rulemaker.cli.https.ProblemList.Severity.OK;
+import static io.rulemaker.cli.https.ProblemList.Severity.WARNING;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.rulemaker.cli.live.SafetyWarning;
@@ -22,159 +26,121 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Lists the cluster's problems for an on-call operator, most severe first. */
 final class ProblemList {
   private final Reply.State state;
   private final Cluster cluster;
-  private final List<Trouble> found = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
 
-  /** The severity of a problem, from most to least severe. */
-  enum ProblemSeverity {
-    BAD,
-    WARN,
-    BUSY,
-    OK;
-
-    /** Returns the machine-readable name. */
-    String text() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+  /** From most to least severe. */
+  enum Severity {
+    ERROR,
+    WARNING,
+    INFO,
+    OK
   }
 
   /**
    * A problem, or the entry that reports that there are none.
    *
-   * @param weight the severity: {@code bad}, {@code warn}, {@code busy} or {@code ok}
    * @param kind a machine-readable category, such as {@code offline}
-   * @param text the description for operators
-   * @param about the affected nodes or resources, or other details
-   * @param remedy the command that fixes the problem; empty if there is none
+   * @param subjects the affected nodes or resources, or other details
+   * @param remedy the arguments of the command that fixes the problem; empty if there is none
    */
-  record Trouble(
-      String weight, String kind, String text, List<String> about, List<String> remedy) {}
+  record Problem(
+      Severity severity, String kind, String message, List<String> subjects, List<String> remedy) {}
 
   private ProblemList(StatusView view) {
     this.state = view.state();
     this.cluster = view.cluster();
   }
 
-  /** Returns all problems, or a single {@code ok} entry if there are none. */
-  static List<Trouble> of(StatusView view) {
-    return new ProblemList(view).all();
+  /** Returns all problems, or a single {@code OK} entry if there are none. */
+  static List<Problem> of(StatusView view) {
+    return new ProblemList(view).collect();
   }
 
-  private List<Trouble> all() {
-    check(
-        state.leader() == null, ProblemSeverity.BAD, "no-leader", "No leader: nothing is decided");
-    check(
-        !state.quorate(),
-        ProblemSeverity.BAD,
-        "no-quorum",
-        "No quorum: too few members are in touch");
+  private List<Problem> collect() {
+    addIf(state.leader() == null, ERROR, "no-leader", "No leader: no actions are scheduled");
+    addIf(!state.quorate(), ERROR, "no-quorum", "No quorum: too few members are connected");
     policies();
-    OperatorHints.of(cluster).forEach(hint -> check(true, ProblemSeverity.BAD, "hint", hint));
+    OperatorHints.of(cluster).forEach(hint -> addIf(true, ERROR, "hint", hint));
     nodes();
     resources();
     for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
-      check(true, ProblemSeverity.BAD, warning.kind().id(), warning.message());
+      addIf(true, ERROR, warning.kind().id(), warning.message());
     }
     List<String> links =
         state.links().stream().filter(PeerLink::down).map(link -> link.node()).toList();
-    about(ProblemSeverity.WARN, "link-down", "Link down, others are used", links);
-    check(
-        cluster.options().maintenanceMode,
-        ProblemSeverity.WARN,
-        "maintenance-mode",
-        "Maintenance mode: nothing is started or stopped",
-        "property",
-        "unset",
-        "maintenance-mode");
-    check(
-        cluster.options().stopAllResources,
-        ProblemSeverity.WARN,
-        "stop-all",
-        "All resources are to be stopped",
-        "property",
-        "unset",
-        "stop-all-resources");
-    List<String> ends =
+    addFor(links, WARNING, "link-down", "A redundant link is down");
+    configuration();
+    addIf(!state.settled() && state.leader() != null, INFO, "busy", "A transition is in progress");
+    addIf(problems.isEmpty(), OK, "ok", "Healthy: no pending actions");
+    problems.sort(Comparator.comparing(Problem::severity));
+    return problems;
+  }
+
+  private void configuration() {
+    if (cluster.options().maintenanceMode) {
+      String message = "Maintenance mode: resources are not started or stopped";
+      addIf(true, WARNING, "maintenance-mode", message, "property", "unset", "maintenance-mode");
+    }
+    if (cluster.options().stopAllResources) {
+      String message = "All resources are disabled by stop-all-resources";
+      addIf(true, WARNING, "stop-all", message, "property", "unset", "stop-all-resources");
+    }
+    List<String> deadline =
         UnconfirmedChange.of(state.cib()).stream()
             .map(change -> Instant.ofEpochMilli(change.untilMs()).truncatedTo(SECONDS).toString())
             .toList();
-    about(
-        ProblemSeverity.WARN,
-        "unconfirmed",
-        "The last change is taken back at",
-        ends,
-        "configure",
-        "confirm");
-    boolean busy = !state.settled() && state.leader() != null;
-    check(busy, ProblemSeverity.BUSY, "busy", "A transition is under way");
-    check(found.isEmpty(), ProblemSeverity.OK, "ok", "All is as decided");
-    found.sort(
-        Comparator.comparing(
-            each -> ProblemSeverity.valueOf(each.weight().toUpperCase(Locale.ROOT))));
-    return found;
+    String message = "The last change is unconfirmed and will be reverted at";
+    addFor(deadline, WARNING, "unconfirmed", message, "configure", "confirm");
   }
 
   private void policies() {
     PolicyRecord policies = PolicyRecord.of(state.cib());
-    if (policies.undecided() != null) {
-      about(
-          ProblemSeverity.BAD,
-          "undecided",
-          "No decision, all stays as it is",
-          List.of(policies.undecided()));
-    }
-    List<String> aside = policies.setAside().stream().map(PolicyRecord.SetAside::why).toList();
-    about(ProblemSeverity.BAD, "set-aside", "Policies set aside", aside, "resource", "cleanup");
-    List<String> refused = new ArrayList<>();
-    policies.unusableBy().forEach((node, why) -> refused.add(node + ": " + why));
-    about(ProblemSeverity.BAD, "refused", "Policies refused by members", refused);
+    List<String> failure = Stream.ofNullable(policies.undecided()).toList();
+    addFor(failure, ERROR, "scheduler-failed", "The scheduler failed: no actions are scheduled");
+    List<String> disabled = policies.setAside().stream().map(PolicyRecord.SetAside::why).toList();
+    addFor(disabled, ERROR, "policies-disabled", "Policies disabled", "resource", "cleanup");
+    List<String> rejected = new ArrayList<>();
+    policies.unusableBy().forEach((node, reason) -> rejected.add(node + ": " + reason));
+    addFor(rejected, ERROR, "policies-rejected", "Policies rejected by members");
   }
 
   private void nodes() {
-    Map<String, String> fencings = new HashMap<>(); // latest fencing outcome by node
-    state.fencings().forEach(fencing -> fencings.put(fencing.target(), fencing.outcome()));
-    for (Node node : cluster.nodes) {
-      check(
-          node.unclean() && !node.online() && "failed".equals(fencings.get(node.name)),
-          ProblemSeverity.BAD,
-          "unfenced",
-          "Lost and not fenced: what ran there starts nowhere else",
-          List.of(node.name),
-          "fence",
-          "confirm",
-          node.name,
-          "--force");
+    Map<String, String> lastFencing = new HashMap<>();
+    state.fencings().forEach(fencing -> lastFencing.put(fencing.target(), fencing.outcome()));
+    for (String node : nodes(node -> node.unclean() && !node.online())) {
+      if ("failed".equals(lastFencing.get(node))) {
+        String message = "Fencing failed: the node's resources cannot be recovered";
+        addFor(List.of(node), ERROR, "unfenced", message, "fence", "confirm", node, "--force");
+      }
     }
-    about(ProblemSeverity.BAD, "unclean", "To be fenced", nodes(node -> node.unclean()));
-    about(
-        ProblemSeverity.BAD,
-        "offline",
-        "Offline",
-        nodes(node -> !node.unclean() && !node.online() && !node.pending()));
-    about(
-        ProblemSeverity.BUSY,
-        "joining",
-        "On its way",
-        nodes(node -> !node.online() && node.pending()));
+    addFor(nodes(node -> node.unclean()), ERROR, "unclean", "Fencing required");
+    List<String> offline = nodes(node -> !node.unclean() && !node.online() && !node.pending());
+    addFor(offline, ERROR, "offline", "Offline");
+    addFor(nodes(node -> !node.online() && node.pending()), INFO, "joining", "Joining");
     List<String> standby = nodes(node -> node.online() && (node.standby() || node.standbyOnFail()));
-    about(ProblemSeverity.WARN, "standby", "In standby", standby, with(standby, "node", "online"));
-    List<String> idle = nodes(node -> node.online() && node.maintenance());
-    idle = cluster.options().maintenanceMode ? List.of() : idle;
-    about(ProblemSeverity.WARN, "maintenance", "In maintenance", idle, with(idle, "node", "ready"));
-    List<String> pending =
-        fencings.keySet().stream().filter(node -> "pending".equals(fencings.get(node))).toList();
-    about(ProblemSeverity.WARN, "fencing", "Being fenced", pending);
+    addFor(standby, WARNING, "standby", "In standby", nodeCommand("online", standby));
+    if (!cluster.options().maintenanceMode) {
+      List<String> names = nodes(node -> node.online() && node.maintenance());
+      addFor(names, WARNING, "maintenance", "In maintenance", nodeCommand("ready", names));
+    }
+    lastFencing.values().removeIf(outcome -> !outcome.equals("pending"));
+    addFor(List.copyOf(lastFencing.keySet()), WARNING, "fencing", "Fencing in progress");
   }
 
-  private List<String> nodes(Predicate<Node> which) {
-    return cluster.nodes.stream().filter(which).map(node -> node.name).toList();
+  private List<String> nodes(Predicate<Node> condition) {
+    return cluster.nodes.stream().filter(condition).map(node -> node.name).toList();
+  }
+
+  private static String[] nodeCommand(String verb, List<String> nodes) {
+    return Stream.concat(Stream.of("node", verb), nodes.stream()).toArray(String[]::new);
   }
 
   private void resources() {
@@ -182,55 +148,42 @@ final class ProblemList {
     List<String> stopped = new ArrayList<>();
     for (Resource top : cluster.resources) {
       // It is normal for a clone or bundle to have inactive instances.
-      boolean mayRest = top instanceof Clone || top instanceof Bundle;
+      boolean optional = top instanceof Clone || top instanceof Bundle;
       for (Primitive primitive : top.primitives()) {
-        boolean meant = mayRest || primitive.config.disabled() || primitive.config.internal();
+        boolean mayBeStopped =
+            optional || primitive.config.disabled() || primitive.config.internal();
         if (primitive.isBlocked()) {
           blocked.add(primitive.id);
-        } else if (!meant && !primitive.seen.removed() && primitive.seen.activeOn.isEmpty()) {
+        } else if (!mayBeStopped
+            && !primitive.seen.removed()
+            && primitive.seen.activeOn.isEmpty()) {
           stopped.add(primitive.id);
         }
       }
     }
-    about(ProblemSeverity.BAD, "blocked", "Blocked by failures", blocked, "resource", "cleanup");
+    addFor(blocked, ERROR, "blocked", "Blocked by failures", "resource", "cleanup");
     List<String> failures = new ArrayList<>();
     for (Element failure : StatusXml.failures(cluster).children()) {
+      String action = failure.get("op_key") + " on " + failure.get("node");
       String reason = failure.get("exitreason", "");
-      failures.add(
-          failure.get("op_key")
-              + " on "
-              + failure.get("node")
-              + (reason.isEmpty() ? "" : " (" + reason + ")"));
+      failures.add(reason.isEmpty() ? action : action + " (" + reason + ")");
     }
-    about(ProblemSeverity.BAD, "failed", "Failed actions", failures, "resource", "cleanup");
-    about(ProblemSeverity.WARN, "stopped", "Stopped without a request", stopped);
+    addFor(failures, ERROR, "failed", "Failed actions", "resource", "cleanup");
+    addFor(stopped, WARNING, "stopped", "Stopped unexpectedly");
   }
 
-  private static String[] with(List<String> names, String... command) {
-    List<String> words = new ArrayList<>(List.of(command));
-    words.addAll(names);
-    return words.toArray(String[]::new);
+  /** Adds a problem unless it has no subjects. */
+  private void addFor(
+      List<String> subjects, Severity severity, String kind, String message, String... remedy) {
+    if (!subjects.isEmpty()) {
+      problems.add(new Problem(severity, kind, message, subjects, List.of(remedy)));
+    }
   }
 
-  private void about(
-      ProblemSeverity weight, String kind, String text, List<String> about, String... remedy) {
-    check(!about.isEmpty(), weight, kind, text, about, remedy);
-  }
-
-  private void check(
-      boolean is, ProblemSeverity weight, String kind, String text, String... remedy) {
-    check(is, weight, kind, text, List.of(), remedy);
-  }
-
-  private void check(
-      boolean is,
-      ProblemSeverity weight,
-      String kind,
-      String text,
-      List<String> about,
-      String... remedy) {
-    if (is) {
-      found.add(new Trouble(weight.text(), kind, text, about, List.of(remedy)));
+  private void addIf(
+      boolean condition, Severity severity, String kind, String message, String... remedy) {
+    if (condition) {
+      problems.add(new Problem(severity, kind, message, List.of(), List.of(remedy)));
     }
   }
 }

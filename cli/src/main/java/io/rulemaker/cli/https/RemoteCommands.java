@@ -2,7 +2,6 @@ package io.rulemaker.cli.https;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpExchange;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.LiveCommands;
@@ -17,9 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.eclipse.jetty.http.HttpStatus;
 
 /** Runs CLI commands on behalf of the web console and other HTTPS clients. */
-final class RemoteCommands {
+final class RemoteCommands implements Router.Endpoint {
   /**
    * The allowed commands. They access no files on this host and communicate only with the member.
    */
@@ -78,7 +78,7 @@ final class RemoteCommands {
   private static final int MAX_ARGUMENTS = 100;
 
   private final MemberCommandSubmitter asking;
-  private final RequestBodyReader bodies;
+
   private final ObjectMapper json = new ObjectMapper();
 
   /**
@@ -108,18 +108,18 @@ final class RemoteCommands {
       List<String> fenced,
       List<String> undo) {}
 
-  RemoteCommands(MemberCommandSubmitter asking, RequestBodyReader bodies) {
+  RemoteCommands(MemberCommandSubmitter asking) {
     this.asking = asking;
-    this.bodies = bodies;
   }
 
   /** Handles a request from an operator. */
-  Answer answer(HttpExchange exchange, User user) throws HttpError, IOException {
-    Wish wish = bodies.read(exchange, this::wish);
+  @Override
+  public void handle(Exchange exchange) throws HttpError, IOException {
+    Wish wish = exchange.readBody(this::wish);
     try (UploadedFiles files = new UploadedFiles(wish.files())) {
       List<String> words = new ArrayList<>(wish.command());
       words.addAll(files.paths());
-      return Answer.of(200, Answer.JSON, json.writeValueAsString(run(words, wish, user)));
+      exchange.sendJson(run(words, wish, exchange.user()));
     }
   }
 
@@ -146,9 +146,9 @@ final class RemoteCommands {
     try {
       wish = json.readValue(body, Wish.class);
     } catch (JsonProcessingException e) {
-      throw new HttpError(HttpError.BAD_REQUEST, "no command: " + e.getOriginalMessage(), e);
+      throw new HttpError(HttpStatus.BAD_REQUEST_400, "no command: " + e.getOriginalMessage(), e);
     } catch (IOException e) {
-      throw new HttpError(HttpError.BAD_REQUEST, "no command: " + e.getMessage(), e);
+      throw new HttpError(HttpStatus.BAD_REQUEST_400, "no command: " + e.getMessage(), e);
     }
     List<String> words = wish == null || wish.command() == null ? List.of() : wish.command();
     Map<String, String> files = wish == null || wish.files() == null ? Map.of() : wish.files();
@@ -159,21 +159,21 @@ final class RemoteCommands {
             .getOrDefault(words.get(0), Set.of())
             .contains(words.get(1))) {
       throw new HttpError(
-          HttpError.BAD_REQUEST,
+          HttpStatus.BAD_REQUEST_400,
           "command " + words + " is none that is carried out here; /openapi.json lists them");
     }
     if (!files.isEmpty() && !FILE_OPTIONS.containsAll(words.subList(2, words.size()))) {
       throw new HttpError(
-          HttpError.BAD_REQUEST,
+          HttpStatus.BAD_REQUEST_400,
           "command " + words + " has more than " + FILE_OPTIONS + "; send texts in [files]");
     }
     if (words.get(0).equals("recipe")
         && (words.size() < 3 || !Recipe.NAMES.contains(words.get(2)))) {
       throw new HttpError(
-          HttpError.BAD_REQUEST, "command " + words + " names no recipe; /recipes lists them");
+          HttpStatus.BAD_REQUEST_400, "command " + words + " names no recipe; /recipes lists them");
     }
     if (words.contains("--wait")) {
-      throw new HttpError(HttpError.BAD_REQUEST, "--wait is not taken here; look at /status");
+      throw new HttpError(HttpStatus.BAD_REQUEST_400, "--wait is not taken here; look at /status");
     }
     List<String> all = new ArrayList<>(words);
     if (words.get(1).equals("restart")) {

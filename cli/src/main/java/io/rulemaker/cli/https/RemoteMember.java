@@ -1,5 +1,12 @@
 package io.rulemaker.cli.https;
 
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
+import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
@@ -33,13 +40,15 @@ import javax.net.ssl.TrustManagerFactory;
 /** Sends commands to a member over HTTPS. */
 public final class RemoteMember implements LiveConnection {
   private static final int CONNECT_TIMEOUT_MS = 10_000;
+  private static final int MAX_ERROR_BYTES = 4_096;
+  private static final int HTTP_TOO_MANY_REQUESTS = 429;
 
   private final String server;
   private final URL url;
   private final String authorization;
   private final SSLContext trust;
   private final WireFormat wire = new WireFormat();
-  private long asked;
+  private long lastRequestNumber;
 
   /**
    * Creates a client without connecting.
@@ -52,10 +61,10 @@ public final class RemoteMember implements LiveConnection {
   public RemoteMember(String server, Path trust, String user, Path tokenFile)
       throws CommandFailure {
     if (!server.matches("https://[^/?#@\\s]+/?")) {
-      throw usage("--server [" + server + "] is no address; write https://HOST:PORT");
+      throw usage("Invalid --server '" + server + "': expected https://HOST:PORT.");
     }
     if (user == null || tokenFile == null) {
-      throw usage("--server needs --user NAME and --token-file FILE, or the variables for them");
+      throw usage("--server requires --user NAME and --token-file FILE.");
     }
     this.server = server;
     try {
@@ -100,50 +109,52 @@ public final class RemoteMember implements LiveConnection {
 
   @Override
   public Reply ask(Command command) throws CommandFailure {
-    long number = ++asked;
+    long number = ++lastRequestNumber;
     try {
-      byte[] answer = post(wire.write(new Envelope("client", number, command)));
-      Optional<Envelope> envelope = wire.read(answer);
+      byte[] response = post(wire.write(new Envelope("client", number, command)));
+      Optional<Envelope> envelope = wire.read(response);
       if (envelope.isPresent()
           && envelope.get().number() == number
           && envelope.get().message() instanceof Reply reply) {
         return reply;
       }
       throw new CommandFailure(
-          ExitCodes.NOT_CONNECTED, "[" + server + "] gave an answer of another version");
+          ExitCodes.NOT_CONNECTED, "[" + server + "] sent a reply of an incompatible version");
     } catch (WireFormat.WireException e) {
       throw new CommandFailure(
-          ExitCodes.NOT_CONNECTED, "[" + server + "] is no node service: " + e.getMessage(), e);
+          ExitCodes.NOT_CONNECTED,
+          "[" + server + "] is not a Rulemaker node: " + e.getMessage(),
+          e);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.NOT_CONNECTED, "[" + server + "] " + what(e), e);
+      throw new CommandFailure(ExitCodes.NOT_CONNECTED, "[" + server + "] " + describe(e), e);
     }
   }
 
-  private byte[] post(byte[] question) throws IOException, CommandFailure {
+  private byte[] post(byte[] request) throws IOException, CommandFailure {
     HttpsURLConnection connection = (HttpsURLConnection) url.openConnection();
     connection.setSSLSocketFactory(trust.getSocketFactory());
     connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
     connection.setReadTimeout((int) LiveClient.TIMEOUT_MS + CONNECT_TIMEOUT_MS);
     connection.setInstanceFollowRedirects(false);
     connection.setRequestMethod("POST");
-    connection.setRequestProperty("Content-Type", Answer.JSON);
+    connection.setRequestProperty("Content-Type", "application/json");
     connection.setRequestProperty("Authorization", authorization);
     connection.setDoOutput(true);
     // Prevents the JDK from resending the command if the server closes the connection.
-    connection.setFixedLengthStreamingMode(question.length);
+    connection.setFixedLengthStreamingMode(request.length);
     try (OutputStream out = connection.getOutputStream()) {
-      out.write(question);
+      out.write(request);
     }
     int status = status(connection);
     if (status != 200) {
-      throw refused(status, status == HttpError.UNAUTHORIZED ? "" : said(connection));
+      throw rejection(status, connection);
     }
     try (InputStream in = connection.getInputStream()) {
-      byte[] answer = in.readNBytes(LiveClient.FRAME_LIMIT_BYTES + 1);
-      if (answer.length > LiveClient.FRAME_LIMIT_BYTES) {
-        throw new IOException("gives an answer that is too long");
+      byte[] response = in.readNBytes(LiveClient.FRAME_LIMIT_BYTES + 1);
+      if (response.length > LiveClient.FRAME_LIMIT_BYTES) {
+        throw new IOException("the response is too large");
       }
-      return answer;
+      return response;
     }
   }
 
@@ -159,52 +170,52 @@ public final class RemoteMember implements LiveConnection {
     }
   }
 
-  private static String said(HttpsURLConnection connection) throws IOException {
+  private CommandFailure rejection(int status, HttpsURLConnection connection) {
+    if (status == HTTP_UNAUTHORIZED) {
+      return new CommandFailure(
+          ExitCodes.DENIED, "[" + server + "] rejected the login: unknown user or invalid token");
+    }
+    int exitCode =
+        switch (status) {
+          case HTTP_FORBIDDEN, HTTP_TOO_MANY_REQUESTS -> ExitCodes.DENIED;
+          case HTTP_BAD_REQUEST, HTTP_ENTITY_TOO_LARGE -> ExitCodes.BAD_INPUT;
+          case HTTP_UNAVAILABLE -> ExitCodes.TEMPORARY;
+          default -> ExitCodes.NOT_CONNECTED;
+        };
+    return new CommandFailure(
+        exitCode, "[" + server + "] returned HTTP " + status + ": " + errorDetail(connection));
+  }
+
+  private static String errorDetail(HttpsURLConnection connection) {
     try (InputStream in = connection.getErrorStream()) {
-      byte[] bytes = in == null ? new byte[0] : in.readNBytes(500);
-      return new String(bytes, StandardCharsets.UTF_8).lines().findFirst().orElse("");
+      byte[] problem = in == null ? new byte[0] : in.readNBytes(MAX_ERROR_BYTES);
+      return new ObjectMapper().readTree(problem).path("detail").asText("no details");
+    } catch (IOException e) {
+      return "no details"; // not problem details, for example the error page of a proxy
     }
   }
 
-  private CommandFailure refused(int status, String said) {
-    return switch (status) {
-      case HttpError.UNAUTHORIZED ->
-          new CommandFailure(
-              ExitCodes.DENIED,
-              "[" + server + "] does not know this user, or another token; see its users");
-      case HttpError.FORBIDDEN, HttpError.TOO_MANY_REQUESTS ->
-          new CommandFailure(ExitCodes.DENIED, "[" + server + "] refuses: " + said);
-      case HttpError.BAD_REQUEST, HttpError.TOO_LARGE ->
-          new CommandFailure(ExitCodes.BAD_INPUT, "[" + server + "] refuses: " + said);
-      case HttpError.UNAVAILABLE ->
-          new CommandFailure(ExitCodes.TEMPORARY, "[" + server + "] says: " + said);
-      default ->
-          new CommandFailure(
-              ExitCodes.NOT_CONNECTED,
-              "[" + server + "] answers with HTTP status [" + status + "] " + said);
-    };
-  }
-
-  private static String what(IOException e) {
-    String said = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+  private static String describe(IOException e) {
+    String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     if (e instanceof SSLException) {
-      if (said.contains("No subject alternative") || said.contains("No name matching")) {
-        return "shows a certificate for another host: " + said;
+      if (reason.contains("No subject alternative") || reason.contains("No name matching")) {
+        return "presented a certificate for another host: " + reason;
       }
-      if (said.contains("plaintext")) {
-        return "does not speak TLS";
-      }
-      return "shows a certificate that is not trusted, or none; name it by --trust: " + said;
+      return reason.contains("plaintext")
+          ? "does not use TLS"
+          : "presented a certificate that is not trusted; specify it with --trust: " + reason;
     }
     if (e instanceof UnknownHostException) {
-      return "is no known host";
+      return "cannot be resolved";
     }
     if (e instanceof SocketTimeoutException) {
-      return "did not answer in time; whether it was done is unknown";
+      return "timed out; the request may or may not have succeeded";
     }
     if (e instanceof ConnectException) {
-      return "cannot be reached: " + said + "; does it run, with http: in its node.yaml?";
+      return "cannot be reached: "
+          + reason
+          + "; check that the node service is running and that node.yaml has an http: section";
     }
-    return "hung up, and whether it was done is unknown: " + said;
+    return "closed the connection; the request may or may not have succeeded: " + reason;
   }
 }

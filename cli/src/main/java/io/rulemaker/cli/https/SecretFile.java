@@ -36,10 +36,11 @@ public final class SecretFile {
       Set<PosixFilePermission> others = Files.getPosixFilePermissions(file);
       others.removeAll(OWNER);
       if (!others.isEmpty()) {
-        throw new IOException("[" + file + "] is open to others; run: chmod 600 " + file);
+        throw new IOException(
+            "[" + file + "] is accessible to other users; run: chmod 600 " + file);
       }
       if (Files.size(file) > LIMIT_BYTES) {
-        throw new IOException("[" + file + "] is too long to be what it should be");
+        throw new IOException("[" + file + "] is larger than 1 MiB");
       }
       return Files.readString(file);
     } catch (NoSuchFileException e) {
@@ -47,7 +48,7 @@ public final class SecretFile {
     } catch (AccessDeniedException e) {
       throw new IOException("[" + file + "] cannot be read: permission denied", e);
     } catch (MalformedInputException e) {
-      throw new IOException("[" + file + "] is no text", e);
+      throw new IOException("[" + file + "] is not a UTF-8 text file", e);
     }
   }
 

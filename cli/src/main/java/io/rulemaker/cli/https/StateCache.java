@@ -1,6 +1,7 @@
 package io.rulemaker.cli.https;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.console.CommandFailure;
@@ -15,115 +16,103 @@ import java.util.function.Supplier;
 
 /**
  * Caches the cluster state for polling clients. Regardless of the number of clients, the member is
- * queried at most once per second, and only one thread at a time processes the reply.
+ * queried at most once per second, and only one thread at a time processes the reply. All methods
+ * throw {@link HttpError} 503 if the state is unavailable.
  */
 final class StateCache {
-  private static final long CACHE_TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long PATIENCE_MS = 5_000;
+  private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIMEOUT_MS = 5_000;
 
-  private final MemberCommandSubmitter asking;
+  private final MemberCommandSubmitter member;
   private final Supplier<PolicySet> policies;
-  private final ObjectMapper mapper = new ObjectMapper();
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  /**
-   * The most recent state, weakly referenced because it may be large and is needed only briefly.
-   */
-  private WeakReference<Seen> last = new WeakReference<>(null);
+  /** Weakly referenced because the state may be large and is needed only briefly. */
+  private WeakReference<Entry> latest = new WeakReference<>(null);
 
-  private static final class Seen {
-    final long atNanos = System.nanoTime();
-    final Reply reply;
-    StatusView view;
-    String json;
-
-    Seen(Reply reply) {
-      this.reply = reply;
-    }
-  }
-
-  StateCache(MemberCommandSubmitter asking, Supplier<PolicySet> policies) {
-    this.asking = asking;
+  StateCache(MemberCommandSubmitter member, Supplier<PolicySet> policies) {
+    this.member = member;
     this.policies = policies;
   }
 
   /** Returns the state reported by the member. */
   Reply.State state() throws HttpError {
-    lock();
-    try {
-      return state(look());
-    } finally {
-      lock.unlock();
-    }
+    return read(Entry::state);
   }
 
   /** Returns the state as interpreted by the scheduler. */
   StatusView view() throws HttpError {
-    lock();
-    try {
-      return view(look());
-    } finally {
-      lock.unlock();
-    }
+    return read(Entry::view);
   }
 
   /** Returns the state as a single line of JSON, with the problems first. */
   String json() throws HttpError {
-    lock();
+    return read(Entry::json);
+  }
+
+  private interface Getter<T> {
+    T get(Entry entry) throws HttpError;
+  }
+
+  private <T> T read(Getter<T> getter) throws HttpError {
     try {
-      Seen seen = look();
-      if (seen.json == null) {
-        ObjectNode status = mapper.createObjectNode();
-        status.set("troubles", mapper.valueToTree(ProblemList.of(view(seen))));
-        seen.json = status.setAll(view(seen).document()).toString();
+      if (!lock.tryLock(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        throw new HttpError(SERVICE_UNAVAILABLE_503, "The node is overloaded; try again later.");
       }
-      return seen.json;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new HttpError(SERVICE_UNAVAILABLE_503, "The node service is shutting down.", e);
+    }
+    try {
+      Entry entry = latest.get();
+      if (entry == null || System.nanoTime() - entry.createdNanos > TTL_NANOS) {
+        Command query = new Command.Query();
+        entry = new Entry(PendingReply.get(reply -> member.ask(null, query, reply), TIMEOUT_MS));
+        latest = new WeakReference<>(entry);
+      }
+      return getter.get(entry);
     } finally {
       lock.unlock();
     }
   }
 
-  private StatusView view(Seen seen) throws HttpError {
-    if (seen.view == null) {
-      try {
-        seen.view = StatusView.of(state(seen), policies.get());
-      } catch (CommandFailure e) {
-        throw new HttpError(HttpError.UNAVAILABLE, e.getMessage(), e);
+  /** A reply of the member, and the representations that are derived from it on demand. */
+  private final class Entry {
+    private final long createdNanos = System.nanoTime();
+    private final Reply reply;
+    private StatusView view;
+    private String json;
+
+    Entry(Reply reply) {
+      this.reply = reply;
+    }
+
+    Reply.State state() throws HttpError {
+      if (reply instanceof Reply.State state) {
+        return state;
       }
+      String reason = reply instanceof Reply.Refused refused ? refused.text() : "timed out";
+      throw new HttpError(SERVICE_UNAVAILABLE_503, "Cannot query the cluster state: " + reason);
     }
-    return seen.view;
-  }
 
-  private static Reply.State state(Seen seen) throws HttpError {
-    if (seen.reply instanceof Reply.State state) {
-      return state;
-    }
-    String why = seen.reply instanceof Reply.Refused refused ? refused.text() : "no answer in time";
-    throw new HttpError(HttpError.UNAVAILABLE, "the member says nothing: " + why);
-  }
-
-  private Seen look() {
-    Seen seen = last.get();
-    if (seen == null || System.nanoTime() - seen.atNanos > CACHE_TTL_NANOS) {
-      seen = new Seen(ask(asking, null, new Command.Query(), PATIENCE_MS));
-      last = new WeakReference<>(seen);
-    }
-    return seen;
-  }
-
-  private void lock() throws HttpError {
-    try {
-      if (lock.tryLock(PATIENCE_MS, TimeUnit.MILLISECONDS)) {
-        return;
+    StatusView view() throws HttpError {
+      if (view == null) {
+        try {
+          view = StatusView.of(state(), policies.get());
+        } catch (CommandFailure e) {
+          throw new HttpError(SERVICE_UNAVAILABLE_503, e.getMessage(), e);
+        }
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return view;
     }
-    throw new HttpError(HttpError.UNAVAILABLE, "too much is asked at once: try again");
-  }
 
-  /** Sends a command to the member and waits for the reply; returns null on timeout. */
-  static Reply ask(MemberCommandSubmitter asking, String user, Command command, long timeoutMs) {
-    return PendingReply.get(answer -> asking.ask(user, command, answer), timeoutMs);
+    String json() throws HttpError {
+      if (json == null) {
+        ObjectNode status = Exchange.JSON.createObjectNode();
+        status.set("problems", Exchange.JSON.valueToTree(ProblemList.of(view())));
+        json = status.setAll(view().document()).toString();
+      }
+      return json;
+    }
   }
 }

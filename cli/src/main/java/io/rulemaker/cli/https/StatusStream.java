@@ -1,59 +1,61 @@
 package io.rulemaker.cli.https;
 
-import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
 
 /**
- * Streams status changes to a client as server-sent events. Each stream ends before the server's
- * response timeout, and browsers reconnect automatically.
+ * Streams status changes as server-sent events. Each stream ends before the response timeout, and
+ * browsers reconnect automatically, which authenticates the user again.
  */
-record StatusStream(StateCache sight) {
+record StatusStream(StateCache cache) implements Router.Endpoint {
   private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
-  private static final long LOOK_MS = 500;
+  private static final long POLL_INTERVAL_MS = 500;
   private static final int POLLS_PER_KEEPALIVE = 20;
 
-  /** Sends events until the stream's time limit is reached or the client disconnects. */
-  void serve(HttpExchange exchange, User user) throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", "text/event-stream");
-    exchange.sendResponseHeaders(200, 0);
-    long beganNanos = System.nanoTime();
-    String last = "";
-    try (OutputStream out = exchange.getResponseBody()) {
-      out.write("retry: 1000\n\n".getBytes(StandardCharsets.UTF_8));
-      write(
-          out,
-          "user",
-          "{\"name\":\"" + user.name() + "\",\"role\":\"" + user.role().text() + "\"}");
-      for (int look = 1; System.nanoTime() - beganNanos < MAX_DURATION_NANOS; look++) {
-        String now = now();
-        if (!now.equals(last)) {
-          write(out, now.startsWith("{") ? "status" : "trouble", now);
-          last = now;
-        } else if (look % POLLS_PER_KEEPALIVE == 0) {
-          out.write(":\n\n".getBytes(StandardCharsets.UTF_8));
-          out.flush();
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    exchange.response().getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
+    if (exchange.request().getMethod().equals("HEAD")) {
+      return;
+    }
+    User user = exchange.user();
+    String identity =
+        "{\"name\":\"%s\",\"role\":\"%s\"}".formatted(user.name(), user.role().text());
+    write(exchange, "retry: 1000\n\n" + event("user", identity));
+    long startNanos = System.nanoTime();
+    String previous = "";
+    try {
+      for (int poll = 1; System.nanoTime() - startNanos < MAX_DURATION_NANOS; poll++) {
+        String event = currentEvent();
+        if (!event.equals(previous)) {
+          write(exchange, event);
+          previous = event;
+        } else if (poll % POLLS_PER_KEEPALIVE == 0) {
+          write(exchange, ":\n\n");
         }
-        Thread.sleep(LOOK_MS);
+        Thread.sleep(POLL_INTERVAL_MS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the service is shutting down
     }
   }
 
-  /** Returns the status as a single line of JSON, or the error message if it is unavailable. */
-  private String now() {
+  private String currentEvent() {
     try {
-      return sight.json();
+      return event("status", cache.json());
     } catch (HttpError e) {
-      return e.getMessage();
+      return event("unavailable", e.getMessage());
     }
   }
 
-  private static void write(OutputStream out, String event, String line) throws IOException {
-    out.write(("event: " + event + "\ndata: " + line + "\n\n").getBytes(StandardCharsets.UTF_8));
-    out.flush();
+  private static String event(String name, String data) {
+    return "event: " + name + "\ndata: " + data + "\n\n";
+  }
+
+  private static void write(Exchange exchange, String text) throws IOException {
+    Content.Sink.write(exchange.response(), false, StandardCharsets.UTF_8.encode(text));
   }
 }

@@ -69,6 +69,6 @@ public final class TimelinePage {
   }
 
   private static String text(String name) throws IOException {
-    return new String(ConsoleFiles.get("/console/" + name).body(), StandardCharsets.UTF_8);
+    return new String(ConsoleFiles.read(name), StandardCharsets.UTF_8);
   }
 }

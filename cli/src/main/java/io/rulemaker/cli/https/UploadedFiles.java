@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.jetty.http.HttpStatus;
 
 /**
  * Stores the files uploaded with a request in a temporary directory until the request completes.
@@ -27,7 +28,8 @@ final class UploadedFiles implements AutoCloseable {
     for (Map.Entry<String, String> text : texts.entrySet()) {
       if (!text.getKey().matches(NAME) || text.getValue() == null) {
         throw new HttpError(
-            HttpError.BAD_REQUEST, "file [" + text.getKey() + "] has no simple name, or no text");
+            HttpStatus.BAD_REQUEST_400,
+            "file [" + text.getKey() + "] has no simple name, or no text");
       }
     }
     folder = texts.isEmpty() ? null : new TemporaryDirectory();

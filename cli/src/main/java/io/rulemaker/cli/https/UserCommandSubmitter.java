@@ -1,6 +1,7 @@
 package io.rulemaker.cli.https;
 
 import io.rulemaker.cli.channel.LiveClient;
+import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.LiveConnection;
@@ -27,8 +28,15 @@ final class UserCommandSubmitter implements LiveConnection {
   public Reply ask(Command command) throws CommandFailure {
     String who = user.name() + " over https";
     Reply reply =
-        StateCache.ask(
-            asking, user.name(), ApiCommandHandler.signed(command, who), LiveClient.TIMEOUT_MS);
+        PendingReply.get(
+            callback ->
+                asking.ask(
+                    user.name(),
+                    command instanceof Command.ChangeConfiguration change
+                        ? change.withOriginUser(who)
+                        : command,
+                    callback),
+            LiveClient.TIMEOUT_MS);
     if (reply == null) {
       throw new CommandFailure(
           ExitCodes.NOT_CONNECTED,

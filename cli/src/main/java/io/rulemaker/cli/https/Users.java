@@ -25,17 +25,17 @@ final class Users {
    * A dummy user that is checked for unknown names, so that they take as long to reject as an
    * invalid token.
    */
-  private static final User NOBODY = User.make("nobody", UserRole.VIEWER, User.newToken());
+  private static final User DUMMY_USER = User.make("nobody", UserRole.VIEWER, User.newToken());
 
   private static final String MAC = "HmacSHA256";
 
   private final WatchedFile file;
   private final SecretKeySpec key;
-  private volatile Known known = new Known(Map.of());
+  private volatile Snapshot snapshot = new Snapshot(Map.of());
 
   /** The users from the file, and digests of the tokens verified since it was loaded. */
-  private record Known(Map<String, User> users, Map<String, byte[]> right) {
-    Known(Map<String, User> users) {
+  private record Snapshot(Map<String, User> users, Map<String, byte[]> verified) {
+    Snapshot(Map<String, User> users) {
       this(users, new ConcurrentHashMap<>());
     }
   }
@@ -45,20 +45,20 @@ final class Users {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
     this.key = new SecretKeySpec(random, MAC);
-    look();
+    reloadIfChanged();
   }
 
   /** Reloads the file if it has changed. */
-  synchronized void look() {
+  synchronized void reloadIfChanged() {
     if (!file.changed()) {
       return;
     }
     try {
-      known = new Known(new HashMap<>(UsersFile.read(file.path())));
-      LOG.info("Loaded {} HTTPS users from [{}]", known.users().size(), file.path());
+      snapshot = new Snapshot(new HashMap<>(UsersFile.read(file.path())));
+      LOG.info("Loaded {} HTTPS users from [{}]", snapshot.users().size(), file.path());
     } catch (IOException e) {
-      known = new Known(Map.of());
-      LOG.error("No user may log in over HTTPS: {}", e.getMessage());
+      snapshot = new Snapshot(Map.of());
+      LOG.error("Rejecting all HTTPS logins: {}", e.getMessage());
     }
   }
 
@@ -67,10 +67,10 @@ final class Users {
    * path.
    */
   User findVerifiedUser(String name, String token) {
-    Known now = known;
-    byte[] right = now.right().get(name);
-    return right != null && MessageDigest.isEqual(right, digest(token))
-        ? now.users().get(name)
+    Snapshot current = snapshot;
+    byte[] expected = current.verified().get(name);
+    return expected != null && MessageDigest.isEqual(expected, digest(token))
+        ? current.users().get(name)
         : null;
   }
 
@@ -78,17 +78,17 @@ final class Users {
    * Verifies a token and returns its user, or null if it is invalid. Checks are serialized because
    * each takes milliseconds of CPU time.
    */
-  User check(String name, String token) {
-    Known now = known;
-    User user = now.users().get(name);
-    boolean right;
+  User verify(String name, String token) {
+    Snapshot current = snapshot;
+    User user = current.users().get(name);
+    boolean valid;
     synchronized (key) {
-      right = (user == null ? NOBODY : user).has(token);
+      valid = (user == null ? DUMMY_USER : user).has(token);
     }
-    if (!right || user == null) {
+    if (!valid || user == null) {
       return null;
     }
-    now.right().put(name, digest(token));
+    current.verified().put(name, digest(token));
     return user;
   }
 

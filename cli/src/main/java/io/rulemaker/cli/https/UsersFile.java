@@ -13,10 +13,10 @@ import java.util.stream.Collectors;
  * skipped.
  */
 public final class UsersFile {
-  private static final String HEAD =
+  private static final String HEADER =
       "# HTTPS users of this node: name, role, and the hash of the token.\n"
-          + "# Written by 'rulemaker cluster user add'; read anew by the service when it"
-          + " changes.\n";
+          + "# Written by 'rulemaker cluster user add'; the node service reloads it"
+          + " automatically.\n";
 
   private UsersFile() {}
 
@@ -40,11 +40,11 @@ public final class UsersFile {
       }
       User user = User.of(line).orElse(null);
       if (user == null) {
-        throw new IOException(file + ":" + number + ": this is no user; remove the line");
+        throw new IOException(file + ":" + number + ": invalid user entry; remove the line");
       }
       if (users.put(user.name(), user) != null) {
         throw new IOException(
-            file + ":" + number + ": [" + user.name() + "] stands there twice; remove one");
+            file + ":" + number + ": duplicate user '" + user.name() + "'; remove one entry");
       }
     }
     return users;
@@ -58,6 +58,7 @@ public final class UsersFile {
    */
   public static void write(Path file, Collection<User> users) throws IOException {
     SecretFile.write(
-        file, HEAD + users.stream().map(user -> user.line() + "\n").collect(Collectors.joining()));
+        file,
+        HEADER + users.stream().map(user -> user.line() + "\n").collect(Collectors.joining()));
   }
 }

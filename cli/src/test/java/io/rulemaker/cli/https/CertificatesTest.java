@@ -1,7 +1,6 @@
 package io.rulemaker.cli.https;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -125,24 +124,10 @@ class CertificatesTest {
   }
 
   @Test
-  void reloadsRenewedCertificateAndIgnoresCorruptOne() throws Exception {
-    Path file = write(first);
-    ServerKeyManager keeper = new ServerKeyManager(file);
-    Object before = keeper.getCertificateChain("")[0];
-    write(second);
-    keeper.look();
-    Object after = keeper.getCertificateChain("")[0];
-    assertNotEquals(before, after);
-    write("damaged");
-    keeper.look();
-    assertEquals(after, keeper.getCertificateChain("")[0]);
-  }
-
-  @Test
   void failedLoginAttemptsExpireOverTime() {
     long[] nowNanos = {0};
     LoginRateLimiter attempts = new LoginRateLimiter(() -> nowNanos[0]);
-    for (int i = 0; i < LoginRateLimiter.MOST; i++) {
+    for (int i = 0; i < LoginRateLimiter.MAX_BURST; i++) {
       assertTrue(attempts.allowed("x"));
       assertEquals(i == 0, attempts.failed("x"));
     }

@@ -7,6 +7,7 @@ import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.member.Command;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class HttpsAccessTest extends HttpsTest {
 
   private int statusOf(String user, String token) throws Exception {
-    return send(request("/status").header("Authorization", basic(user, token))).statusCode();
+    return send(request("/api/v1/status").header("Authorization", basic(user, token))).statusCode();
   }
 
   @Test
@@ -33,7 +34,7 @@ class HttpsAccessTest extends HttpsTest {
 
   @Test
   void viewerHasReadOnlyAccess() throws Exception {
-    assertEquals(200, get("/status").statusCode());
+    assertEquals(200, get("/api/v1/status").statusCode());
     assertEquals(ExitCodes.DENIED, run("vera", verasToken, "node", "standby", "n2"));
     assertTrue(errors.contains("viewer"), errors);
     assertEquals(
@@ -45,7 +46,8 @@ class HttpsAccessTest extends HttpsTest {
 
   @Test
   void rejectsUnauthenticatedRequests() throws Exception {
-    for (String path : List.of("/", "/status", "/metrics", "/explain/db", "/none")) {
+    for (String path :
+        List.of("/", "/api/v1/status", "/metrics", "/api/v1/resources/db/explanation", "/none")) {
       assertEquals(401, send(request(path)).statusCode(), path);
     }
     assertEquals(401, statusOf("vera", alicesToken));
@@ -54,17 +56,17 @@ class HttpsAccessTest extends HttpsTest {
     assertEquals(401, send(request("/").header("Authorization", "Basic ???")).statusCode());
     assertEquals(401, send(request("/").header("Authorization", "Bearer x")).statusCode());
     assertEquals(ExitCodes.DENIED, run("alice", verasToken, "node", "standby", "n2"));
-    assertTrue(errors.contains("does not know this user"), errors);
+    assertTrue(errors.contains("unknown user or invalid token"), errors);
     assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
   }
 
   @Test
   void rateLimitsFailedLoginsWithoutAffectingOtherUsers() throws Exception {
-    for (int i = 0; i < LoginRateLimiter.MOST; i++) {
+    for (int i = 0; i < LoginRateLimiter.MAX_BURST; i++) {
       assertEquals(401, statusOf("vera", "guess" + i));
     }
     assertEquals(429, statusOf("vera", "one more"));
-    assertEquals(429, statusOf("vera", verasToken), "nor is it said that this one is right");
+    assertEquals(429, statusOf("vera", verasToken), "a valid token must not be distinguishable");
     assertEquals(200, statusOf("alice", alicesToken));
   }
 
@@ -124,6 +126,41 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
+  void reloadsRenewedCertificateAndIgnoresCorruptOne() throws Exception {
+    assertEquals(200, statusOf("vera", verasToken));
+    Path renewed = folder.resolve("renewed.pem");
+    ServerCertificate.make(renewed, List.of("localhost"));
+    for (String content : List.of(Files.readString(renewed), "corrupt")) {
+      SecretFile.write(certificate(), content);
+      pendingTimer.run();
+      assertEquals(
+          ExitCodes.OK, run("alice", alicesToken, "status", "--trust", renewed.toString()), errors);
+      assertEquals(ExitCodes.NOT_CONNECTED, run("alice", alicesToken, "status"));
+    }
+  }
+
+  @Test
+  void retriesStartUntilCertificateIsValid() throws Exception {
+    service.close();
+    String valid = Files.readString(certificate());
+    SecretFile.write(certificate(), "corrupt");
+    startService(ConnectionDeadlines.Timeouts.DEFAULT);
+    SecretFile.write(certificate(), valid);
+    pendingTimer.run();
+    assertEquals(200, statusOf("vera", verasToken));
+  }
+
+  @Test
+  void senderCannotReadAndViewerCannotSend() throws Exception {
+    String token = User.newToken();
+    UsersFile.write(users(), List.of(vera, User.make("sam", UserRole.SENDER, token)));
+    assertEquals(403, statusOf("sam", token));
+    assertEquals(404, post("/api/v1/integrations/none", basic("sam", token), "{}").statusCode());
+    assertEquals(
+        403, post("/api/v1/integrations/none", basic("vera", verasToken), "{}").statusCode());
+  }
+
+  @Test
   void commandsExplainConnectionFailures() throws Exception {
     int port = address().getPort();
     assertEquals(
@@ -142,7 +179,7 @@ class HttpsAccessTest extends HttpsTest {
     assertEquals(
         ExitCodes.USAGE,
         run("alice", alicesToken, "status", "--server", "http://localhost:" + port));
-    java.nio.file.Path other = folder.resolve("other.pem");
+    Path other = folder.resolve("other.pem");
     ServerCertificate.make(other, List.of("localhost"));
     assertEquals(
         ExitCodes.NOT_CONNECTED, run("alice", alicesToken, "status", "--trust", other.toString()));

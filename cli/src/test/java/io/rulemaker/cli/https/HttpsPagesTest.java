@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
+import io.rulemaker.rules.PolicySet;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -61,19 +64,19 @@ class HttpsPagesTest extends HttpsTest {
   void statusListsMostSevereProblemFirstWithRemedy() throws Exception {
     cluster.fencings.add(
         new Reply.Fencing("n2", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
-    JsonNode troubles = new ObjectMapper().readTree(get("/status?as=json").body()).get("troubles");
-    assertEquals("bad", troubles.get(0).get("weight").asText(), troubles.toString());
-    assertEquals("failed", troubles.get(0).get("kind").asText());
-    assertTrue(troubles.get(0).get("about").toString().contains("no space left"));
-    assertEquals("[\"resource\",\"cleanup\"]", troubles.get(0).get("remedy").toString());
-    assertEquals("fencing-disabled", troubles.get(1).get("kind").asText(), troubles.toString());
-    assertEquals("fencing", troubles.get(2).get("kind").asText(), troubles.toString());
+    JsonNode problems = new ObjectMapper().readTree(get("/api/v1/status").body()).get("problems");
+    assertEquals("ERROR", problems.get(0).get("severity").asText(), problems.toString());
+    assertEquals("failed", problems.get(0).get("kind").asText());
+    assertTrue(problems.get(0).get("subjects").toString().contains("no space left"));
+    assertEquals("[\"resource\",\"cleanup\"]", problems.get(0).get("remedy").toString());
+    assertEquals("fencing-disabled", problems.get(1).get("kind").asText(), problems.toString());
+    assertEquals("fencing", problems.get(2).get("kind").asText(), problems.toString());
     cluster.leader = null;
     Thread.sleep(1_100); // the state is cached for one second
     assertTrue(
-        get("/status?as=json")
+        get("/api/v1/status")
             .body()
-            .startsWith("{\"troubles\":[{\"weight\":\"bad\",\"kind\":\"no-leader\""));
+            .startsWith("{\"problems\":[{\"severity\":\"ERROR\",\"kind\":\"no-leader\""));
   }
 
   @Test
@@ -81,7 +84,9 @@ class HttpsPagesTest extends HttpsTest {
     HttpResponse<Stream<String>> answer =
         client()
             .send(
-                request("/events").header("Authorization", basic("vera", verasToken)).build(),
+                request("/api/v1/events")
+                    .header("Authorization", basic("vera", verasToken))
+                    .build(),
                 BodyHandlers.ofLines());
     try (Stream<String> lines = answer.body()) {
       Iterator<String> data =
@@ -96,21 +101,8 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void servesStatusAsJsonXmlAndText() throws Exception {
-    JsonNode json = new ObjectMapper().readTree(get("/status?as=json").body());
-    assertEquals("n1", json.get("leader").asText());
-    assertEquals(
-        "db", get("/status", "Accept", "application/json").body().contains("\"db\"") ? "db" : "");
-    String xml = get("/status", "Accept", "application/xml").body();
-    assertTrue(xml.contains("<pacemaker-result"), xml);
-    String text = get("/status").body();
-    assertTrue(text.contains("Cluster name: demo"), text);
-    assertEquals(400, get("/status?as=pdf").statusCode());
-  }
-
-  @Test
   void statusAndMetricsOmitResourceParameters() throws Exception {
-    for (String path : new String[] {"/status", "/status?as=json", "/status?as=xml", "/metrics"}) {
+    for (String path : new String[] {"/api/v1/status", "/metrics"}) {
       assertFalse(get(path).body().contains("10.0.0.1"), path);
     }
   }
@@ -120,7 +112,7 @@ class HttpsPagesTest extends HttpsTest {
     cluster.fencings.add(
         new Reply.Fencing("a\"b\\c", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
     HttpResponse<String> answer = get("/metrics");
-    assertEquals(Metrics.TYPE, answer.headers().firstValue("Content-Type").orElse(""));
+    assertEquals(Metrics.CONTENT_TYPE, answer.headers().firstValue("Content-Type").orElse(""));
     String declared = "";
     for (String line : answer.body().split("\n")) {
       if (line.startsWith("# TYPE ")) {
@@ -134,18 +126,19 @@ class HttpsPagesTest extends HttpsTest {
       }
     }
     String metrics = answer.body();
-    assertTrue(metrics.contains("rulemaker_quorate 1\n"), metrics);
-    assertTrue(metrics.contains("rulemaker_leader{node=\"n1\"} 1\n"), metrics);
-    assertTrue(metrics.contains("rulemaker_node_online{node=\"n3\",kind=\"member\"} 0\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_quorate 1.0\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_leader{node=\"n1\"} 1.0\n"), metrics);
+    assertTrue(
+        metrics.contains("rulemaker_node_online{kind=\"member\",node=\"n3\"} 0.0\n"), metrics);
     assertTrue(
         metrics.contains(
-            "rulemaker_resource_active{resource=\"st\",node=\"n1\",role=\"promoted\","
-                + "agent=\"ocf:pacemaker:Stateful\"} 1\n"),
+            "rulemaker_resource_active{agent=\"ocf:pacemaker:Stateful\",node=\"n1\","
+                + "resource=\"st\",role=\"promoted\"} 1.0\n"),
         metrics);
-    assertTrue(metrics.contains("rulemaker_failed_operations{node=\"n2\"} 1\n"), metrics);
-    assertTrue(metrics.contains("rulemaker_fencing_pending 1\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_failed_operations{node=\"n2\"} 1.0\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_fencing_pending 1.0\n"), metrics);
     assertTrue(metrics.contains("{node=\"a\\\"b\\\\c\"}"), metrics);
-    assertTrue(metrics.contains("rulemaker_configuration_epoch 5\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_configuration_epoch 5.0\n"), metrics);
     assertEquals(
         metrics.lines().filter(line -> !line.startsWith("#")).count(),
         metrics
@@ -161,11 +154,9 @@ class HttpsPagesTest extends HttpsTest {
   @Test
   void alertsAndDashboardUseOnlyExistingMetrics() throws Exception {
     Set<String> known = new TreeSet<>();
-    for (String line : get("/metrics").body().split("\n")) {
-      if (line.startsWith("# TYPE ")) {
-        known.add(line.split(" ")[2]);
-      }
-    }
+    StatusView view =
+        StatusView.of((Reply.State) cluster.ask(new Command.Query()), PolicySet.builtIn());
+    new Metrics(view, 0).snapshots().forEach(metric -> known.add(metric.getMetadata().getName()));
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       String text = Files.readString(Path.of("../docs/monitoring", file));
       Set<String> watched =
@@ -214,17 +205,17 @@ class HttpsPagesTest extends HttpsTest {
 
   @Test
   void explainsResourcePlacement() throws Exception {
-    String text = get("/explain/vip").body();
-    assertTrue(text.startsWith("vip (ocf:heartbeat:IPaddr2)"), text);
-    JsonNode json = new ObjectMapper().readTree(get("/explain/vip?as=json").body());
+    JsonNode json = new ObjectMapper().readTree(get("/api/v1/resources/vip/explanation").body());
     assertTrue(json.get("nodes").size() == 3, json.toString());
-    assertEquals(404, get("/explain/nothing%3Cb%3E").statusCode());
+    assertEquals(404, get("/api/v1/resources/nothing%3Cb%3E/explanation").statusCode());
   }
 
   @Test
   void rejectsUnknownPathsAndMethods() throws Exception {
     assertEquals(404, get("/etc/passwd").statusCode());
-    assertEquals(404, get("/..%2f..%2fetc/passwd").statusCode());
+    assertEquals(400, get("/..%2f..%2fetc/passwd").statusCode());
+    assertEquals(404, get("/console/../openapi.json").statusCode());
+    assertEquals(404, get("/console/missing.js").statusCode());
     assertEquals(405, get("/ask").statusCode());
   }
 }

@@ -2,8 +2,8 @@ package io.rulemaker.cli.https;
 
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.https.ConnectionDeadlines.Timeouts;
 import io.rulemaker.cli.live.FakeCluster;
-import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,12 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  * CIB.
  */
 abstract class HttpsTest {
-  /**
-   * The timeout in seconds after which slow clients are disconnected; shorter than in production.
-   */
-  static final int CUT_OFF_SECONDS = 2;
-
-  private static final TaskTimer NO_TIMERS = (delayMs, task) -> () -> {};
 
   @TempDir static Path shop;
   static SSLContext trust;
@@ -51,12 +45,16 @@ abstract class HttpsTest {
   final User alice = User.make("alice", UserRole.OPERATOR, alicesToken);
   final User vera = User.make("vera", UserRole.VIEWER, verasToken);
   HttpsService service;
+
+  /** The task that the service scheduled last; it runs only if a test calls it. */
+  Runnable pendingTimer;
+
   String output;
   String errors;
 
   @BeforeAll
   static void makeCertificate() throws Exception {
-    System.setProperty("sun.net.httpserver.maxReqTime", "" + CUT_OFF_SECONDS);
+
     Path certificate = shop.resolve("https.pem");
     ServerCertificate.make(certificate, List.of("localhost", "127.0.0.1"));
     Files.writeString(trustFile(), ServerCertificate.read(certificate).certificateChainPem());
@@ -67,6 +65,10 @@ abstract class HttpsTest {
     return shop.resolve("trust.pem");
   }
 
+  Path certificate() {
+    return folder.resolve("https.pem");
+  }
+
   Path users() {
     return folder.resolve("users");
   }
@@ -74,16 +76,23 @@ abstract class HttpsTest {
   @BeforeEach
   void listen() throws IOException {
     UsersFile.write(users(), List.of(alice, vera));
+    SecretFile.write(certificate(), Files.readString(shop.resolve("https.pem")));
+    startService(Timeouts.DEFAULT);
+  }
+
+  void startService(Timeouts timeouts) {
     service =
         new HttpsService(
-            new HttpsSettings(
-                List.of("127.0.0.1:0", "127.0.0.2:0"), shop.resolve("https.pem"), users()),
+            new HttpsSettings(List.of("127.0.0.1:0", "127.0.0.2:0"), certificate(), users()),
             "n1",
             (who, command, answer) -> answer.accept(cluster.ask(command)),
             PolicySet::builtIn,
-            NO_TIMERS,
+            (delayMs, task) -> {
+              pendingTimer = task;
+              return () -> {};
+            },
             Set.of());
-    service.start();
+    service.start(timeouts);
   }
 
   @AfterEach
@@ -117,6 +126,13 @@ abstract class HttpsTest {
   HttpResponse<String> get(String path, String... headers) throws Exception {
     HttpRequest.Builder request = request(path).header("Authorization", basic("vera", verasToken));
     return send(headers.length == 0 ? request : request.headers(headers));
+  }
+
+  HttpResponse<String> post(String path, String authorization, String json) throws Exception {
+    return send(
+        request(path)
+            .headers("Authorization", authorization, "Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json)));
   }
 
   /** Runs a command as a user, and returns its exit code. */

@@ -55,7 +55,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
 
   @BeforeEach
   void read() throws Exception {
-    document = JSON.readTree(get("/openapi.json").body());
+    document = JSON.readTree(get("/api/v1/openapi.json").body());
   }
 
   private static Map<String, JsonNode> fields(JsonNode object) {
@@ -90,7 +90,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     for (Map.Entry<String, JsonNode> path : fields(document.get("paths")).entrySet()) {
       JsonNode operation = path.getValue().path("get");
       if (operation.isMissingNode()
-          || path.getKey().equals("/events")) { // the event stream does not terminate
+          || path.getKey().equals("/api/v1/events")) { // the event stream does not terminate
         continue;
       }
       HttpResponse<String> answer = send(as("vera", example(path.getKey(), operation)));
@@ -122,7 +122,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   @Test
   void convertsIncomingWebhookToNodeAttribute() throws Exception {
     HttpRequest.Builder told =
-        as("alice", "/integrations/alert")
+        as("alice", "/api/v1/integrations/alert")
             .POST(BodyPublishers.ofString("{\"node\":\"n1\",\"name\":\"celsius\",\"value\":41}"));
     new Integration("alert", Integration.Kind.WEBHOOK, true, Map.of())
         .putInto(cluster.cib.child("configuration"));
@@ -131,7 +131,8 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     assertEquals(
         List.of(new Command.Happen(new AttributeChanged("n1", "alert-celsius", "41"))),
         cluster.heard);
-    HttpRequest.Builder other = as("alice", "/integrations/other").POST(BodyPublishers.noBody());
+    HttpRequest.Builder other =
+        as("alice", "/api/v1/integrations/other").POST(BodyPublishers.noBody());
     assertEquals(404, send(other).statusCode());
   }
 
@@ -156,7 +157,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
           try (InputStream body = answer.body()) {
             assertEquals(taken ? expected : 405, answer.statusCode(), what);
             // The event stream does not terminate.
-            boolean ends = !path.getKey().equals("/events") || answer.statusCode() != 200;
+            boolean ends = !path.getKey().equals("/api/v1/events") || answer.statusCode() != 200;
             String text = ends ? new String(body.readAllBytes(), UTF_8) : twoEvents(body);
             assertFalse(text.contains("hidden-"), what + " tells a parameter: " + text);
           }

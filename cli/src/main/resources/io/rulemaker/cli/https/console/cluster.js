@@ -11,7 +11,7 @@ export function cluster({state}) {
   const rest = status.resources.map(resource => pick(resource, runsNowhere)).filter(Boolean);
   return [
     h('section', {'aria-label': t('troubles'), class: 'troubles'},
-      status.troubles.map(each => trouble(each, user)),
+      status.problems.map(each => trouble(each, user)),
       status.survival?.exceptions > 0 && h('a', {class: 'trouble next', href: '#/failures'},
         h('p', {}, h('b', {}, t('next'), ' '), survives(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},
@@ -34,12 +34,14 @@ export function cluster({state}) {
   ];
 }
 
-function trouble({weight, kind, text, about, remedy}, user) {
+const severityClasses = {ERROR: 'bad', WARNING: 'warn', INFO: 'busy', OK: 'ok'};
+
+function trouble({severity, kind, message, subjects, remedy}, user) {
   const does = remedy.slice(0, 2).join(' ');
-  return h('div', {class: `trouble ${weight}`, key: kind + text + about[0]},
+  return h('div', {class: `trouble ${severityClasses[severity]}`, key: kind + message + subjects[0]},
     h('p', {},
-      h('b', {}, has(`is ${kind}`) ? t(`is ${kind}`) : text),
-      about.length > 0 && ' ' + about.slice(0, 10).join(', ') + (about.length > 10 ? ' …' : '')),
+      h('b', {}, has(`is ${kind}`) ? t(`is ${kind}`) : message),
+      subjects.length > 0 && ' ' + subjects.slice(0, 10).join(', ') + (subjects.length > 10 ? ' …' : '')),
     remedy.length > 0 && user.role === 'operator' &&
       h('a', {class: 'button', href: path('do', ...remedy), title: `rulemaker ${remedy.join(' ')}`},
         t(has(does) ? does : remedy[1])));

@@ -50,7 +50,7 @@ function draw() {
   const before = places();
   render(frame(), document.body);
   move(before);
-  const worst = state.status?.troubles[0].kind === 'ok' ? '' : '● ';
+  const worst = state.status?.problems[0].kind === 'ok' ? '' : '● ';
   document.title = worst + (state.status?.cluster ?? 'Rulemaker');
 }
 

@@ -8,8 +8,8 @@ import {t} from './words.js';
 
 /** What is drawn, and what is asked for before, by the first word of the address. */
 const kinds = {
-  resource: {draw: ofResource, ask: ([id]) => get('/explain/' + encodeURIComponent(id))},
-  node: {draw: ofNode, ask: (names, {status}) => status.survival && get('/survive')},
+  resource: {draw: ofResource, ask: ([id]) => get(`/resources/${encodeURIComponent(id)}/explanation`)},
+  node: {draw: ofNode, ask: (names, {status}) => status.survival && get('/resilience')},
   ticket: {draw: ofTicket},
   loss: {draw: ofLoss},
   do: {draw: ofCommand, ask: (command, state) => run(whole(command, state), true, files(command, state))},

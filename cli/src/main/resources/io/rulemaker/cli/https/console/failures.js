@@ -23,7 +23,7 @@ export class Failures extends Component {
     if (found !== this.found) {
       this.found = found;
       try {
-        update({report: await get('/survive'), failed: ''});
+        update({report: await get('/resilience'), failed: ''});
       } catch (error) {
         update({failed: error.message});
       }

@@ -28,7 +28,7 @@ export function incidents({state}) {
   const [, id] = state.address;
   return id
     ? h(Loaded, {
-      key: id, from: '/timeline/' + encodeURIComponent(id),
+      key: id, from: '/incidents/' + encodeURIComponent(id),
       draw: ({timeline, incidents: [incident]}) => [account(incident, state.user), h(Timeline, {timeline})],
     })
     : h(Loaded, {

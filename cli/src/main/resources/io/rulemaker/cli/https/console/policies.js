@@ -61,8 +61,8 @@ export class Policies extends Component {
           h('button', {class: 'button', onClick: () => this.setState({text: policy.text, name: policy.name})}, t('edit')),
           h('a', {class: 'button', href: path('do', 'policy', 'remove', policy.name)}, t('remove'))),
         h('ul', {}, policy.rules.map(rule => h('li', {}, rule.name,
-          rule.concluded.length === 0 ? h('small', {}, ' ' + t('concludesNothing'))
-            : h('ul', {}, rule.concluded.map(fact => h('li', {}, h('code', {}, fact))))))))),
+          rule.conclusions.length === 0 ? h('small', {}, ' ' + t('concludesNothing'))
+            : h('ul', {}, rule.conclusions.map(fact => h('li', {}, h('code', {}, fact))))))))),
       shadow?.length > 0 && !shadow[0].startsWith('no policy') && h('article', {class: 'policy shadow'},
         h('h2', {}, t('shadow')),
         h('nav', {}, h('a', {class: 'button', href: path('do', 'policy', 'promote')}, t('inForce'))),

@@ -5,10 +5,10 @@ const here = location.origin;
 
 /** Follows the cluster: calls `on.user`, `on.status` and `on.trouble` whenever there is news. */
 export function follow(on) {
-  const events = new EventSource(here + '/events');
+  const events = new EventSource(here + '/api/v1/events');
   events.addEventListener('user', event => on.user(JSON.parse(event.data)));
   events.addEventListener('status', event => on.status(JSON.parse(event.data)));
-  events.addEventListener('trouble', event => on.trouble(event.data));
+  events.addEventListener('unavailable', event => on.trouble(event.data));
   events.onerror = () => {
     on.trouble(null);
     if (events.readyState === EventSource.CLOSED) { // refused, which a browser takes as final
@@ -19,13 +19,13 @@ export function follow(on) {
 
 /** Reads a document, again if the node is not ready; throws what it says if it refuses. */
 export async function get(path) {
-  const answer = await fetch(here + path, {headers: {Accept: 'application/json'}});
+  const answer = await fetch(here + '/api/v1' + path, {headers: {Accept: 'application/json'}});
   if (answer.status === 503) {
     await new Promise(resolve => setTimeout(resolve, 1000));
     return get(path);
   }
   if (!answer.ok) {
-    throw new Error(await answer.text());
+    throw new Error((await answer.json()).detail);
   }
   return answer.json();
 }
