@@ -142,6 +142,24 @@ class WitnessTest {
   }
 
   @Test
+  void waitsForTheVoteOfALeaderThatHasStoppedRenewingIt() {
+    ScriptedCluster cluster = two();
+    cluster.fencingWorks(false);
+    int before = cluster.performed.size();
+    cluster.virtual.network().setViewFrozen("a", true);
+    cluster.part(List.of("a"), List.of("b"));
+    cluster.run(2_300); // a renews the vote for more than one lease after b has lost it
+    cluster.machine("a").powerOff();
+    cluster.run(6_000);
+
+    assertTrue(isQuorate(cluster, "b"), cluster.describe());
+    assertTrue(
+        cluster.performed.stream()
+            .skip(before)
+            .noneMatch(action -> action.request().task().equals("stop")));
+  }
+
+  @Test
   void doesNotSwitchVoteImmediatelyAfterWitnessRestart() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);

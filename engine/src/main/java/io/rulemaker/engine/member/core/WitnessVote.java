@@ -268,14 +268,17 @@ public final class WitnessVote {
   /**
    * Returns how long to wait for the current holder's lease on the vote to expire, in ms.
    *
-   * @return 0 if no other member holds the vote, or if the holder renewed it during an earlier wait
+   * @return 0 if no other member holds the vote, or if the holder has kept renewing it during
+   *     earlier waits
    */
   public long waitMs() {
     if (last == null || last.refusal() != Refusal.HELD) {
       return 0;
     }
     waitingSinceMs = waitingSinceMs < 0 ? core.nowMs() : waitingSinceMs;
-    return last.sentMs() - waitingSinceMs < leaseMs() ? last.heldMs() + 1 : 0;
+    boolean holderIsSilent = last.heldMs() < leaseMs() / 2;
+    long limitMs = holderIsSilent ? 3 * leaseMs() : leaseMs();
+    return last.sentMs() - waitingSinceMs < limitMs ? last.heldMs() + 1 : 0;
   }
 
   /** Stops waiting for the holder of the vote. */
