@@ -197,8 +197,8 @@ public final class QuorumCounter {
 
   /**
    * Returns the members whose votes a quorate partition should expect from now on. Returning and
-   * new members are always included; lost and leaving members may be excluded. Witnesses are not
-   * included.
+   * new members are included once they have caught up; lost and leaving members may be excluded.
+   * Witnesses are not included.
    *
    * @param present the members in this partition
    * @param leaving those of them that were asked to leave
@@ -211,7 +211,8 @@ public final class QuorumCounter {
     staying.removeAll(leaving);
     Set<String> expected = new TreeSet<>(voters.members());
     expected.removeIf(Voters::isWitness);
-    expected.addAll(settings.allowDownscale() ? staying : here);
+    (settings.allowDownscale() ? staying : here)
+        .stream().filter(name -> !recovering.contains(name)).forEach(expected::add);
     Set<String> counted = new TreeSet<>(here);
     counted.retainAll(expected);
     ExpectedVotes shape =

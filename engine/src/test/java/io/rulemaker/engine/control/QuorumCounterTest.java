@@ -1,5 +1,6 @@
 package io.rulemaker.engine.control;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,6 +32,18 @@ class QuorumCounterTest {
     assertFalse(votes.quorate(List.of("a")), "a cold start alone");
     assertTrue(votes.quorate(List.of("a", "b")));
     assertTrue(votes.quorate(List.of("b")));
+  }
+
+  @Test
+  void newMemberBecomesVoterOnlyAfterItHasCaughtUp() {
+    QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
+    votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
+    votes.setRecovering("c", true);
+    votes.setRecovering("d", true);
+    assertEquals(Set.of("a", "b", "c"), votes.wanted(FOUR, List.of(), 0));
+
+    votes.setRecovering("d", false);
+    assertEquals(FOUR, votes.wanted(FOUR, List.of(), 0));
   }
 
   @Test
