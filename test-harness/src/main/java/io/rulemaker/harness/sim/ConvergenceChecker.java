@@ -35,6 +35,9 @@ final class ConvergenceChecker {
   private static final long POLL_INTERVAL_MS = 1_000;
   private static final long INTERVENTION_INTERVAL_MS = 20_000;
 
+  /** The time that a leader may take to act on a failure that expired during a transition. */
+  private static final long RECHECK_DELAY_MS = 2_000;
+
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final List<Reply.State> states = new ArrayList<>();
@@ -55,14 +58,23 @@ final class ConvergenceChecker {
    */
   static ConvergenceChecker await(
       VirtualCluster cluster, SimulatedOperator operator, String when, Runnable intervene) {
-    ConvergenceChecker settlement = new ConvergenceChecker(cluster, operator);
+    ConvergenceChecker checker = new ConvergenceChecker(cluster, operator);
+    checker.await(when, intervene);
+    if (checker.findUnexplainedActions() != null) {
+      cluster.pass(RECHECK_DELAY_MS);
+      checker.await(when, intervene);
+    }
+    return checker;
+  }
+
+  private void await(String when, Runnable intervene) {
     long beginMs = cluster.time().nowMs();
     long careMs = beginMs + INTERVENTION_INTERVAL_MS;
-    while (settlement.obstacle() != null) {
+    while (obstacle() != null) {
       if (cluster.time().nowMs() > beginMs + CONVERGENCE_TIMEOUT_MS) {
         throw new InvariantViolation(
             "the cluster does not settle within %s s %s: %s"
-                .formatted(CONVERGENCE_TIMEOUT_MS / 1000, when, settlement.obstacle));
+                .formatted(CONVERGENCE_TIMEOUT_MS / 1000, when, obstacle));
       }
       if (cluster.time().nowMs() > careMs) {
         careMs += INTERVENTION_INTERVAL_MS;
@@ -70,7 +82,6 @@ final class ConvergenceChecker {
       }
       cluster.pass(POLL_INTERVAL_MS);
     }
-    return settlement;
   }
 
   /** Returns the reason why the cluster has not converged; null if it has. */
@@ -296,7 +307,10 @@ final class ConvergenceChecker {
       throw new InvariantViolation("acknowledged changes were lost: " + lost);
     }
     constraints(cib);
-    checkNoPendingActions();
+    String pending = findUnexplainedActions();
+    if (pending != null) {
+      throw new InvariantViolation(pending);
+    }
   }
 
   private void constraints(Element cib) {
@@ -351,14 +365,14 @@ final class ConvergenceChecker {
   }
 
   /**
-   * Checks that no actions are pending, except those that the scheduler itself defers to its next
-   * decision: when resources prefer one another, moving one can make moving another worthwhile,
-   * which the first decision cannot foresee. The leader's last decision is therefore simulated on a
-   * copy of the CIB, and the real state must require the same actions as the simulated one. The
-   * simulated state may additionally require restarts, because it keeps the history of deleted
-   * resources.
+   * Describes the pending actions, if any, except those that the scheduler itself defers to its
+   * next decision: when resources prefer one another, moving one can make moving another
+   * worthwhile, which the first decision cannot foresee. The leader's last decision is therefore
+   * simulated on a copy of the CIB, and the real state must require the same actions as the
+   * simulated one. The simulated state may additionally require restarts, because it keeps the
+   * history of deleted resources.
    */
-  private void checkNoPendingActions() {
+  private String findUnexplainedActions() {
     Reply.State state = leading();
     List<String> left = summary(state.cib().copy(), cluster.machine(state.node()).wallMs() / 1000);
     if (!left.isEmpty()) {
@@ -366,11 +380,11 @@ final class ConvergenceChecker {
       List<String> more = new ArrayList<>(onPaper);
       more.removeAll(left);
       if (!onPaper.containsAll(left) || !more.stream().allMatch(one -> one.startsWith("Restart"))) {
-        throw new InvariantViolation(
-            "by what %s believes there is something left to do: %s, not %s"
-                .formatted(state.node(), left, onPaper));
+        return "Leader %s is idle, but its CIB requires %s; expected %s"
+            .formatted(state.node(), left, onPaper);
       }
     }
+    return null;
   }
 
   private List<String> findPendingActions(SimulatedService service) {

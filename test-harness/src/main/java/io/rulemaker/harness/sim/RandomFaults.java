@@ -20,6 +20,7 @@ final class RandomFaults {
   private final long normalLatencyMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
+  private boolean ended;
 
   RandomFaults(VirtualCluster cluster, SimulatedOperator operator, RandomChoices chance) {
     this.cluster = cluster;
@@ -434,7 +435,9 @@ final class RandomFaults {
   }
 
   private void isolateMachine(SimulatedMachine machine, long forMs) {
-    MachineIsolation.isolate(cluster, machine, forMs);
+    if (!ended) {
+      MachineIsolation.isolate(cluster, machine, forMs);
+    }
   }
 
   private void later(long delayMs, Runnable task) {
@@ -443,6 +446,7 @@ final class RandomFaults {
 
   /** Clears all faults and starts all machines. */
   void end() {
+    ended = true;
     cluster.trace().tell("world", () -> "all faults end");
     cluster.trouble().failures = 0;
     cluster.trouble().hangs = 0;
