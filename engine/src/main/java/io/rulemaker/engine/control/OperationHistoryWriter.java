@@ -180,7 +180,31 @@ final class OperationHistoryWriter {
   /** Records the result of an operation that does not belong to the transition. */
   static void foreign(WorkingCib cib, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
-    foreign(cib, event, event.key().targetRc(), nowSeconds);
+    int expected = event.key().targetRc();
+    boolean succeededOnce =
+        !event.request().recurring() && isExpectedResult(expected, event.result());
+    TransitionKey stop = succeededOnce ? laterPendingStop(cib, event) : null;
+    if (stop == null) {
+      foreign(cib, event, expected, nowSeconds);
+    } else {
+      cib.takeSavedHistory(stop); // outdated: if the stop is never delivered, a probe follows
+    }
+  }
+
+  /**
+   * Returns the key of a stop that is queued behind a finished operation, or null. The result must
+   * not replace its pending entry, or the next leader would monitor a resource that is stopping.
+   */
+  private static TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
+    OperationRequest request = event.request();
+    return cib.status().histories(cib.nodeState(request.node()), request.resource()).stream()
+        .flatMap(history -> history.children("lrm_rsc_op").stream())
+        .filter(entry -> Task.STOP.toString().equals(entry.get("operation")))
+        .filter(entry -> "-1".equals(entry.get("op-status")))
+        .map(entry -> TransitionKey.fromTransitionMagic(entry.get("transition-magic")))
+        .filter(key -> key != null && !key.equals(event.key()))
+        .findFirst()
+        .orElse(null);
   }
 
   private static void foreign(
