@@ -348,7 +348,7 @@ public final class Controller {
     decision = made;
     settings = new Settings(decision.cluster().options());
     transitions++;
-    transition = new TransitionRun(decision.graph(), settings.limits());
+    transition = new TransitionRun(PromotionBarrier.addTo(decision.graph()), settings.limits());
     records =
         new OperationHistoryWriter(
             cib, new ActionNames(decision.cluster()), problem -> step.wants(new Note(problem)));

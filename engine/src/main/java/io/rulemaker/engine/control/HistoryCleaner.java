@@ -214,7 +214,7 @@ final class HistoryCleaner {
     return false;
   }
 
-  private static String stripInstanceNumber(String instance) {
+  static String stripInstanceNumber(String instance) {
     int colon = instance.lastIndexOf(':');
     return colon > 0 && instance.substring(colon + 1).matches("\\d+")
         ? instance.substring(0, colon)

@@ -1,18 +1,72 @@
 package io.rulemaker.engine.control;
 
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect.PerformOperation;
+import io.rulemaker.engine.port.ExitCode;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.TransitionKey;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the controller handles deleted resources, cleanups and rejected actions. */
 class CleanUpTest extends ControllerSteps {
+
+  @Test
+  void promotesNoInstanceUntilThePreviouslyPromotedOneIsProbed() {
+    cluster(false);
+    Element configuration = controller.cib().child("configuration").copy();
+    Element db = configuration.child("resources").child("primitive");
+    db.detach();
+    Element clone = configuration.child("resources").add(new Element("clone").set("id", "dbs"));
+    clone
+        .add(new Element("meta_attributes").set("id", "c"))
+        .add(new Element("nvpair").set("id", "c1").set("name", "promotable").set("value", "true"));
+    clone.add(db);
+    step(new Event.ConfigurationChanged(configuration, "db is promotable", "test"));
+    step(new Event.AttributeChanged("n1", "master-db", "5", false));
+    step(new Event.AttributeChanged("n2", "master-db", "10", false));
+    run();
+
+    List<Event> events =
+        List.of(new Event.HistoryCleared("db", "n2", false), new Event.ShutdownRequested("n2"));
+    open.addAll(controller.step(events, nowMs).actions());
+    PerformOperation probe =
+        open.stream().filter(action -> action.request().probes()).findFirst().orElseThrow();
+    open.remove(probe);
+    List<String> started = new ArrayList<>();
+    while (!open.isEmpty()) {
+      started.add(open.get(0).request().task());
+      answer(open.get(0), expected(open.get(0)));
+    }
+
+    assertFalse(started.contains("promote"), started.toString());
+    answer(probe, OperationResult.done(ExitCode.PROMOTED));
+    assertEquals("n2", open("demote", "db").node());
+  }
+
+  @Test
+  void keepsPendingStopWhenTheStartOfAnEarlierLeaderFinishes() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    PerformOperation start = open("start", "db");
+    run();
+    step(new Event.ShutdownRequested(start.node()));
+    PerformOperation stop = open("stop", "db");
+
+    TransitionKey earlier = new TransitionKey(4, 1, 0, "an-earlier-leader");
+    step(
+        new Event.OperationFinished(
+            earlier, start.node(), start.request(), OperationResult.done(0)));
+
+    assertTrue(status().contains("-1:193;" + stop.key()), status());
+  }
 
   @Test
   void cleanupClearsFailuresAndReprobes() {
