@@ -37,9 +37,9 @@ class PublishedClustersTest {
   @Test
   void reportsCrmshErrorsWithLineNumber() throws IOException {
     assertEquals(65, run("primitive a Dummy\nprimitive a lsb:a\n", "verify"));
-    assertSays("cluster.txt: line 2: [a] is defined on line 1 already");
+    assertSays("cluster.txt: line 2: [a] is already defined on line 1");
     assertEquals(65, run("Dear reader,\nit's only a letter\n", "verify"));
-    assertSays("is neither a CIB in XML nor a configuration of crmsh");
+    assertSays("unrecognized format: expected a CIB in XML, or a crmsh");
   }
 
   @Test
@@ -47,7 +47,7 @@ class PublishedClustersTest {
     String text = "\uFEFF" + TWO_NODES + "primitive a Dummy\n";
     assertEquals(0, run(text.replace("\n", "\r\n"), "verify"));
     assertEquals(65, run("", "verify"));
-    assertSays("it is empty");
+    assertSays("the file is empty");
   }
 
   @Test

@@ -36,10 +36,10 @@ final class ChangedRuleGuard {
           culprit.get().change().line(),
           culprit.get().change().rule(),
           culprit.get().change().on()
-              ? " concludes what no decision can be taken with; compare it with the built-in rules"
-                  + " ('rulemaker policy rules' prints them)"
-              : " is needed for a decision, and is switched off; switch it on, or write another in"
-                  + " its place",
+              ? " produces conclusions that the scheduler cannot use; compare it with"
+                  + " the built-in rules (see 'rulemaker policy rules')"
+              : " is required for scheduling but is disabled; enable it or write a"
+                  + " replacement",
           e);
     }
   }

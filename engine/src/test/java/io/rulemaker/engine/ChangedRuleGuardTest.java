@@ -71,7 +71,7 @@ class ChangedRuleGuardTest {
             """);
     assertEquals("mine.drl", failure.file());
     assertEquals(2, failure.line());
-    assertTrue(failure.getMessage().contains("switched off"), failure.getMessage());
+    assertTrue(failure.getMessage().contains("is disabled"), failure.getMessage());
   }
 
   @Test

@@ -163,9 +163,9 @@ class ConfigureCommandTest extends LiveConnectionTest {
             .contains("made from version [0.5], but [0.6]"));
     assertTrue(
         refused(108, "configure", "patch", "--any-version", file(patch))
-            .contains("exists already"));
+            .contains("already exists"));
     assertTrue(refused(65, "configure", "patch", file("primitive x")).contains("no XML"));
-    assertTrue(refused(64, "configure", "patch", file("<cib/>")).contains("no patch"));
+    assertTrue(refused(64, "configure", "patch", file("<cib/>")).contains("invalid patch"));
   }
 
   @Test
@@ -184,10 +184,10 @@ class ConfigureCommandTest extends LiveConnectionTest {
     ok("configure", "clone", "C", "ip2");
     assertTrue(section("constraints").contains("rsc=\"C\" score=\"-INFINITY\" node=\"n1\""));
     assertTrue(
-        refused(108, "configure", "primitive", "ip2", "lsb:x").contains("[ip2] exists already"));
+        refused(108, "configure", "primitive", "ip2", "lsb:x").contains("[ip2] already exists"));
     assertTrue(
         refused(64, "configure", "location", "l2", "db", "much", "n1")
-            .contains("[much] is no score"));
+            .contains("invalid score [much]"));
     ok("configure", "rsc_template", "t", "ocf:pacemaker:Dummy");
     ok("configure", "primitive", "p", "@t", "--dry-run");
     ok("configure", "delete", "C", "t");

@@ -99,7 +99,9 @@ class FirstHourTest extends LiveConnectionTest {
   @Test
   void warnsAboutResourceWithoutMonitor() {
     ok("configure", "primitive", "nginx", "systemd:nginx");
-    assertTrue(errors.contains("no monitor: the cluster does not notice when it dies"), errors);
+    assertTrue(
+        errors.contains("no monitor operation: failures of this resource will not be detected"),
+        errors);
     assertTrue(ok("configure", "verify").contains("<primitive id=\"nginx\">: no monitor"));
   }
 

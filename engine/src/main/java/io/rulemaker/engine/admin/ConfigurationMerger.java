@@ -41,7 +41,7 @@ public final class ConfigurationMerger {
       overlay(known, given);
     } else {
       throw new EditException(
-          EditException.Kind.NO_SUCH_THING, "there is no " + given + " that could be changed");
+          EditException.Kind.NO_SUCH_THING, "cannot update " + given + ": it does not exist");
     }
   }
 
@@ -65,7 +65,7 @@ public final class ConfigurationMerger {
     if (!old.is(fresh.name())) {
       throw new EditException(
           EditException.Kind.EXISTS,
-          "id [" + fresh.id() + "] is that of " + old + "; give " + fresh + " another one");
+          "id [" + fresh.id() + "] is already used by " + old + "; choose another id for " + fresh);
     }
     if (OPTIONS.contains(fresh.name())
         && old.child("rule") == null
@@ -121,7 +121,7 @@ public final class ConfigurationMerger {
         if (child.id() != null && tree.findResource(child.id()) != null) {
           throw new EditException(
               EditException.Kind.EXISTS,
-              "resource [" + child.id() + "] exists already outside of [" + fresh.id() + "]");
+              "resource [" + child.id() + "] already exists outside [" + fresh.id() + "]");
         }
         rejectDuplicateResource(target, child);
       }

@@ -69,7 +69,10 @@ public final class ConfigurationTree {
     }
     throw new EditException(
         EditException.Kind.NO_SUCH_THING,
-        "resource [" + id + "] is not configured; there are " + listed(ids(resources())));
+        "resource ["
+            + id
+            + "] is not configured; configured resources: "
+            + listed(ids(resources())));
   }
 
   /**
@@ -96,7 +99,7 @@ public final class ConfigurationTree {
     }
     throw new EditException(
         EditException.Kind.NO_SUCH_THING,
-        "node [" + name + "] is not configured; there are " + listed(known));
+        "node [" + name + "] is not configured; configured nodes: " + listed(known));
   }
 
   /**

@@ -32,7 +32,7 @@ final class ElementDeleter {
     if (target == null || SECTIONS.contains(target.name())) {
       throw new EditException(
           EditException.Kind.NO_SUCH_THING,
-          "there is no [" + id + "] in the configuration; 'configure show' lists what there is");
+          "id [" + id + "] not found in the configuration; run 'configure show' to list it");
     }
     if (target.is("template")) {
       rejectIfReferenced(target);
@@ -85,7 +85,7 @@ final class ElementDeleter {
                 + template.id()
                 + "] is used by resource ["
                 + resource.id()
-                + "]; delete that first");
+                + "]; delete the resource first");
       }
     }
   }

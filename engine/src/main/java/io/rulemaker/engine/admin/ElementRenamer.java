@@ -23,11 +23,11 @@ final class ElementRenamer {
     if (target == null) {
       throw new EditException(
           EditException.Kind.NO_SUCH_THING,
-          "there is no [" + id + "] in the configuration; 'configure show' lists what there is");
+          "id [" + id + "] not found in the configuration; run 'configure show' to list it");
     }
     if (tree.find(fresh) != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "[" + fresh + "] exists already; choose another id");
+          EditException.Kind.EXISTS, "id [" + fresh + "] already exists; choose another id");
     }
     target.set("id", fresh);
     configuration.walk(element -> follow(element, id, fresh));

@@ -26,8 +26,8 @@ final class ValuePath {
         EditException.Kind.NO_SUCH_THING,
         "["
             + path
-            + "] is not set; 'rulemaker resource param' and 'rulemaker resource meta' set what is"
-            + " new");
+            + "] is not set; to add a value, use 'rulemaker resource param' or 'rulemaker"
+            + " resource meta'");
   }
 
   private static boolean set(Element owner, String[] names, String value) {

@@ -20,7 +20,8 @@ public final class XmlPatch {
   /** Creates a patch from a {@code <diff>} element. */
   public XmlPatch(Element patch) throws EditException {
     if (!patch.is("diff") || !"2".equals(patch.get("format"))) {
-      throw new EditException("this is no patch: write one with crm_diff, <diff format=\"2\">");
+      throw new EditException(
+          "invalid patch: expected <diff format=\"2\">, as written by crm_diff");
     }
     this.patch = patch;
   }
@@ -58,20 +59,24 @@ public final class XmlPatch {
       case "modify" -> modify(change, target);
       default ->
           throw new EditException(
-              "operation [" + operation + "] at [" + path + "] is none; the patch is damaged");
+              "invalid patch: unknown operation [" + operation + "] at [" + path + "]");
     }
   }
 
   private static void create(Element change, String path, Element parent) throws EditException {
     if (change.children().size() != 1) {
-      throw new EditException("what is to be created at [" + path + "] is missing in the patch");
+      throw new EditException(
+          "invalid patch: the create operation at [" + path + "] contains no element");
     }
     Element fresh = change.children().get(0).copy();
     if (fresh.id() != null
         && parent.children(fresh.name()).stream().anyMatch(e -> fresh.id().equals(e.id()))) {
       throw new EditException(
           EditException.Kind.EXISTS,
-          fresh + " exists already at [" + path + "]; the patch was made from something else");
+          fresh
+              + " already exists at ["
+              + path
+              + "]; the patch was created from a different configuration");
     }
     parent.insert(position(change, parent), fresh);
   }
@@ -102,7 +107,7 @@ public final class XmlPatch {
       if (next == null) {
         throw new EditException(
             EditException.Kind.NO_SUCH_THING,
-            "nothing is at [" + path + "]; the patch was made from another configuration");
+            "path [" + path + "] not found; the patch was created from a different configuration");
       }
       current = next;
       rest = rest.substring(step.end());

@@ -11,7 +11,8 @@ import javax.xml.stream.XMLStreamReader;
 
 /** Parses XML text into elements and converts every failure to a one-line error. */
 final class CibParser {
-  private static final String NO_CIB = "give a CIB in XML, plain or compressed with gzip or bzip2";
+  private static final String NO_CIB =
+      "expected a CIB in XML, plain or compressed with gzip or bzip2";
 
   private final String name;
   private final String rootTag;
@@ -46,7 +47,7 @@ final class CibParser {
     } catch (OutOfMemoryError e) {
       // The parsed elements are garbage by now, so there is enough memory to go on.
       throw new CibException(
-          "Document needs more memory than Java has ["
+          "Document does not fit in the Java heap of ["
               + (Runtime.getRuntime().maxMemory() >> 20)
               + " MB] ("
               + name
@@ -55,8 +56,7 @@ final class CibParser {
     } catch (RuntimeException e) {
       // The JDK parser throws runtime exceptions on some malformed input.
       throw new CibException(
-          "XML cannot be parsed [" + e.getClass().getSimpleName() + "] (" + name + "): " + NO_CIB,
-          e);
+          "Cannot parse XML [" + e.getClass().getSimpleName() + "] (" + name + "): " + NO_CIB, e);
     }
   }
 
@@ -85,7 +85,7 @@ final class CibParser {
         }
         case XMLStreamConstants.DTD ->
             throw new CibException(
-                "Document type declaration refused ("
+                "Document type declarations are not allowed ("
                     + at(reader.getLocation())
                     + "): remove the <!DOCTYPE …>");
         default -> {
@@ -116,7 +116,7 @@ final class CibParser {
               + root.name()
               + "] ("
               + at(reader.getLocation())
-              + "): give a whole document, whose root is <"
+              + "): expected a complete document with root <"
               + rootTag
               + ">");
     }
@@ -145,7 +145,8 @@ final class CibParser {
       location = reader.getLocation();
     }
     if (e.getNestedException() instanceof CharacterCodingException) {
-      return new CibException("Bytes do not fit the encoding (" + at(location) + "): " + NO_CIB, e);
+      return new CibException(
+          "Invalid bytes for the document's encoding (" + at(location) + "): " + NO_CIB, e);
     }
     if (e.getNestedException() instanceof IOException io) {
       return CibReader.unreadable(name, io);

@@ -47,7 +47,7 @@ public final class CibReader {
   /** Opens a file and passes it to a reader, converting I/O failures to one-line errors. */
   public static Element read(Path file, StreamReader reader) throws CibException {
     if (Files.isDirectory(file)) {
-      throw new CibException("Cannot read [" + file + "]: it is a directory: name a CIB file");
+      throw new CibException("Cannot read [" + file + "]: it is a directory: specify a CIB file");
     }
     // The stream from Files.newInputStream seeks to compute available(), which fails on a pipe.
     boolean pipe = Files.isReadable(file) && !Files.isRegularFile(file);
@@ -57,7 +57,7 @@ public final class CibReader {
       throw new CibException("Cannot read [" + file + "]: no such file: check the name", e);
     } catch (AccessDeniedException e) {
       throw new CibException(
-          "Cannot read [" + file + "]: permission denied: run as a user who may read it", e);
+          "Cannot read [" + file + "]: permission denied: run as a user with read access", e);
     } catch (IOException e) {
       throw unreadable(file.toString(), e);
     }

@@ -16,7 +16,7 @@ public final class CibWriter {
     try {
       write(element, out);
     } catch (IOException e) {
-      throw new UncheckedIOException("A string builder does no I/O", e);
+      throw new UncheckedIOException("Unexpected I/O error while writing to memory", e);
     }
     return out.toString();
   }

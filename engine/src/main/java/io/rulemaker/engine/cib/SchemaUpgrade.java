@@ -66,10 +66,9 @@ public final class SchemaUpgrade {
       }
     }
     throw new CibException(
-        "Schema ["
+        "Unknown schema ["
             + schema
-            + "] is unknown (attribute validate-with of <cib>): name pacemaker-1.0"
-            + " to "
+            + "] in validate-with of <cib>: expected pacemaker-1.0 to "
             + LATEST_SCHEMA,
         null,
         CibException.Kind.SCHEMA);

@@ -25,8 +25,7 @@ final class AttributeCondition {
     String attribute = condition.get("attribute");
     String operation = condition.get("operation", "").toLowerCase(Locale.ROOT);
     if (attribute == null) {
-      return CibRuleEvaluator.malformed(
-          cluster, condition, "the attribute named attribute is missing");
+      return CibRuleEvaluator.malformed(cluster, condition, "the expression has no 'attribute'");
     }
     String name = CibRuleEvaluator.substitute(attribute, input.matches());
     String actual = input.nodeAttribute() == null ? null : input.nodeAttribute().apply(name);
@@ -40,7 +39,7 @@ final class AttributeCondition {
         return compares(cluster, condition, operation, actual, input);
       default:
         return CibRuleEvaluator.malformed(
-            cluster, condition, "operation [" + operation + "] is unknown");
+            cluster, condition, "unknown operation [" + operation + "]");
     }
   }
 
@@ -65,15 +64,15 @@ final class AttributeCondition {
   /** Returns why a comparison is malformed; null if it is not. */
   private static String findSyntaxError(Element condition) {
     if (!condition.has("value")) {
-      return "the attribute value is missing";
+      return "the expression has no 'value'";
     }
     String source = condition.get("value-source", "literal");
     if (!SOURCES.contains(source.toLowerCase(Locale.ROOT))) {
-      return "value-source [" + source + "] is unknown";
+      return "unknown value-source [" + source + "]";
     }
     String type = condition.get("type", "string");
     if (!TYPES.contains(type.toLowerCase(Locale.ROOT))) {
-      return "type [" + type + "] is unknown";
+      return "unknown type [" + type + "]";
     }
     return null;
   }

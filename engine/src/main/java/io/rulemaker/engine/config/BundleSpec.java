@@ -80,12 +80,14 @@ final class BundleSpec {
       container = definition.child("podman");
     }
     if (container == null) {
-      return problem("bundle without docker or podman; it is ignored", "add one of them");
+      return problem(
+          "the bundle is ignored because it has no container runtime",
+          "add a docker or podman element");
     }
     technology = container.name();
     image = container.get("image");
     if (image == null) {
-      problem("image of the container is missing", "name the image");
+      problem("the container image is missing", "set the image attribute");
     }
     network = container.get("network");
     options = container.get("options");
@@ -97,7 +99,7 @@ final class BundleSpec {
     if (replicas > MAX_REPLICAS) {
       int useful = (int) Math.min(MAX_REPLICAS, (long) cluster.nodes.size() * replicasPerHost);
       problem(
-          "replicas [" + replicas + "] cannot be managed; [" + Math.max(1, useful) + "] are made",
+          "replicas [" + replicas + "] exceeds the limit; using [" + Math.max(1, useful) + "]",
           "use at most " + MAX_REPLICAS);
       replicas = Math.max(1, useful);
     }
@@ -107,7 +109,7 @@ final class BundleSpec {
   private int readPositiveInt(Element container, String name, int absent) {
     String text = container.get(name);
     if (text != null && Integers.parse(text).orElse(0) < 1) {
-      problem(name + " [" + text + "] is no positive number; 1 is used", "use 1 or more");
+      problem("invalid " + name + " [" + text + "]; using 1", "use a positive integer");
     }
     return Math.max(1, Integers.count(text, absent));
   }
@@ -120,8 +122,8 @@ final class BundleSpec {
       firstAddress = xml.get("ip-range-start");
       if (firstAddress != null && !ADDRESS.matcher(firstAddress).matches()) {
         problem(
-            "ip-range-start [" + firstAddress + "] is no address: no container starts",
-            "give the first of the free addresses");
+            "invalid ip-range-start [" + firstAddress + "]; no container will start",
+            "specify the first address of a free IP range");
       }
       hostInterface = xml.get("host-interface");
       netmask = xml.get("host-netmask");
@@ -136,13 +138,14 @@ final class BundleSpec {
     }
     if (firstAddress == null && controlPort == null) {
       return problem(
-          "bundle with a primitive but neither ip-range-start nor control-port; it is ignored",
-          "give its network one of them");
+          "the bundle is ignored because it has a primitive but neither ip-range-start"
+              + " nor control-port",
+          "set one of them in the bundle's network element");
     }
     if (firstAddress == null && replicasPerHost > 1) {
       problem(
-          "replicas-per-host [" + replicasPerHost + "] without ip-range-start; 1 is used",
-          "give its network an ip-range-start");
+          "replicas-per-host [" + replicasPerHost + "] requires ip-range-start; using 1",
+          "set ip-range-start in the bundle's network element");
       replicasPerHost = 1;
     }
     return true;
@@ -184,8 +187,8 @@ final class BundleSpec {
     if (source == null || target == null) {
       cluster.error(
           mapping,
-          "storage-mapping without source or target; it is ignored",
-          "give target-dir and source-dir or source-dir-root");
+          "the storage-mapping is ignored because it has no source or target",
+          "set target-dir and either source-dir or source-dir-root");
       return;
     }
     mounts.add(new Mount(source, target, mapping.get("options"), perReplica));

@@ -64,7 +64,8 @@ public final class CibRuleEvaluator {
   private static boolean rule(Cluster cluster, Element written, RuleInput input, int depth) {
     Element rule = cluster.document.resolve(written);
     if (rule == null || depth > MAX_DEPTH) {
-      return malformed(cluster, written, "id-ref [" + written.get("id-ref") + "] leads nowhere");
+      return malformed(
+          cluster, written, "id-ref [" + written.get("id-ref") + "] cannot be resolved");
     }
     Boolean or = operator(cluster, rule);
     if (or == null) {
@@ -85,7 +86,7 @@ public final class CibRuleEvaluator {
     String operator = rule.get("boolean-op", "and");
     boolean or = operator.equalsIgnoreCase("or");
     if (!or && !operator.equalsIgnoreCase("and")) {
-      malformed(cluster, rule, "boolean-op [" + operator + "] is neither and nor or");
+      malformed(cluster, rule, "invalid boolean-op [" + operator + "], expected 'and' or 'or'");
       return null;
     }
     return or;
@@ -101,7 +102,7 @@ public final class CibRuleEvaluator {
               && matches(child.get("provider"), input.agent().provider())
               && matches(child.get("type"), input.agent().type());
       case "op_expression" -> operation(cluster, child, input);
-      default -> malformed(cluster, child, "a rule holds no <" + child.name() + ">");
+      default -> malformed(cluster, child, "<" + child.name() + "> is not allowed in a rule");
     };
   }
 
@@ -117,7 +118,7 @@ public final class CibRuleEvaluator {
     String text = condition.get("interval");
     OptionalLong interval = Durations.interval(text);
     if (text != null && interval.isEmpty()) {
-      return malformed(cluster, condition, "interval [" + text + "] is none");
+      return malformed(cluster, condition, "invalid interval [" + text + "]");
     }
     return name.equals(input.operation())
         && (text == null
@@ -125,7 +126,7 @@ public final class CibRuleEvaluator {
   }
 
   static boolean malformed(Cluster cluster, Element condition, String why) {
-    cluster.error(condition, why + "; the condition fails", "correct the rule");
+    cluster.error(condition, why + "; the condition evaluates to false", "correct the rule");
     return false;
   }
 }

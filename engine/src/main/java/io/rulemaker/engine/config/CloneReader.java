@@ -93,7 +93,9 @@ final class CloneReader {
         return child != null;
       }
     }
-    return problem("clone without primitive or group; it is ignored", "give it one");
+    return problem(
+        "the clone is ignored because it contains no primitive or group",
+        "add a primitive or group");
   }
 
   /** Returns the child with all templates expanded. This is done once for all instances. */
@@ -120,7 +122,7 @@ final class CloneReader {
     nodeMax = count("clone-node-max", 1);
     if (!isUnique() && nodeMax > 1) {
       problem(
-          "clone-node-max [" + nodeMax + "] of an anonymous clone; 1 is used",
+          "clone-node-max [" + nodeMax + "] is not supported for an anonymous clone; using 1",
           "set globally-unique=true");
       nodeMax = 1;
     }
@@ -133,7 +135,7 @@ final class CloneReader {
   private int count(String name, int absent) {
     String text = config.meta(name);
     if (text != null && Integers.parse(text).orElse(-1) < 0) {
-      problem(name + " [" + text + "] is no count; 0 is used", "use an integer from 0 on");
+      problem("invalid " + name + " [" + text + "]; using 0", "use a non-negative integer");
     }
     return Integers.count(text, absent);
   }
@@ -148,17 +150,19 @@ final class CloneReader {
       String agentClass = primitive.get("class", "");
       if (isUnique() && !mayBeUnique(agentClass)) {
         problem(
-            "unique clone of an agent of class [" + agentClass + "]; it becomes anonymous",
+            "agents of class ["
+                + agentClass
+                + "] do not support unique clones; treating the clone as anonymous",
             "set globally-unique=false");
         forceAnonymous();
       }
       if (config.promotable() && !agentClass.equalsIgnoreCase("ocf")) {
         problem(
-            "promotable clone of ["
+            "promotable is ignored because ["
                 + primitive.id()
-                + "], an agent of class ["
+                + "] uses an agent of class ["
                 + agentClass
-                + "]; that is ignored",
+                + "]",
             "only ocf agents can be promoted");
         leaving.add(primitive);
       }
@@ -193,7 +197,7 @@ final class CloneReader {
     int bound = max <= Math.min(MAX_INSTANCES, room) ? max : Math.min(useful, room);
     if (bound < max) {
       problem(
-          "clone-max [" + max + "] cannot be managed; [" + bound + "] instances are made",
+          "clone-max [" + max + "] exceeds the limit; creating [" + bound + "] instances",
           "use at most " + MAX_INSTANCES);
       max = bound;
     }

@@ -45,7 +45,7 @@ public final class ConfigurationReader {
         default ->
             cluster.error(
                 definition,
-                "<" + definition.name() + "> is no resource; it is ignored",
+                "<" + definition.name() + "> is ignored because it is not a resource type",
                 "use primitive, group, clone, bundle or template");
       }
     }

@@ -57,8 +57,7 @@ final class DateCondition {
       case "lt" -> before(cluster, condition);
       case "date_spec" -> fits(cluster, condition);
       default ->
-          CibRuleEvaluator.malformed(
-              cluster, condition, "operation [" + operation + "] is unknown");
+          CibRuleEvaluator.malformed(cluster, condition, "unknown operation [" + operation + "]");
     };
   }
 
@@ -100,7 +99,7 @@ final class DateCondition {
       end = start.isEmpty() ? start : plus(cluster, start.getAsLong(), duration);
       if (end.isEmpty()) {
         return CibRuleEvaluator.malformed(
-            cluster, condition, "duration without start, or none at all");
+            cluster, condition, "the duration is invalid or has no start");
       }
     }
     if (start.isEmpty() && end.isEmpty()) {
@@ -129,7 +128,7 @@ final class DateCondition {
     return CibRuleEvaluator.malformed(
         cluster,
         condition,
-        text == null ? attribute + " is missing" : attribute + " [" + text + "] is no date");
+        text == null ? attribute + " is missing" : "invalid date [" + text + "] in " + attribute);
   }
 
   private static OptionalLong plus(Cluster cluster, long start, Element written) {
@@ -185,7 +184,11 @@ final class DateCondition {
       return CibRuleEvaluator.malformed(
           cluster,
           spec,
-          spec.attributeName(attribute) + " [" + range + "] is no range of numbers such as 1-5");
+          "invalid "
+              + spec.attributeName(attribute)
+              + " ["
+              + range
+              + "], expected a number or a range such as 1-5");
     }
     return value >= from.orElse(Long.MIN_VALUE) && value <= to.orElse(Long.MAX_VALUE);
   }

@@ -21,22 +21,22 @@ final class FencingTopology {
         problem(
             cluster,
             level,
-            "index [" + level.get("index") + "] is no fencing level",
+            "invalid fencing level index [" + level.get("index") + "]",
             "use 1 to " + LEVELS);
       }
       if (!level.has("target") && !level.has("target-pattern") && !level.has("target-attribute")) {
         problem(
             cluster,
             level,
-            "no target: nothing is fenced by it",
-            "give target, target-pattern or target-attribute");
+            "the fencing level has no target",
+            "set target, target-pattern or target-attribute");
       }
       String target = level.get("target");
       if (target != null && cluster.nodes.named(target) == null) {
         cluster.warn(
             level,
-            "target [" + target + "] is no node: the level has no effect",
-            "name one of the nodes, or remove the level");
+            "target [" + target + "] is not a configured node, so the level has no effect",
+            "specify a configured node, or remove the level");
       }
       checkDevices(cluster, level);
     }
@@ -49,7 +49,7 @@ final class FencingTopology {
         problem(
             cluster,
             level,
-            "a device of [" + level.get("devices") + "] is empty",
+            "the device list [" + level.get("devices") + "] contains an empty entry",
             "list the ids of fence devices, separated by commas");
         continue;
       }
@@ -57,8 +57,8 @@ final class FencingTopology {
         problem(
             cluster,
             level,
-            "device [" + id + "] is no configured fence device",
-            "name a primitive of class stonith");
+            "[" + id + "] is not a configured fence device",
+            "specify a primitive of class stonith");
       }
     }
   }

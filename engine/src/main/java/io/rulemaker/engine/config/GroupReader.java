@@ -25,8 +25,8 @@ final class GroupReader {
     if (group.members.isEmpty()) {
       cluster.error(
           group.config.definition(),
-          "group without members; it is ignored",
-          "give it primitives, or remove it");
+          "the group is ignored because it has no members",
+          "add primitives, or remove the group");
       return false;
     }
     return true;

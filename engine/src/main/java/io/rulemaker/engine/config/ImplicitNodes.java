@@ -74,7 +74,9 @@ final class ImplicitNodes {
     if (!taken.add(name)) {
       cluster.error(
           primitive,
-          "remote-node [" + name + "] is the id of a resource already; there is no guest node",
+          "the guest node is not created because remote-node ["
+              + name
+              + "] is already a resource id",
           "choose another name for the guest node");
       return;
     }

@@ -28,8 +28,8 @@ public final class LauncherLinker {
     if (launcher == null) {
       cluster.error(
           primitive.config.definition(),
-          "container [" + name + "] is no resource; it is ignored",
-          "name the resource that brings this one up");
+          "container [" + name + "] is ignored because no such resource exists",
+          "specify the resource that launches this one");
       return;
     }
     launcher.launch(primitive);
@@ -47,7 +47,7 @@ public final class LauncherLinker {
     if (node == null || !node.remote) {
       cluster.error(
           connection.config.definition(),
-          "connection [" + connection.id + "] leads to no remote node",
+          "connection [" + connection.id + "] does not define a remote node",
           node == null
               ? "define the connection at the top level of the resources"
               : "choose an id that is not the name of a cluster node");

@@ -26,7 +26,7 @@ public final class NodeReader {
       if (!remote && !type.equalsIgnoreCase("member")) {
         cluster.error(
             xml,
-            "node type [" + type + "] is unknown; this and all later nodes are ignored",
+            "unknown node type [" + type + "]; this and all later nodes are ignored",
             "use member or remote");
         break;
       }
@@ -37,14 +37,14 @@ public final class NodeReader {
   private static void create(Cluster cluster, Element xml, boolean remote) {
     String id = xml.id();
     if (id == null || id.isEmpty()) {
-      cluster.error(xml, "node without id; it is ignored", "give it an id");
+      cluster.error(xml, "the node is ignored because it has no id", "add an id");
       return;
     }
     String name = xml.get("uname", id);
     if (cluster.nodes.named(name) != null || cluster.nodes.withId(id) != null) {
       cluster.error(
           xml,
-          "node name [" + name + "] or id [" + id + "] occurs twice; the later one is ignored",
+          "duplicate node name [" + name + "] or id [" + id + "]; the later node is ignored",
           "remove one of the nodes");
       return;
     }
@@ -64,7 +64,7 @@ public final class NodeReader {
     String text = xml.get("score");
     OptionalInt score = cluster.options().score(text);
     if (text != null && score.isEmpty()) {
-      cluster.error(xml, "score [" + text + "] is none; 0 is used", "give an integer");
+      cluster.error(xml, "invalid score [" + text + "]; using 0", "use an integer");
     }
     return score.orElse(0);
   }
@@ -113,8 +113,8 @@ public final class NodeReader {
           if (Integers.parse(text).isEmpty()) {
             cluster.error(
                 owner,
-                "utilization " + name + " [" + text + "] is no integer; 0 is used",
-                "give an integer");
+                "utilization " + name + " [" + text + "] is not an integer; using 0",
+                "use an integer");
           }
           amounts.put(name, Integers.parse(text, 0));
         });

@@ -85,7 +85,7 @@ public final class NvSets {
     }
     OptionalInt score = cluster.options().score(text);
     if (score.isEmpty()) {
-      cluster.error(block, "score [" + text + "] is none; 0 is used", "give an integer");
+      cluster.error(block, "invalid score [" + text + "]; using 0", "use an integer");
     }
     return score.orElse(0);
   }
@@ -116,10 +116,10 @@ public final class NvSets {
           element.id() == null ? element.parent() : element,
           "id-ref ["
               + element.get("id-ref")
-              + "] names no <"
+              + "] is ignored because it does not match exactly one <"
               + element.name()
-              + ">, or more than one; it is ignored",
-          "name the id of exactly one <" + element.name() + ">");
+              + ">",
+          "specify the id of exactly one <" + element.name() + ">");
     }
     return target;
   }

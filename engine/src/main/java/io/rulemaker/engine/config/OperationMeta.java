@@ -108,7 +108,7 @@ final class OperationMeta {
     long ms = Durations.timeout(table.get("timeout")).orElse(0);
     if (ms <= 0) {
       if (table.containsKey("timeout")) {
-        invalid("timeout", "use a number with a unit, such as 20s; until then 20s is used");
+        invalid("timeout", "use a duration such as 20s; 20s is used until this is fixed");
       }
       ms = DEFAULT_TIMEOUT_MS;
     }
@@ -138,7 +138,8 @@ final class OperationMeta {
       table.put("on-fail", onFail);
     } else {
       if (!configured.isEmpty()) {
-        invalid("on-fail", "choose another answer; until then the default applies");
+        invalid(
+            "on-fail", "choose another on-fail action; the default is used until this is fixed");
       }
       table.remove("on-fail");
     }
@@ -179,7 +180,8 @@ final class OperationMeta {
       table.put("start-delay", Long.toString(delay * 1000));
     } else if (intervalMs > 0 && table.containsKey("interval-origin")) {
       invalid(
-          "interval-origin", "use a date such as 2005-05-01 12:00:00Z; until then it is ignored");
+          "interval-origin",
+          "use a date such as 2005-05-01 12:00:00Z; the value is ignored until this is" + " fixed");
     }
   }
 

@@ -17,8 +17,8 @@ final class OperationReader {
       if (primitive.config.definition().child("operations") != null) {
         cluster.error(
             primitive.config.definition(),
-            "operations refer to nothing; there are none",
-            "let id-ref name an <operations>");
+            "the id-ref of <operations> cannot be resolved, so the resource has no" + " operations",
+            "set id-ref to the id of an <operations> element");
       }
       return;
     }
@@ -33,13 +33,13 @@ final class OperationReader {
   private static void add(Cluster cluster, Primitive primitive, Element op) {
     String name = op.get("name");
     if (name == null) {
-      cluster.error(op, "operation without name; it is ignored", "name the operation");
+      cluster.error(op, "the operation is ignored because it has no name", "add a name");
       return;
     }
     String interval = op.get("interval");
     if (interval != null && Durations.interval(interval).isEmpty()) {
       cluster.error(
-          op, "interval [" + interval + "] is invalid; 0 is used", "use a duration such as 10s");
+          op, "invalid interval [" + interval + "]; using 0", "use a duration such as 10s");
     }
     primitive.operations.add(
         new OperationDefinition(

@@ -71,7 +71,7 @@ final class OptionsReader {
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
           section,
-          "no-quorum-policy [" + policy + "] without fencing acts as stop",
+          "no-quorum-policy [" + policy + "] requires fencing; using stop",
           "enable fencing or choose another policy");
     }
   }

@@ -59,15 +59,15 @@ public final class ResourceReader {
    */
   static Resource read(Cluster cluster, Element written, Resource parent, String number) {
     if (written.id() == null || written.id().isEmpty()) {
-      cluster.error(written, "resource without id; it is ignored", "give it an id");
+      cluster.error(written, "the resource is ignored because it has no id", "add an id");
       return null;
     }
     String id = number.isEmpty() ? written.id() : written.id() + ":" + number;
     if (cluster.resource(id) != null) {
       cluster.error(
           written,
-          "resource id [" + id + "] occurs twice; the later resource is ignored",
-          "give it another id");
+          "duplicate resource id [" + id + "]; the later resource is ignored",
+          "choose another id");
       return null;
     }
     Element definition = TemplateExpansion.expand(cluster, written);
@@ -100,7 +100,7 @@ public final class ResourceReader {
         yield settings == null ? null : new Clone(id, parent, config, settings);
       }
       case "bundle" -> new Bundle(id, parent, config);
-      default -> throw new IllegalArgumentException("no resource: " + config.definition());
+      default -> throw new IllegalArgumentException("not a resource: " + config.definition());
     };
   }
 
@@ -118,14 +118,14 @@ public final class ResourceReader {
       cluster.error(
           definition,
           (agent.agentClass() == null ? "class" : "type") + " is missing; the resource is ignored",
-          "name the agent, such as class=ocf provider=heartbeat type=IPaddr2");
+          "specify the agent, such as class=ocf provider=heartbeat type=IPaddr2");
       return null;
     }
     if (agent.agentClass().equals("ocf") && agent.provider() == null) {
       cluster.error(
           definition,
-          "provider of ocf agent [" + agent.type() + "] is missing",
-          "add provider=heartbeat or the agent's own");
+          "ocf agent [" + agent.type() + "] has no provider",
+          "set the agent's provider, such as provider=heartbeat");
     }
     if (agent.isFenceDevice()) {
       cluster.findFenceDevice();

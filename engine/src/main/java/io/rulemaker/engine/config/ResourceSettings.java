@@ -134,7 +134,7 @@ final class ResourceSettings {
     String managed = meta.get("is-managed");
     boolean given = managed != null && !managed.equalsIgnoreCase("default");
     if (given && Booleans.parse(managed).isEmpty()) {
-      invalid("is-managed", "use true or false; until then it is not managed");
+      invalid("is-managed", "use true or false; the resource is unmanaged until this is fixed");
     }
     return cluster.policies.answer(
         Phase.OBSERVE,
@@ -161,7 +161,7 @@ final class ResourceSettings {
     if (text != null
         && needs(required) == ActionPrerequisite.FENCING
         && !cluster.options().fencingEnabled) {
-      warn("requires [" + text + "] while fencing is disabled", "enable fencing");
+      warn("requires [" + text + "] has no effect while fencing is disabled", "enable fencing");
     }
     return required;
   }
@@ -200,7 +200,7 @@ final class ResourceSettings {
     if (role == Role.UNKNOWN) {
       invalid("target-role", "use Started, Stopped, Promoted or Unpromoted");
     } else if (role != Role.STARTED && !promotable && !definition.is("bundle")) {
-      invalid("target-role", "only promotable clones have such a role");
+      invalid("target-role", "this role is only valid for promotable clones");
     }
     return null;
   }

@@ -19,7 +19,7 @@ final class TagReader {
         continue;
       }
       if (tag.id() == null) {
-        cluster.error(tag, "tag without id; it is ignored", "give it an id");
+        cluster.error(tag, "the tag is ignored because it has no id", "add an id");
         continue;
       }
       List<String> ids = cluster.tags.computeIfAbsent(tag.id(), id -> new ArrayList<>());
@@ -28,7 +28,8 @@ final class TagReader {
           continue;
         }
         if (reference.id() == null) {
-          cluster.error(tag, "obj_ref without id; it is ignored", "name a resource");
+          cluster.error(
+              tag, "the obj_ref is ignored because it has no id", "specify a resource id");
         } else if (!ids.contains(reference.id())) {
           ids.add(reference.id());
         }

@@ -36,7 +36,7 @@ final class TemplateExpansion {
       cluster.error(
           resource,
           "template [" + name + "] does not exist; the resource is ignored",
-          "name a <template> of the resources section");
+          "specify a <template> from the resources section");
       return null;
     }
     cluster.templates.computeIfAbsent(name, id -> new ArrayList<>()).add(resource.id());

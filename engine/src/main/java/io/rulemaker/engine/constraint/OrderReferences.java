@@ -44,10 +44,7 @@ final class OrderReferences {
   private static List<Resource> unknown(Cluster cluster, Element constraint, String id) {
     cluster.error(
         constraint,
-        "the ordering is ignored because it refers to ["
-            + id
-            + "], which is no resource, tag or"
-            + " template",
+        "the ordering is ignored because [" + id + "] is not a resource, tag or template",
         "configure the resource, or remove the constraint");
     return null;
   }

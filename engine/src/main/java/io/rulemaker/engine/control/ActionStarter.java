@@ -51,8 +51,7 @@ final class ActionStarter {
       case CLEAR_FAILCOUNT -> clearFailures(action);
       case LRM_DELETE ->
           cib().status().removeResourceHistory(state(action), action.primitive().id());
-      default ->
-          step.wants(new Effect.Note("action [" + action.key() + "] is unknown and was skipped"));
+      default -> step.wants(new Effect.Note("skipped unknown action [" + action.key() + "]"));
     }
     controller.transition().confirm(action.id());
   }
@@ -118,7 +117,7 @@ final class ActionStarter {
     boolean failed = FailCountAttributes.forget(cib().status(), state(action), resource);
     cib().statusChanged();
     if (failed) {
-      controller.happened(resource + ": its failure on " + action.node() + " is cleared");
+      controller.happened(resource + ": failure on " + action.node() + " was cleared");
     }
   }
 

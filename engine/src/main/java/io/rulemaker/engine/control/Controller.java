@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  */
 public final class Controller {
   private static final String UNEXECUTED_ACTIONS_CAUSE =
-      "actions were left that waited for each other";
+      "actions were left unexecuted because of a dependency cycle";
 
   private final Decider decider;
   private final WorkingCib cib;
@@ -277,7 +277,7 @@ public final class Controller {
       case DECIDE -> timer.markBatchDelayElapsed();
       case RECHECK -> {
         if (timer.isNewest(fired) && transition == null) {
-          happened("time passed");
+          happened("recheck timer expired");
         }
       }
     }
@@ -383,7 +383,7 @@ public final class Controller {
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
-    step.wants(new Note("actions that wait for each other are not carried out: " + names));
+    step.wants(new Note("skipped actions with a dependency cycle: " + names));
   }
 
   /** Returns the transition key for an action of the current transition. */

@@ -17,7 +17,7 @@ final class DecisionCauses {
   static String of(OperationRequest request, OperationResult result) {
     String outcome =
         result.status() == ExecutionStatus.TIMEOUT
-            ? "ran out of time"
+            ? "timed out"
             : "returned '" + ExitText.of(result.exitCode()) + "'";
     String reason = result.exitReason().isEmpty() ? "" : " (" + result.exitReason() + ")";
     return request.resource()
@@ -37,7 +37,7 @@ final class DecisionCauses {
       changes.add(event.granted() ? "granted" : "revoked");
     }
     if (event.standby() != null) {
-      changes.add(event.standby() ? "made standby" : "activated");
+      changes.add(event.standby() ? "put in standby" : "activated");
     }
     return "ticket " + event.ticket() + " was " + String.join(" and ", changes);
   }

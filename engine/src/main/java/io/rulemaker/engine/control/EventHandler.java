@@ -10,7 +10,7 @@ final class EventHandler {
   /** The feature set of this controller, which members compare (L-3). */
   private static final String FEATURE_SET = "3.19.0";
 
-  private static final String LEADS = " leads now";
+  private static final String BECAME_LEADER = " became the leader";
 
   private final Controller controller;
   private final WorkingCib cib;
@@ -53,9 +53,9 @@ final class EventHandler {
     } else if (event instanceof Event.FencingFinished e) {
       results.fencing(e, step);
     } else if (event instanceof Event.ClockStepped) {
-      controller.happened("the system clock was set");
+      controller.happened("the system clock changed");
     } else if (event instanceof Event.PoliciesChanged) {
-      controller.happened("other policies are in force");
+      controller.happened("the active policies changed");
     }
   }
 
@@ -73,14 +73,14 @@ final class EventHandler {
     for (String node : event.joined()) {
       results.abandon(node);
       boolean joined = cib.join(node, event.historyOf(node), step.nowSeconds());
-      controller.happened(joined ? node + " joined" : event.leader() + LEADS);
+      controller.happened(joined ? node + " joined" : event.leader() + BECAME_LEADER);
     }
     cib.stopUnprobed(step.nowSeconds());
     if (cib.setLeader(event.leader(), FEATURE_SET)) {
-      controller.happened(event.leader() + LEADS);
+      controller.happened(event.leader() + BECAME_LEADER);
     }
     if (cib.setQuorate(event.quorate())) {
-      controller.happened(event.quorate() ? "quorum was won" : "quorum was lost");
+      controller.happened(event.quorate() ? "quorum was acquired" : "quorum was lost");
     }
   }
 
@@ -90,11 +90,11 @@ final class EventHandler {
    */
   private void shutDown(String node, Step step) {
     if (!cib.isMember(node)) {
-      step.wants(new Note(node + " is no member, so that it cannot leave"));
+      step.wants(new Note(node + " cannot leave because it is not a member"));
       return;
     }
     cib.setAttribute(node, "shutdown", Long.toString(step.nowSeconds()));
-    controller.happened(node + " wants to leave");
+    controller.happened(node + " requested shutdown");
   }
 
   private void configure(Event.ConfigurationChanged event, Step step) {
@@ -102,7 +102,7 @@ final class EventHandler {
       cib.replaceConfiguration(
           event.configuration(), event.origin(), Instant.ofEpochMilli(step.nowMs()));
     } catch (CibException e) {
-      step.wants(new Note("the new configuration was refused: " + e.getMessage()));
+      step.wants(new Note("the new configuration was rejected: " + e.getMessage()));
       return;
     }
     step.wants(new WriteConfiguration(cib.version(), cib.element().copy()));

@@ -190,7 +190,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     MemberEntry known = all.get(name);
     if (known != null && known.state() == State.REMOVED) {
       throw new Require.InvalidFieldException(
-          "[" + name + "] is being removed; add it when that is done");
+          "[" + name + "] is being removed; add it again after the removal completes");
     }
     if (known != null) {
       return changed(name, old -> new MemberEntry(old.number(), addresses, old.state()), next);
@@ -215,17 +215,23 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
                     + first
                     + "] has ["
                     + links
-                    + "] addresses and ["
+                    + "] addresses but ["
                     + name
                     + "] has ["
                     + one.addresses().size()
-                    + "]; all members need the same number, the n-th ones in one network");
+                    + "]; every member needs one address per network, in the same order");
           }
           for (String address : one.addresses()) {
             String owner = owners.put(address, name);
             if (owner != null) {
               throw new Require.InvalidFieldException(
-                  "[" + address + "] would be the address of [" + owner + "] and [" + name + "]");
+                  "address ["
+                      + address
+                      + "] cannot be assigned to both ["
+                      + owner
+                      + "] and ["
+                      + name
+                      + "]");
             }
           }
         });

@@ -119,13 +119,13 @@ final class ResultProcessor {
     }
     if (action.isFencing()) {
       FencingResult nothing =
-          new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not answer", null);
+          new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not respond", null);
       fencingFailed(action, nothing, step);
       return;
     }
     OperationResult lost =
         OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no answer from " + action.executor());
+            ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.executor());
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
     ended(action, new OperationFinished(key, action.executor(), request, lost), step);

@@ -75,9 +75,11 @@ final class AclStatements {
   private void permissions(Element role, UniqueIdGenerator ids) throws EditException {
     for (int number = 0; RIGHTS.contains(words.peek()); number++) {
       Element permission = role.add(new Element("acl_permission"));
-      permission.set("id", ids.of(role.id() + "-" + number)).set("kind", words.next("a right"));
+      permission
+          .set("id", ids.of(role.id() + "-" + number))
+          .set("kind", words.next("the permission (read, write or deny)"));
       do {
-        selection(permission, words.next("what the right is for"));
+        selection(permission, words.next("the target of the permission"));
       } while (words.has() && !RIGHTS.contains(words.peek()));
     }
   }
@@ -97,10 +99,10 @@ final class AclStatements {
           "xpath", names.length == 1 ? path : path + "/nvpair[@name='" + names[1] + "']");
     } else {
       throw words.error(
-          "["
+          "invalid permission target ["
               + word
-              + "] names nothing that a right can be for; write xpath:PATH, ref:ID, tag:TAG, or a"
-              + " shortcut such as meta:RESOURCE:NAME, property or status");
+              + "]; expected xpath:PATH, ref:ID, tag:TAG, or a shortcut such as"
+              + " meta:RESOURCE:NAME, property or status");
     }
   }
 

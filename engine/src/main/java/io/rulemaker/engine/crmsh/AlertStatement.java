@@ -22,7 +22,9 @@ final class AlertStatement {
       throws EditException {
     BlockReader blocks = new BlockReader(words, ids);
     Element alert =
-        new Element("alert").set("id", ids.of(id)).set("path", words.next("the program"));
+        new Element("alert")
+            .set("id", ids.of(id))
+            .set("path", words.next("the path of the alert agent"));
     Element owner = alert;
     while (words.has()) {
       if (words.take("to")) {
@@ -65,7 +67,7 @@ final class AlertStatement {
       }
     }
     if (select.children().isEmpty()) {
-      throw words.error("select needs nodes, fencing, resources or attributes { NAME… }");
+      throw words.error("select requires nodes, fencing, resources or attributes { NAME… }");
     }
   }
 

@@ -51,7 +51,7 @@ final class BlockReader {
       String word = words.next("the score");
       String score = Scores.read(Scores.withoutColon(word));
       if (score == null) {
-        throw words.error("[" + word + "] is no score; write a number with a colon behind");
+        throw words.error("invalid score [" + word + "]; expected a number followed by a colon");
       }
       block.set("score", score);
     }

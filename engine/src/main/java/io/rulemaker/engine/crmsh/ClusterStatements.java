@@ -28,9 +28,9 @@ final class ClusterStatements {
       case "alert" -> alert();
       default ->
           throw words.error(
-              "["
+              "unknown statement ["
                   + verb
-                  + "] is not understood here; there are "
+                  + "]; expected one of "
                   + String.join(", ", CrmshLoader.VERBS));
     }
     words.end();
@@ -145,7 +145,7 @@ final class ClusterStatements {
     Element replaced = sections.replaced(words, id, "tag");
     Element tag = new Element("tag").set("id", id);
     do {
-      tag.add(new Element("obj_ref").set("id", words.next("what is tagged")));
+      tag.add(new Element("obj_ref").set("id", words.next("the id to tag")));
     } while (words.has());
     sections.put(tag, replaced);
   }
@@ -167,7 +167,7 @@ final class ClusterStatements {
       }
     }
     if (levels.isEmpty()) {
-      throw words.error("devices are missing; write fencing_topology NODE: DEVICE[,DEVICE…] …");
+      throw words.error("devices are missing; expected fencing_topology NODE: DEVICE[,DEVICE…] …");
     }
     Element section = new Element("fencing-topology");
     Element old = sections.configuration().child("fencing-topology");
@@ -184,7 +184,8 @@ final class ClusterStatements {
   private List<String> allNodes() throws EditException {
     Element nodes = sections.configuration().child("nodes");
     if (nodes == null || nodes.children("node").isEmpty()) {
-      throw words.error("no node is known yet; name the target before the devices: NODE: DEVICES");
+      throw words.error(
+          "no nodes are configured yet; specify the target before the devices: NODE:" + " DEVICES");
     }
     return nodes.children("node").stream().map(node -> node.get("uname")).toList();
   }

@@ -58,7 +58,8 @@ final class ConstraintReader {
     String word = words.next("the score, such as 100:,");
     String score = Scores.hasTrailingColon(word) ? Scores.read(Scores.withoutColon(word)) : null;
     if (score == null) {
-      throw words.error("[" + word + "] is no score; write inf:, -inf: or a number and a colon");
+      throw words.error(
+          "invalid score [" + word + "]; expected inf:, -inf: or a number followed by a colon");
     }
     return score;
   }
@@ -109,7 +110,8 @@ final class ConstraintReader {
     }
     String score = Scores.read(word);
     if (score == null) {
-      throw words.error("[" + word + "] is no kind; write Mandatory:, Optional: or Serialize:");
+      throw words.error(
+          "invalid kind [" + word + "]; expected Mandatory:, Optional: or Serialize:");
     }
     return score.equals("0") ? "Optional" : "Mandatory";
   }
@@ -118,7 +120,8 @@ final class ConstraintReader {
   Element ticket(String id) throws EditException {
     String ticket = words.next("the ticket");
     if (!Scores.hasTrailingColon(ticket)) {
-      throw words.error("[" + ticket + "] needs a colon behind; write rsc_ticket ID TICKET: …");
+      throw words.error(
+          "[" + ticket + "] must be followed by a colon; expected rsc_ticket ID TICKET: …");
     }
     Element constraint = new Element("rsc_ticket").set("id", ids.of(id));
     List<ResourceSet> sets = sets();

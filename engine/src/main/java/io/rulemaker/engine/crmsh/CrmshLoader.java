@@ -164,7 +164,7 @@ public final class CrmshLoader {
 
   private void delete(StatementCursor words) throws EditException {
     do {
-      String id = words.next("the id of what is to be deleted");
+      String id = words.next("the id to delete");
       try {
         ConfigurationEdit.delete(sections.configuration(), id);
       } catch (EditException e) {

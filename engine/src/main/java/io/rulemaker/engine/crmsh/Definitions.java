@@ -38,9 +38,9 @@ final class Definitions {
                   + statement.line()
                   + ": ["
                   + thing
-                  + "] is defined on line "
+                  + "] is already defined on line "
                   + before.line()
-                  + " already: remove one of the two, or give it another name");
+                  + ": remove or rename one of the definitions");
         }
       }
       if (RESOURCES.contains(statement.verb())) {

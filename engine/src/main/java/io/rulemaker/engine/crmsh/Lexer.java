@@ -150,7 +150,7 @@ public final class Lexer {
       }
       word.append(text.charAt(at));
     }
-    throw new EditException("line " + opened + ": the quote [" + quote + "] is not closed");
+    throw new EditException("line " + opened + ": unterminated quote [" + quote + "]");
   }
 
   private void grow() {

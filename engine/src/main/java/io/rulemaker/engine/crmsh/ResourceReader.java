@@ -136,7 +136,7 @@ final class ResourceReader {
       members.add(words.next("a member"));
     }
     if (members.isEmpty()) {
-      throw words.error("group [" + id + "] has no members; write group ID MEMBER…");
+      throw words.error("group [" + id + "] has no members; expected group ID MEMBER…");
     }
     attributes(group);
     return new Collective(group, members);
@@ -145,7 +145,7 @@ final class ResourceReader {
   /** Parses {@code clone ID CHILD [params|meta …]}; {@code ms} defines a promotable clone. */
   Collective clone(String id, boolean promotable) throws EditException {
     Element clone = new Element("clone").set("id", ids.of(id));
-    List<String> members = List.of(words.next("what is to be cloned"));
+    List<String> members = List.of(words.next("the resource to clone"));
     attributes(clone);
     if (promotable) {
       Element meta = clone.child("meta_attributes");

@@ -42,7 +42,8 @@ final class ResourceStatements {
     int colon = name.indexOf(':');
     Element resource = sections.tree().resource(colon < 0 ? name : name.substring(0, colon));
     if (!resource.is("primitive")) {
-      throw words.error("[" + resource.id() + "] is no primitive: only those have operations");
+      throw words.error(
+          "[" + resource.id() + "] is not a primitive; only primitives have operations");
     }
     Element op = reader(null).monitor(resource.id(), colon < 0 ? null : name.substring(colon + 1));
     resource.getOrCreateChild("operations").add(op);
@@ -77,18 +78,18 @@ final class ResourceStatements {
     if (member == null) {
       throw words.error(
           EditException.Kind.NO_SUCH_THING,
-          "[" + id + "] is to be in [" + owner + "], but is not configured: define it");
+          "[" + id + "] is listed in [" + owner + "] but is not configured; define it");
     }
     Element parent = member.parent();
     if (parent != replaced && ConfigurationTree.isResource(parent)) {
       throw words.error(
           "["
               + id
-              + "] is in ["
+              + "] already belongs to ["
               + parent.id()
-              + "] already; 'delete "
+              + "]; run 'delete "
               + parent.id()
-              + "' frees it");
+              + "' first");
     }
     return member;
   }

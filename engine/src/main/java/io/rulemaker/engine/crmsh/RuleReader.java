@@ -54,7 +54,7 @@ final class RuleReader {
         }
         case "$id" -> id = pair[1];
         case "$role", "role" -> role = pair[1];
-        default -> throw words.error("[" + pair[0] + "] makes no sense in a rule");
+        default -> throw words.error("unexpected [" + pair[0] + "] in a rule");
       }
     }
     rule.set("id", ids.of(id == null ? owner + "-rule" : id)).set("role", role);
@@ -80,7 +80,7 @@ final class RuleReader {
     while (words.peek().equals("and") || words.peek().equals("or")) {
       String next = words.next("and, or");
       if (operator != null && !operator.equals(next)) {
-        throw words.error("[and] and [or] in one rule: write two rules");
+        throw words.error("a rule cannot mix [and] and [or]; write two rules");
       }
       operator = next;
       rule.add(expression(rule.id()));
@@ -139,7 +139,7 @@ final class RuleReader {
     String comparison = operation.substring(colon + 1);
     if (!COMPARISONS.contains(comparison)) {
       throw words.error(
-          "[" + operation + "] is no comparison; write ATTRIBUTE eq|ne|lt|gt|lte|gte VALUE");
+          "invalid comparison [" + operation + "]; expected ATTRIBUTE eq|ne|lt|gt|lte|gte VALUE");
     }
     String type = colon < 0 ? null : operation.substring(0, colon);
     String value = words.next("the value");
@@ -181,7 +181,7 @@ final class RuleReader {
       }
       default ->
           throw words.error(
-              "[" + operation + "] is no operation on dates; write date lt|gt|in|spec …");
+              "invalid date operation [" + operation + "]; expected date lt|gt|in|spec …");
     }
     return date.set("id", id);
   }
@@ -214,7 +214,7 @@ final class RuleReader {
       any = true;
     }
     if (!any) {
-      throw words.error("a date needs parts such as hours=9-17 or end=2027-01-01");
+      throw words.error("a date expression requires values such as hours=9-17 or end=2027-01-01");
     }
   }
 }

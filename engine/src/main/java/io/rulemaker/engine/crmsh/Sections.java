@@ -63,14 +63,15 @@ final class Sections {
     if (!List.of(tags).contains(existing.name())) {
       throw words.error(
           EditException.Kind.EXISTS,
-          "id [" + id + "] is that of " + existing + "; choose another one");
+          "id [" + id + "] is already used by " + existing + "; choose another id");
     }
     if (!mayReplace) {
       throw words.error(
           EditException.Kind.EXISTS,
           "["
               + id
-              + "] exists already; choose another id, or change it with configure edit or load");
+              + "] already exists; choose another id, or change it with 'configure edit' or"
+              + " 'configure load'");
     }
     return existing;
   }

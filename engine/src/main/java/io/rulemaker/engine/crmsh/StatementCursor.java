@@ -79,7 +79,7 @@ final class StatementCursor {
   /** Fails if any words remain. */
   void end() throws EditException {
     if (has()) {
-      throw error("[" + peek() + "] makes no sense in '" + String.join(" ", words) + "'");
+      throw error("unexpected [" + peek() + "] in '" + String.join(" ", words) + "'");
     }
   }
 

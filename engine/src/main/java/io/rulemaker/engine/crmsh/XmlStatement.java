@@ -54,7 +54,7 @@ final class XmlStatement {
   private Element read(String xml) throws EditException {
     Matcher root = ROOT.matcher(xml);
     if (!root.matches()) {
-      throw words.error("an element is missing behind xml; write xml <…>");
+      throw words.error("an element is missing after xml; expected xml <…>");
     }
     try {
       return CibReader.parse(xml.strip(), "xml statement", root.group(1));

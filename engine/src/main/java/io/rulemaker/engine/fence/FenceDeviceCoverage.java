@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 public final class FenceDeviceCoverage {
   /** The remedy when fencing is enabled but no fence device is configured. */
   public static final String NO_DEVICE_REMEDY =
-      "create one with 'rulemaker stonith create ID AGENT …', or use watchdogs"
-          + " (docs/how-to/fencing.md)";
+      "create a fence device with 'rulemaker stonith create ID AGENT …', or use"
+          + " watchdog fencing (docs/how-to/fencing.md)";
 
   /** Agents that report success only in special situations, never for a node that lost power. */
   private static final Set<String> AUXILIARY_AGENTS =
@@ -78,7 +78,9 @@ public final class FenceDeviceCoverage {
     return obstacles
         .flatMap(Optional::stream)
         .findFirst()
-        .orElse("name it in pcmk_host_list of a device, or remove the node if it is gone for good");
+        .orElse(
+            "add the node to pcmk_host_list of a device, or remove the node if it is"
+                + " decommissioned");
   }
 
   /** Returns the devices, enabled or not, whose host list does not exclude a node. */
@@ -154,10 +156,10 @@ public final class FenceDeviceCoverage {
   private Optional<String> obstacle(Primitive device, Node node) {
     String id = DeviceResources.id(device);
     if (!mayReach(device, node)) {
-      return Optional.of("name it in pcmk_host_list or pcmk_host_map of device [" + id + "]");
+      return Optional.of("add the node to pcmk_host_list or pcmk_host_map of device [" + id + "]");
     }
     if (!DeviceResources.isEnabled(device)) {
-      return Optional.of("set target-role of its device [" + id + "] to Started");
+      return Optional.of("set target-role of device [" + id + "] to Started");
     }
     Optional<String> unusable =
         findNonFencingAction(device).or(() -> findInsufficientTimeout(device));
@@ -179,7 +181,8 @@ public final class FenceDeviceCoverage {
       String action = ConfiguredParameter.of(cluster, device, setting);
       if (NON_FENCING_ACTIONS.contains(action)) {
         return Optional.of(
-            "remove %s=%s from device [%s]: it switches nothing off"
+            ("remove %s=%s from device [%s]: it prevents the device from powering the"
+                    + " node off")
                 .formatted(setting, action, DeviceResources.id(device)));
       }
     }

@@ -45,8 +45,7 @@ public record FencingLevel(
       throw new IllegalArgumentException(
           "fencing level ["
               + element.id()
-              + "] is not used: give it an index from 1 to 9, and"
-              + " devices");
+              + "] is ignored: it requires an index from 1 to 9 and at least one device");
     }
     if (element.has("target")) {
       return new FencingLevel(Kind.NAME, index, element.get("target"), null, null, devices);
@@ -60,7 +59,7 @@ public record FencingLevel(
           Kind.ATTRIBUTE, index, element.get("target-attribute"), value, null, devices);
     }
     throw new IllegalArgumentException(
-        "fencing level [" + element.id() + "] is not used: give it a target");
+        "fencing level [" + element.id() + "] is ignored: it has no target");
   }
 
   private static PosixPattern pattern(Element element) {
@@ -69,9 +68,9 @@ public record FencingLevel(
       throw new IllegalArgumentException(
           "fencing level ["
               + element.id()
-              + "] is not used: target-pattern ["
+              + "] is ignored: target-pattern ["
               + element.get("target-pattern")
-              + "] is no regular expression");
+              + "] is not a valid regular expression");
     }
     return pattern;
   }

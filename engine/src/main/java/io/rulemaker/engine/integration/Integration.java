@@ -80,16 +80,18 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   /** Returns why this integration cannot be used, in one line; empty if it can. */
   public Optional<String> problem() {
     if (!id.matches(NAME)) {
-      return Optional.of("[" + id + "] is no name: begin with a letter, then letters, digits, - _");
+      return Optional.of(
+          "invalid name [" + id + "]: expected a letter followed by letters, digits, - or _");
     }
     List<String> needed = receives ? kind.requiredReceiveParameters : kind.needed;
     if (needed == null) {
-      return Optional.of("nothing comes in by [" + kind.text() + "]; use webhook, kafka or mqtt");
+      return Optional.of(
+          "[" + kind.text() + "] does not support incoming events; use webhook, kafka or mqtt");
     }
     for (String name : needed) {
       if (parameters.getOrDefault(name, "").isBlank()) {
         return Optional.of(
-            kind.text() + " needs " + String.join(", ", needed) + ": add " + name + "=…");
+            kind.text() + " requires " + String.join(", ", needed) + ": add " + name + "=…");
       }
     }
     for (String name : parameters.keySet()) {
@@ -98,12 +100,12 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
         known.addAll(receives ? MAPPING : Set.of(EVENTS));
         known.addAll(kind.possible);
         return Optional.of(
-            "[" + name + "] is no parameter of " + kind.text() + "; it has " + known);
+            "unknown parameter [" + name + "] for " + kind.text() + "; expected one of " + known);
       }
     }
     for (String event : events()) {
       if (!KINDS.contains(event)) {
-        return Optional.of("there is no kind of event [" + event + "]; there are " + KINDS);
+        return Optional.of("unknown event kind [" + event + "]; expected one of " + KINDS);
       }
     }
     return Optional.empty();

@@ -56,8 +56,8 @@ final class StoredOrderings {
   private void reportSelfOrdering(Action action) {
     cluster.error(
         null,
-        "an ordering of [" + action.key + "] before itself is ignored",
-        "name two different resources or actions");
+        "the ordering of [" + action.key + "] before itself is ignored",
+        "specify two different resources or actions");
   }
 
   private List<Action> firsts(Ordering ordering) {

@@ -27,7 +27,7 @@ final class PcsAcls {
       edit.property("enable-acl", Boolean.toString(what.equals("enable")));
       return "access control lists: " + what + "d";
     }
-    String verb = words.next("what is to be done");
+    String verb = words.next("the subcommand");
     if (what.equals("permission")) {
       return permission(verb);
     }
@@ -36,14 +36,17 @@ final class PcsAcls {
       return assign(verb);
     }
     if (!create && !verb.equals("delete") && !verb.equals("remove")) {
-      throw new EditException("[" + verb + "] is none of create, delete, assign, unassign");
+      throw new EditException(
+          "unknown subcommand [" + verb + "]; expected create, delete, assign or unassign");
     }
     String id = words.next("the name");
     return switch (what) {
       case "role" -> create ? createRole(id) : deleteRole(id);
       case "user" -> create ? createHolder("acl_target", id) : delete("acl_target", id);
       case "group" -> create ? createHolder("acl_group", id) : delete("acl_group", id);
-      default -> throw new EditException("[" + what + "] is none of role, user, group, permission");
+      default ->
+          throw new EditException(
+              "unknown subcommand [" + what + "]; expected role, user, group or permission");
     };
   }
 
@@ -62,16 +65,18 @@ final class PcsAcls {
       String kind = words.next("xpath or id");
       if (!RIGHTS.contains(right) || !kind.equals("xpath") && !kind.equals("id")) {
         throw new EditException(
-            "["
+            "invalid permission ["
                 + right
                 + " "
                 + kind
-                + "] is no permission: write read|write|deny, then xpath PATH or id ID");
+                + "]; expected read|write|deny, then xpath PATH or id ID");
       }
       role.add(new Element("acl_permission"))
           .set("id", edit.tree().unusedId(role.id() + "-" + right))
           .set("kind", right)
-          .set(kind.equals("id") ? "reference" : "xpath", words.next("what it is for"));
+          .set(
+              kind.equals("id") ? "reference" : "xpath",
+              words.next("the target of the permission"));
     }
   }
 
@@ -79,7 +84,7 @@ final class PcsAcls {
     String id = words.next("the id");
     if (verb.equals("add")) {
       permissions(find("acl_role", id));
-      return "role " + id + " may more";
+      return "added permissions to role " + id;
     }
     Element permission = edit.tree().find(id);
     if (permission == null || !permission.is("acl_permission")) {
@@ -135,7 +140,7 @@ final class PcsAcls {
   private void rejectDuplicateId(String tag, String id) throws EditException {
     if (holder(tag, id) != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "[" + id + "] exists already; choose another name");
+          EditException.Kind.EXISTS, "[" + id + "] already exists; choose another name");
     }
   }
 
@@ -160,6 +165,6 @@ final class PcsAcls {
   private static EditException unknown(String tag, String id) {
     return new EditException(
         EditException.Kind.NO_SUCH_THING,
-        "there is no " + tag.replace("acl_target", "user").replace("acl_", "") + " [" + id + "]");
+        tag.replace("acl_target", "user").replace("acl_", "") + " [" + id + "] not found");
   }
 }

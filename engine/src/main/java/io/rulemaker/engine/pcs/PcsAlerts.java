@@ -35,7 +35,8 @@ final class PcsAlerts {
       case "update" -> update(words.next("the id of the alert"));
       case "remove", "delete" -> delete(words.rest());
       default ->
-          throw new EditException("[" + verb + "] is none of create, update, remove, recipient");
+          throw new EditException(
+              "unknown subcommand [" + verb + "]; expected create, update, remove or recipient");
     };
   }
 
@@ -49,7 +50,7 @@ final class PcsAlerts {
       return update(owner.id());
     }
     if (!verb.equals("add")) {
-      throw new EditException("[" + verb + "] is none of add, update, remove");
+      throw new EditException("unknown subcommand [" + verb + "]; expected add, update or remove");
     }
     String id = edit.tree().unusedId(owner.id() + "-recipient");
     return create(owner, "recipient", id, words.pairs(), "value");
@@ -59,12 +60,12 @@ final class PcsAlerts {
       Element owner, String tag, String id, Map<String, String> pairs, String required)
       throws EditException {
     if (!pairs.containsKey(required)) {
-      throw new EditException("what is to be created needs " + required + "=…");
+      throw new EditException("the required parameter " + required + "=… is missing");
     }
     String wanted = pairs.getOrDefault("id", id);
     if (edit.tree().find(wanted) != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "[" + wanted + "] exists already; choose another id");
+          EditException.Kind.EXISTS, "id [" + wanted + "] already exists; choose another id");
     }
     Element made = owner.add(new Element(tag).set("id", wanted));
     pairs.forEach(made::set);
@@ -112,7 +113,7 @@ final class PcsAlerts {
     if (found == null || !found.is("alert") && !found.is("recipient")) {
       throw new EditException(
           EditException.Kind.NO_SUCH_THING,
-          "there is no alert or recipient [" + id + "]; 'configure show alert' lists them");
+          "alert or recipient [" + id + "] not found; run 'configure show alert' to list them");
     }
     return found;
   }

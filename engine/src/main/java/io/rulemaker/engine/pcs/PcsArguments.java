@@ -32,7 +32,7 @@ final class PcsArguments {
       } else if (i + 1 < typed.size()) {
         options.put(word, typed.get(++i));
       } else {
-        throw new EditException("option [" + word + "] needs a value");
+        throw new EditException("option [" + word + "] requires a value");
       }
     }
   }
@@ -55,7 +55,7 @@ final class PcsArguments {
 
   String next(String what) throws EditException {
     if (!has()) {
-      throw new EditException(what + " is missing behind [" + String.join(" ", words) + "]");
+      throw new EditException(what + " is missing after [" + String.join(" ", words) + "]");
     }
     return words.get(at++);
   }
@@ -113,8 +113,7 @@ final class PcsArguments {
   /** Throws an exception if any words remain. */
   void end() throws EditException {
     if (has()) {
-      throw new EditException(
-          "[" + peek() + "] makes no sense in [" + String.join(" ", words) + "]");
+      throw new EditException("unexpected [" + peek() + "] in [" + String.join(" ", words) + "]");
     }
   }
 }

@@ -30,12 +30,12 @@ final class PcsBundles {
     if (verb.equals("create")) {
       if (edit.tree().find(id) != null) {
         throw new EditException(
-            EditException.Kind.EXISTS, "[" + id + "] exists already; choose another id");
+            EditException.Kind.EXISTS, "id [" + id + "] already exists; choose another id");
       }
       Element bundle = new Element("bundle").set("id", id);
       parts(bundle);
       if (bundle.children().stream().noneMatch(child -> ENGINES.contains(child.name()))) {
-        throw new EditException("write 'container docker|podman image=…' behind [" + id + "]");
+        throw new EditException("expected 'container docker|podman image=…' after [" + id + "]");
       }
       edit.result().getOrCreateChild("resources").add(bundle);
       metaOf(id);
@@ -43,7 +43,9 @@ final class PcsBundles {
     }
     Element bundle = edit.tree().resource(id);
     if (!verb.equals("update") && !verb.equals("reset") || !bundle.is("bundle")) {
-      throw new EditException("'bundle create ID …', or 'bundle update|reset ID …' of a bundle");
+      throw new EditException(
+          "expected 'bundle create ID …', or 'bundle update|reset ID …' with the id of an"
+              + " existing bundle");
     }
     if (verb.equals("reset")) {
       bundle.children().stream()
@@ -69,7 +71,9 @@ final class PcsBundles {
         case "storage-map" -> mapping(bundle, "storage", "storage-mapping", "target-dir");
         default ->
             throw new EditException(
-                "[" + part + "] is none of container, network, port-map, storage-map, meta");
+                "unknown keyword ["
+                    + part
+                    + "]; expected container, network, port-map, storage-map or meta");
       }
     }
   }
@@ -83,7 +87,8 @@ final class PcsBundles {
             .orElse(null);
     if (container == null) {
       if (engine == null || !ENGINES.contains(engine)) {
-        throw new EditException("[" + engine + "] is none of " + ENGINES);
+        throw new EditException(
+            "unknown container runtime [" + engine + "]; expected one of " + ENGINES);
       }
       container = bundle.insert(0, new Element(engine));
     }
@@ -143,7 +148,7 @@ final class PcsBundles {
   static void fill(ConfigurationEdit edit, String id, String resource) throws EditException {
     Element bundle = edit.tree().resource(id);
     if (!bundle.is("bundle") || bundle.child("primitive") != null) {
-      throw new EditException("[" + id + "] is no bundle that is free for a resource");
+      throw new EditException("[" + id + "] is not a bundle, or already contains a resource");
     }
     Element inner = edit.tree().resource(resource);
     inner.detach();

@@ -29,7 +29,11 @@ public final class PcsChange {
       case "alert" -> new PcsAlerts(edit, left).carryOut();
       case "acl" -> new PcsAcls(edit, left).carryOut();
       case "tag" -> new PcsTags(edit, left).carryOut();
-      default -> throw new EditException("[" + subject + "] is nothing that can be changed");
+      default ->
+          throw new EditException(
+              "unknown command ["
+                  + subject
+                  + "]; expected resource, stonith, constraint, alert, acl or tag");
     };
   }
 }

@@ -198,7 +198,7 @@ public final class PcsConfigParser {
       case "Cluster Name", "Quorum" -> {} // Corosync settings
       default ->
           throw new EditException(
-              "[" + line.text() + "] is none of the headings that 'pcs config' prints");
+              "[" + line.text() + "] is not a section heading of 'pcs config' output");
     }
   }
 

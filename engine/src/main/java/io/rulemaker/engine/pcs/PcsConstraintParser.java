@@ -57,7 +57,11 @@ final class PcsConstraintParser {
         case "Constraint" -> rules(name, line.plain().replaceFirst("Constraint:\\s*", ""), line);
         default ->
             throw new EditException(
-                "line " + line.number() + ": [" + line.text() + "] is no place of a resource");
+                "line "
+                    + line.number()
+                    + ": ["
+                    + line.text()
+                    + "] is not a valid location constraint");
       }
     }
   }

@@ -38,7 +38,9 @@ final class PcsConstraints {
       case "remove", "delete" -> delete(words.rest());
       default ->
           throw new EditException(
-              "[" + kind + "] is none of location, order, colocation, ticket, remove");
+              "unknown subcommand ["
+                  + kind
+                  + "]; expected location, order, colocation, ticket or remove");
     };
   }
 
@@ -52,7 +54,7 @@ final class PcsConstraints {
   /** Applies a statement; it replaces an existing constraint, as pcs does. */
   private String statement(List<String> statement) throws EditException {
     new CrmshLoader(edit.result(), true).statement(statement);
-    return "constraint " + statement.get(1);
+    return "configured constraint " + statement.get(1);
   }
 
   private String location() throws EditException {
@@ -77,7 +79,7 @@ final class PcsConstraints {
       return rule(first, resource);
     }
     if (!verb.equals("prefers") && !verb.equals("avoids")) {
-      throw new EditException("[" + verb + "] is none of prefers, avoids, rule");
+      throw new EditException("unknown keyword [" + verb + "]; expected prefers, avoids or rule");
     }
     List<String> made = new ArrayList<>();
     for (String place : words.rest()) {
@@ -96,7 +98,7 @@ final class PcsConstraints {
       made.add(node + " (" + score + ")");
     }
     if (made.isEmpty()) {
-      throw new EditException("the node is missing; write NODE or NODE=SCORE");
+      throw new EditException("the node is missing; expected NODE or NODE=SCORE");
     }
     return first + " " + verb + " " + String.join(", ", made);
   }
@@ -170,7 +172,7 @@ final class PcsConstraints {
     List<String> statement = new ArrayList<>(List.of("order", id, kind + ":", first, then));
     statement.addAll(more);
     statement(statement);
-    return "first " + first + ", then " + then;
+    return "ordered " + first + " before " + then;
   }
 
   /**
@@ -237,7 +239,7 @@ final class PcsConstraints {
       statement.add("influence=" + options.get("influence"));
     }
     statement(statement);
-    return dependent + " runs with " + primary + " (" + score + ")";
+    return "colocated " + dependent + " with " + primary + " (score " + score + ")";
   }
 
   /**
@@ -258,9 +260,9 @@ final class PcsConstraints {
                         || named.contains(constraint.get(other))));
     if (constraints.children().size() == before) {
       throw new EditException(
-          EditException.Kind.NO_SUCH_THING, "there is no such constraint between " + named);
+          EditException.Kind.NO_SUCH_THING, "no such constraint exists between " + named);
     }
-    return "deleted what was between " + String.join(" and ", named);
+    return "deleted the constraints between " + String.join(" and ", named);
   }
 
   /**
@@ -288,10 +290,10 @@ final class PcsConstraints {
     }
     words.end();
     if (names.isEmpty()) {
-      throw new EditException("the resources are missing; write set RESOURCE…");
+      throw new EditException("the resources are missing; expected set RESOURCE…");
     }
     if (tag.equals("rsc_ticket") && !constraint.has("ticket")) {
-      throw new EditException("the ticket is missing; write setoptions ticket=TICKET");
+      throw new EditException("the ticket is missing; expected setoptions ticket=TICKET");
     }
     if (tag.equals("rsc_colocation") && !constraint.has("score")) {
       constraint.set("score", "INFINITY");
@@ -303,7 +305,7 @@ final class PcsConstraints {
       set.set("id", edit.tree().unusedId(constraint.id() + "-set-" + number++));
     }
     edit.result().getOrCreateChild("constraints").add(constraint);
-    return prefix + " of " + String.join(", ", names);
+    return "created " + prefix + " constraint for " + String.join(", ", names);
   }
 
   private String ticket() throws EditException {
@@ -328,6 +330,6 @@ final class PcsConstraints {
     options.forEach((name, value) -> statement.add(name + "=" + value));
     words.end();
     statement(statement);
-    return resource + " needs ticket " + ticket;
+    return resource + " now requires ticket " + ticket;
   }
 }

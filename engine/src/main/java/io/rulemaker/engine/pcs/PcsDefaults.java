@@ -39,7 +39,7 @@ final class PcsDefaults {
     Map<String, String> pairs = words.pairs();
     words.end();
     if (pairs.isEmpty()) {
-      throw new EditException("NAME=VALUE is missing behind [defaults]");
+      throw new EditException("NAME=VALUE is missing after [defaults]");
     }
     Element owner = edit.result().getOrCreateChild(section);
     String id = section.startsWith("op") ? "op-options" : "rsc-options";
@@ -47,7 +47,7 @@ final class PcsDefaults {
         (name, value) ->
             NameValueBlocks.set(
                 edit.tree(), owner, BLOCK, id, name, value.isEmpty() ? null : value));
-    return "the defaults have " + NameValueBlocks.all(owner, BLOCK);
+    return "the defaults are now " + NameValueBlocks.all(owner, BLOCK);
   }
 
   /** Executes {@code create …}, {@code update ID [meta] K=V…} or {@code delete ID…}. */
@@ -68,7 +68,7 @@ final class PcsDefaults {
               (name, value) ->
                   NameValueBlocks.set(edit.tree(), set, name, value.isEmpty() ? null : value));
       words.end();
-      return "the defaults have the set " + set.id();
+      return "updated defaults set " + set.id();
     }
     words.take("create");
     return create();
@@ -83,11 +83,10 @@ final class PcsDefaults {
             () ->
                 new EditException(
                     EditException.Kind.NO_SUCH_THING,
-                    "there is no set ["
+                    (section.startsWith("op") ? "operation" : "resource")
+                        + " defaults set ["
                         + id
-                        + "] of "
-                        + (section.startsWith("op") ? "operation" : "resource")
-                        + " defaults; 'rulemaker config defaults' shows what there is"));
+                        + "] not found; run 'rulemaker config defaults' to list the sets"));
   }
 
   /** Creates a set from {@code [id=ID] [score=N] [meta K=V…] [rule EXPRESSION]}. */
@@ -98,7 +97,7 @@ final class PcsDefaults {
     String id = given == null ? edit.tree().unusedId(section + "-" + BLOCK) : given;
     if (edit.tree().find(id) != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "id [" + id + "] exists already; choose another one");
+          EditException.Kind.EXISTS, "id [" + id + "] already exists; choose another id");
     }
     List<String> statement = new ArrayList<>(List.of(section, "$id=" + id));
     if (score != null) {
@@ -113,6 +112,6 @@ final class PcsDefaults {
     words.end();
     values.forEach((name, value) -> statement.add(name + "=" + value));
     new CrmshLoader(edit.result(), true).statement(statement);
-    return "the defaults have the set " + id;
+    return "created defaults set " + id;
   }
 }

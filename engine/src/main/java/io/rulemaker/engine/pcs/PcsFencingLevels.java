@@ -26,7 +26,7 @@ final class PcsFencingLevels {
       words.take("target");
       String target = words.has() ? words.next("the node") : null;
       topology.removeChildren(level -> target == null || target.equals(level.get("target")));
-      return "no fencing levels" + (target == null ? "" : " for " + target);
+      return "cleared the fencing levels" + (target == null ? "" : " for " + target);
     }
     String index = words.next("the number of the level");
     words.take("target");
@@ -36,7 +36,7 @@ final class PcsFencingLevels {
           level ->
               index.equals(level.get("index"))
                   && (target == null || target.equals(level.get("target"))));
-      return "no fencing level " + index + (target == null ? "" : " for " + target);
+      return "removed fencing level " + index + (target == null ? "" : " for " + target);
     }
     words.take("stonith");
     List<String> used = List.of(String.join(",", words.rest()).split(","));
@@ -54,6 +54,6 @@ final class PcsFencingLevels {
       level.set("target", target);
     }
     level.set("index", index).set("devices", String.join(",", used));
-    return target + " is fenced by " + String.join(", ", used) + " at level " + index;
+    return "set fencing level " + index + " for " + target + " to " + String.join(", ", used);
   }
 }

@@ -52,16 +52,16 @@ final class PcsGroups {
           throw new EditException(
               "["
                   + name
-                  + "] is no resource of its own: take it out of ["
+                  + "] already belongs to ["
                   + member.parent().id()
-                  + "] first, by 'rulemaker resource ungroup'");
+                  + "]; remove it first with 'rulemaker resource ungroup'");
         }
         member.detach();
         group.insert(position++, member);
       }
     }
     edit.tree().resource(id);
-    return id + " holds " + String.join(", ", members);
+    return "group " + id + " contains " + String.join(", ", members);
   }
 
   private int position(Element group) throws EditException {
@@ -85,7 +85,7 @@ final class PcsGroups {
     long all = group.children().stream().filter(ConfigurationTree::isResource).count();
     if (members.isEmpty() || members.size() == all) {
       edit.delete(id);
-      return id + " is no group any more";
+      return "removed group " + id;
     }
     for (String name : members) {
       Element member = edit.tree().resource(name);
@@ -96,6 +96,6 @@ final class PcsGroups {
       member.detach();
       outer.insert(outer.children().indexOf(group) + 1, member);
     }
-    return id + " does not hold " + String.join(", ", members) + " any more";
+    return "removed " + String.join(", ", members) + " from group " + id;
   }
 }

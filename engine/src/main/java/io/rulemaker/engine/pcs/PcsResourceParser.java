@@ -39,7 +39,11 @@ final class PcsResourceParser {
       case "Bundle" -> bundle(id, line);
       default ->
           throw new EditException(
-              "line " + line.number() + ": [" + line.text() + "] is no resource as pcs prints it");
+              "line "
+                  + line.number()
+                  + ": ["
+                  + line.text()
+                  + "] is not a resource in 'pcs config' format");
     }
     return id;
   }

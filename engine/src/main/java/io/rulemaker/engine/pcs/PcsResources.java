@@ -34,7 +34,7 @@ final class PcsResources {
   }
 
   String carryOut() throws EditException {
-    String verb = words.next("what is to be done");
+    String verb = words.next("the subcommand");
     switch (verb) {
       case "create" -> {
         return create();
@@ -71,7 +71,7 @@ final class PcsResources {
       }
       default ->
           throw new EditException(
-              "[" + verb + "] is no change of the configuration; see 'rulemaker resource --help'");
+              "[" + verb + "] is not a configuration subcommand; see 'rulemaker resource --help'");
     }
   }
 
@@ -190,18 +190,18 @@ final class PcsResources {
     words.end();
     statement(statement);
     edit.tree().resource(statement.get(1));
-    return statement.get(1) + " clones " + statement.get(2);
+    return "created clone " + statement.get(1) + " of " + statement.get(2);
   }
 
   private String unclone() throws EditException {
-    String id = words.next("the clone, or what is in it");
+    String id = words.next("the clone or its resource");
     Element resource = edit.tree().resource(id);
     Element clone = resource.is("clone") ? resource : ConfigurationTree.enclosingClone(resource);
     if (clone == null) {
-      throw new EditException("[" + id + "] is in no clone");
+      throw new EditException("[" + id + "] is not part of a clone");
     }
     edit.delete(clone.id());
-    return clone.id() + " is no clone any more";
+    return "removed clone " + clone.id();
   }
 
   private String update() throws EditException {
@@ -253,7 +253,7 @@ final class PcsResources {
       throws EditException {
     if (!resource.is("primitive")) {
       throw new EditException(
-          "[" + resource.id() + "] is no primitive: only those have operations");
+          "[" + resource.id() + "] is not a primitive; only primitives have operations");
     }
     String interval = pairs.getOrDefault("interval", "0s");
     Element op =
@@ -282,7 +282,7 @@ final class PcsResources {
     words.end();
     if (verb.equals("add")) {
       addOperation(resource, name, pairs);
-      return resource.id() + " has " + name + " " + pairs;
+      return "set operation " + name + " " + pairs + " on " + resource.id();
     }
     Element operations = resource.getOrCreateChild("operations");
     int before = operations.children().size();
@@ -296,13 +296,13 @@ final class PcsResources {
           EditException.Kind.NO_SUCH_THING,
           "resource [" + resource.id() + "] has no operation [" + name + "] with " + pairs);
     }
-    return resource.id() + " has no " + name + " any more";
+    return "removed operation " + name + " from " + resource.id();
   }
 
   /** Deletes resources and all their children. */
   private String delete(List<String> ids) throws EditException {
     if (ids.isEmpty()) {
-      throw new EditException("the id of what is to be deleted is missing");
+      throw new EditException("the id to delete is missing");
     }
     for (String id : ids) {
       for (String inner : primitives(edit.tree().resource(id))) {
@@ -332,7 +332,9 @@ final class PcsResources {
       case "add" -> new PcsGroups(edit, words).putInto(group, members);
       case "remove" -> new PcsGroups(edit, words).removeFromGroup(group, members);
       case "delete" -> delete(List.of(group));
-      default -> throw new EditException("[" + verb + "] is none of add, remove, delete");
+      default ->
+          throw new EditException(
+              "unknown subcommand [" + verb + "]; expected add, remove or delete");
     };
   }
 }

@@ -28,14 +28,16 @@ final class PcsTags {
         }
         yield "deleted " + String.join(", ", ids);
       }
-      default -> throw new EditException("[" + verb + "] is none of create, update, remove");
+      default ->
+          throw new EditException(
+              "unknown subcommand [" + verb + "]; expected create, update or remove");
     };
   }
 
   private String create(String id) throws EditException {
     if (edit.tree().find(id) != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "[" + id + "] exists already; choose another id");
+          EditException.Kind.EXISTS, "id [" + id + "] already exists; choose another id");
     }
     Element tag = new Element("tag").set("id", id);
     add(tag, words.rest());
@@ -45,7 +47,7 @@ final class PcsTags {
 
   private void add(Element tag, List<String> resources) throws EditException {
     if (resources.isEmpty()) {
-      throw new EditException("the resources are missing behind [" + tag.id() + "]");
+      throw new EditException("the resources are missing after [" + tag.id() + "]");
     }
     for (String resource : resources) {
       tag.add(new Element("obj_ref").set("id", edit.tree().resource(resource).id()));
@@ -64,7 +66,7 @@ final class PcsTags {
         add(tag, resources);
       }
     }
-    return tag.id() + " has " + tag.children().stream().map(Element::id).toList();
+    return "tag " + tag.id() + " contains " + tag.children().stream().map(Element::id).toList();
   }
 
   private Element find(String id) throws EditException {
@@ -72,7 +74,7 @@ final class PcsTags {
     if (found == null || !found.is("tag")) {
       throw new EditException(
           EditException.Kind.NO_SUCH_THING,
-          "there is no tag [" + id + "]; 'configure show tag' lists them");
+          "tag [" + id + "] not found; run 'configure show tag' to list the tags");
     }
     return found;
   }

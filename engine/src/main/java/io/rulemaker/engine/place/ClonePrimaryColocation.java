@@ -131,7 +131,7 @@ final class ClonePrimaryColocation {
               + " and "
               + clone.settings.nodeMax()
               + " instances per node",
-          "give both the same clone-node-max");
+          "set the same clone-node-max on both clones");
     }
   }
 

@@ -67,7 +67,7 @@ final class ColocationConstraints {
             () -> {
               cluster.error(
                   constraint,
-                  "score [" + text + "] is none; the constraint has no effect",
+                  "invalid score [" + text + "]; the constraint has no effect",
                   "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
               return 0;
             });

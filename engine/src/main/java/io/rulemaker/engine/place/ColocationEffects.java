@@ -74,7 +74,7 @@ final class ColocationEffects {
               + by.id()
               + "] has no effect: group ["
               + group.id
-              + "] is not on one node, because its meta-attribute collocated is false",
+              + "] can span nodes because it has collocated=false",
           "colocate with a member of the group, or give the colocation a finite score");
     }
   }

@@ -65,12 +65,12 @@ final class ConclusionApplier {
         (source.startsWith("rule \"")
                 ? source.replaceFirst("(?<=\\)): .*", "")
                 : "policy [" + source + "]")
-            + " speaks of "
+            + " refers to "
             + what
             + " ["
             + name
-            + "], which does not exist; its conclusion is ignored",
-        "correct the policy, or have it match a " + what + " that exists");
+            + "], which does not exist; the conclusion is ignored",
+        "correct the policy so that it refers to an existing " + what);
   }
 
   /**
@@ -162,8 +162,12 @@ final class ConclusionApplier {
     if (dependent == primary) {
       cluster.error(
           null,
-          "[" + source + "] colocates [" + dependent.id + "] with itself; ignored",
-          "name two resources");
+          "["
+              + source
+              + "] colocates ["
+              + dependent.id
+              + "] with itself; the colocation is ignored",
+          "specify two different resources");
       return;
     }
     ColocationLists.store(

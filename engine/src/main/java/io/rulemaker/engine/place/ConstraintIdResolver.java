@@ -114,7 +114,7 @@ final class ConstraintIdResolver {
     if (role == RoleFilter.INVALID) {
       cluster.error(
           constraint,
-          "role [" + text + "] is none; the constraint is ignored",
+          "invalid role [" + text + "]; the constraint is ignored",
           "use Started, Unpromoted, Promoted or Stopped");
     }
     return role;
@@ -123,7 +123,7 @@ final class ConstraintIdResolver {
   private void reportMissing(Element constraint, String id) {
     cluster.error(
         constraint,
-        "it names [" + id + "], which is no resource, template or tag; this part is ignored",
+        "the reference to [" + id + "] is ignored because it is not a resource, template or tag",
         "create the resource, or correct or remove the constraint");
   }
 }

@@ -61,7 +61,7 @@ final class LocationConstraints {
     if (pattern == null) {
       cluster.error(
           constraint,
-          "rsc-pattern [" + text + "] is no regular expression; the constraint is ignored",
+          "rsc-pattern [" + text + "] is not a valid regular expression; the constraint is ignored",
           "correct the expression");
       return;
     }
@@ -110,7 +110,7 @@ final class LocationConstraints {
     if (node == null) {
       cluster.warn(
           constraint,
-          "it names node [" + nodeName + "], which is unknown; the constraint is ignored",
+          "unknown node [" + nodeName + "]; the constraint is ignored",
           "correct or remove the constraint");
       return;
     }
@@ -122,7 +122,7 @@ final class LocationConstraints {
     if (score.isEmpty()) {
       cluster.error(
           constraint,
-          "score [" + text + "] is none; 0 is used",
+          "invalid score [" + text + "]; using 0",
           "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
     }
     return score.orElse(0);
@@ -175,7 +175,7 @@ final class LocationConstraints {
       default -> {
         cluster.error(
             constraint,
-            "resource-discovery [" + text + "] is none; always is used",
+            "invalid resource-discovery [" + text + "]; using always",
             "use always, never or exclusive");
         yield ProbeMode.ALWAYS;
       }

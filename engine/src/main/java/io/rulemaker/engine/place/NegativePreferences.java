@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * preserves the ranking and bans no node.
  */
 final class NegativePreferences {
-  private static final String SOURCE = "a policy that finds nodes worse forbids none";
+  private static final String SOURCE = "offset so that policy penalties do not ban the node";
 
   private NegativePreferences() {}
 

@@ -92,10 +92,11 @@ final class PreferenceMerge {
     if (run.isFirstReport("entangled")) {
       run.cluster.warn(
           null,
-          "the colocations around ["
+          "the colocations of ["
               + target.id
-              + "] are so entangled that only the preferences of near dependents count",
-          "colocate several resources with one instead of each with each");
+              + "] are too complex; only the preferences of its nearest dependents are"
+              + " considered",
+          "colocate the resources with one common resource instead of with each other");
     }
   }
 

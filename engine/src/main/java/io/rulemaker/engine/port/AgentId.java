@@ -40,7 +40,7 @@ public record AgentId(String standard, String provider, String type) {
     boolean ocf = parts[0].equals("ocf");
     if (parts.length != (ocf ? 3 : 2) || parts[parts.length - 1].isEmpty()) {
       throw new IllegalArgumentException(
-          "[" + text + "] names no agent; write ocf:PROVIDER:TYPE, lsb:NAME or systemd:UNIT");
+          "invalid agent [" + text + "]; expected ocf:PROVIDER:TYPE, lsb:NAME or systemd:UNIT");
     }
     return new AgentId(parts[0], ocf ? parts[1] : null, parts[parts.length - 1]);
   }

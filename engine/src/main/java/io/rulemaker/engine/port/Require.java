@@ -55,7 +55,7 @@ public final class Require {
         || value.length() > MAX_NAME_LENGTH
         || value.chars().anyMatch(Character::isISOControl)) {
       throw new InvalidFieldException(
-          field + " [" + shown(value) + "] is no name: write one line with something in it");
+          "invalid " + field + " [" + shown(value) + "]: expected a single non-empty line");
     }
     return value;
   }
@@ -72,9 +72,9 @@ public final class Require {
           field
               + " ["
               + shown(value)
-              + "] is longer than ["
+              + "] exceeds ["
               + MAX_PROCESS_STRING_BYTES
-              + "] bytes, which no program can be given");
+              + "] bytes, the limit for passing a value to a process");
     }
     return value;
   }
@@ -99,8 +99,7 @@ public final class Require {
    */
   public static long epoch(long value, String field) {
     if (value > MAX_VALID_EPOCH) {
-      throw new InvalidFieldException(
-          field + " [" + value + "] is no epoch that a cluster can reach");
+      throw new InvalidFieldException(field + " [" + value + "] is outside the valid range");
     }
     return nonNegative(value, field);
   }
@@ -108,7 +107,7 @@ public final class Require {
   /** Requires a CIB that has a configuration section, without which a leader cannot use it. */
   public static Element document(Element value, String field) {
     if (!present(value, field).is("cib") || value.child("configuration") == null) {
-      throw new InvalidFieldException(field + " is no <cib> with a <configuration>");
+      throw new InvalidFieldException(field + " is not a <cib> with a <configuration>");
     }
     return value;
   }

@@ -64,7 +64,7 @@ public final class Orderings {
     }
     if (first == then) {
       throw new IllegalStateException(
-          "An action was ordered before itself [" + first + "]: this is an error of the program");
+          "Internal error: action [" + first + "] was ordered before itself");
     }
     if ((first.outputKinds(then) & kinds) != 0) {
       return false;

@@ -73,7 +73,7 @@ public final class HistoryEffects {
             + operation.agent().agentClass()
             + ":"
             + operation.agent().type()
-            + "] is none that can run");
+            + "] is not a valid agent");
     return false;
   }
 

@@ -62,11 +62,11 @@ public final class DocumentFile {
     int headEnd = lineEnd(file, 0);
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
     if (!head.startsWith(MAGIC)) {
-      throw new CorruptFileException("it does not begin with [" + MAGIC.strip() + "]", null);
+      throw new CorruptFileException("the file does not begin with [" + MAGIC.strip() + "]", null);
     }
     byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
     if (!head.substring(MAGIC.length()).equals(digest(content))) {
-      throw new CorruptFileException("its digest does not fit its content", null);
+      throw new CorruptFileException("checksum mismatch", null);
     }
     int lineEnd = lineEnd(content, 0);
     String[] words = new String(content, 0, lineEnd, StandardCharsets.UTF_8).split(" ");
@@ -82,7 +82,8 @@ public final class DocumentFile {
           cib,
           words.length > 4 && words[4].equals(RECOVERING));
     } catch (CibException | RuntimeException e) {
-      throw new CorruptFileException("written by another version: " + e.getMessage(), e);
+      throw new CorruptFileException(
+          "unsupported format, possibly written by another version: " + e.getMessage(), e);
     }
   }
 
@@ -92,14 +93,14 @@ public final class DocumentFile {
         return i;
       }
     }
-    throw new CorruptFileException("it ends too early", null);
+    throw new CorruptFileException("the file is truncated", null);
   }
 
   private static String digest(byte[] content) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }
   }
 }

@@ -61,7 +61,8 @@ public final class FileConfigurationStore implements ConfigurationStore {
         MemberDocument document = DocumentFile.read(directory.read(version.file()));
         boolean rolledBack = version != versions.get(0);
         if (rolledBack) {
-          warnings.accept("configuration taken from the older version [" + path(version) + "]");
+          warnings.accept(
+              "loaded the configuration from the older version [" + path(version) + "]");
         }
         return Optional.of(
             new MemberDocument(
@@ -70,15 +71,16 @@ public final class FileConfigurationStore implements ConfigurationStore {
                 document.cib(),
                 document.recovering() || rolledBack));
       } catch (DocumentFile.CorruptFileException | IOException e) {
-        warnings.accept("version [" + path(version) + "] is not whole: " + e.getMessage());
+        warnings.accept("version [" + path(version) + "] is corrupt: " + e.getMessage());
       }
     }
     throw new StoreException(
-        "none of ["
+        "all ["
             + versions.size()
             + "] versions of the configuration in ["
             + directory
-            + "] is whole; if the other members are well, remove the folder and start again",
+            + "] are corrupt; if the other members are healthy, remove the directory and"
+            + " restart the service",
         null);
   }
 
@@ -102,7 +104,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
       }
     } catch (IOException e) {
       throw new StoreException(
-          "the configuration cannot be kept in [" + directory + "]: " + reason(e), e);
+          "cannot persist the configuration in [" + directory + "]: " + reason(e), e);
     }
   }
 
@@ -124,9 +126,9 @@ public final class FileConfigurationStore implements ConfigurationStore {
               name,
               new Reply.Past(
                   name,
-                  cib.get("cib-last-written", "not known"),
-                  cib.get("update-client", "not known"),
-                  cib.get("update-reason", "not known"),
+                  cib.get("cib-last-written", "unknown"),
+                  cib.get("update-client", "unknown"),
+                  cib.get("update-reason", "unknown"),
                   ConfiguredPolicies.of(cib),
                   wanted == null ? null : cib.child("configuration")));
           if (wanted != null) {
@@ -177,7 +179,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
         }
       }
     } catch (IOException e) {
-      throw new StoreException("folder [" + directory + "] cannot be read: " + reason(e), e);
+      throw new StoreException("cannot read directory [" + directory + "]: " + reason(e), e);
     }
     versions.sort(Comparator.comparingLong(Version::number).reversed());
     return versions;

@@ -52,7 +52,9 @@ public final class ClusterReader {
       BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
       if (isEmpty(plain)) {
         throw new CibException(
-            "Cannot read [" + name + "]: it is empty: name a CIB, or a configuration as text");
+            "Cannot read ["
+                + name
+                + "]: the file is empty: expected a CIB, or a crmsh or pcs configuration");
       }
       Element cib =
           isText(plain)
@@ -119,8 +121,8 @@ public final class ClusterReader {
       throw new CibException(
           "Cannot read ["
               + name
-              + "]: it is neither a CIB in XML nor a configuration of crmsh or pcs: name another"
-              + " file");
+              + "]: unrecognized format: expected a CIB in XML, or a crmsh or pcs"
+              + " configuration");
     }
     try {
       if (PcsConfigParser.recognizes(text)) {

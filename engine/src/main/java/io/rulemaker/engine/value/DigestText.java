@@ -51,7 +51,7 @@ public final class DigestText {
       MessageDigest md5 = MessageDigest.getInstance("MD5");
       return HexFormat.of().formatHex(md5.digest(text.getBytes(StandardCharsets.UTF_8)));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("This Java runtime lacks MD5, which every one must have", e);
+      throw new IllegalStateException("MD5 is not available in this Java runtime", e);
     }
   }
 }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * the nodes where they run.
  */
 final class AttributeCheck {
-  private static final String USUAL = "pingd";
+  private static final String DEFAULT_PING_ATTRIBUTE = "pingd";
   private static final List<String> BUILT_IN =
       List.of("#uname", "#id", "#kind", "#is_dc", "#cluster-name", "#site-name", "#role");
 
@@ -39,7 +39,7 @@ final class AttributeCheck {
         String type = String.valueOf(primitive.config.agent().type());
         if (type.equals("ping") || type.equals("pingd")) {
           String name = ConfiguredParameter.of(cluster, primitive, "name");
-          writers.putIfAbsent(name.isEmpty() ? USUAL : name, primitive);
+          writers.putIfAbsent(name.isEmpty() ? DEFAULT_PING_ATTRIBUTE : name, primitive);
         }
       }
     }
@@ -50,16 +50,16 @@ final class AttributeCheck {
                 location.walk(
                     element -> {
                       if (element.is("expression")) {
-                        look(location, element.get("attribute", ""));
+                        checkAttribute(location, element.get("attribute", ""));
                       }
                     }));
   }
 
-  private void look(Element location, String attribute) {
+  private void checkAttribute(Element location, String attribute) {
     if (attribute.startsWith("#") && SpellingSuggester.nearest(attribute, BUILT_IN) != null) {
       cluster.warn(
           location,
-          "no node has a built-in attribute [" + attribute + "]",
+          "unknown built-in node attribute [" + attribute + "]",
           SpellingSuggester.proposal(attribute, BUILT_IN));
     }
     Primitive writer = writers.get(attribute);
@@ -68,24 +68,29 @@ final class AttributeCheck {
           location,
           "node attribute ["
               + attribute
-              + "] is known only where ["
+              + "] is set on only one node, the one that runs ["
               + writer.id
-              + "] runs, which is one node",
+              + "]",
           "clone " + writer.id);
-    } else if (writer == null && attribute.equals(USUAL) && !isDefaultAttributeSet()) {
+    } else if (writer == null
+        && attribute.equals(DEFAULT_PING_ATTRIBUTE)
+        && !isDefaultAttributeSet()) {
       cluster.warn(
           location,
-          "no resource writes node attribute [" + attribute + "]",
+          "no resource sets node attribute [" + attribute + "]",
           writers.isEmpty()
               ? "add a cloned resource ocf:pacemaker:ping"
-              : "name [" + writers.keySet().iterator().next() + "], which there is");
+              : "use the existing attribute [" + writers.keySet().iterator().next() + "]");
     }
   }
 
   private boolean isDefaultAttributeSet() {
     if (isDefaultAttributeSet == null) {
       isDefaultAttributeSet = false;
-      cluster.cib.walk(e -> isDefaultAttributeSet |= e.is("nvpair") && USUAL.equals(e.get("name")));
+      cluster.cib.walk(
+          e ->
+              isDefaultAttributeSet |=
+                  e.is("nvpair") && DEFAULT_PING_ATTRIBUTE.equals(e.get("name")));
     }
     return isDefaultAttributeSet;
   }

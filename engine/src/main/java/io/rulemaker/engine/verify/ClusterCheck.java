@@ -104,8 +104,8 @@ final class ClusterCheck {
       if (text != null && !text.matches("\\d{1,18}")) {
         cluster.error(
             cluster.cib,
-            name + " [" + text + "] is no version number; 0 is used",
-            "use a number from 0 upwards");
+            name + " [" + text + "] is not a valid version number; using 0",
+            "use a non-negative integer");
       }
     }
   }
@@ -114,7 +114,7 @@ final class ClusterCheck {
     if (!cluster.options().fencingEnabled) {
       cluster.warn(
           section,
-          "fencing is disabled: a node that is lost may still run what is started elsewhere",
+          "fencing is disabled: resources of a lost node can be active twice (split" + " brain)",
           "configure fence devices and set fencing-enabled=true");
     } else if (!cluster.fencingAvailable() && !cluster.resources.isEmpty()) {
       cluster.error(
@@ -125,8 +125,8 @@ final class ClusterCheck {
     if (cluster.noQuorumPolicy() == QuorumPolicy.IGNORE && cluster.nodes.size() > 2) {
       cluster.warn(
           section,
-          "no-quorum-policy [ignore] with more than two nodes: every part of a split cluster goes"
-              + " on",
+          "no-quorum-policy [ignore] with more than two nodes: every partition keeps"
+              + " running resources (split brain)",
           "use stop, freeze or fence");
     }
   }

@@ -51,8 +51,8 @@ final class ColocationCycles {
       }
     }
     checkContradictions();
-    for (List<String> circle : cycles.find()) {
-      report(new LinkedHashSet<>(circle));
+    for (List<String> cycle : cycles.find()) {
+      report(new LinkedHashSet<>(cycle));
     }
   }
 
@@ -126,22 +126,21 @@ final class ColocationCycles {
             entry.getValue(),
             "["
                 + pair.dependent()
-                + "] must be apart from ["
+                + "] must run apart from ["
                 + pair.primary()
-                + "], but by ["
+                + "], but ["
                 + together.id()
-                + "] together with it",
+                + "] requires them to run together",
             "remove one of the constraints");
       }
     }
   }
 
-  private void report(Set<String> circle) {
+  private void report(Set<String> cycle) {
     Set<String> ids = new LinkedHashSet<>();
     Element where = null;
     for (Map.Entry<Pair, Element> entry : constraints.entrySet()) {
-      if (circle.contains(entry.getKey().dependent())
-          && circle.contains(entry.getKey().primary())) {
+      if (cycle.contains(entry.getKey().dependent()) && cycle.contains(entry.getKey().primary())) {
         where = where == null ? entry.getValue() : where;
         ids.add(entry.getValue().id());
       }
@@ -150,9 +149,9 @@ final class ColocationCycles {
         where,
         "mandatory colocations "
             + ids
-            + " run in a circle through "
-            + circle
-            + ": which is placed first is open",
-        "remove one of them: each places the first with the second");
+            + " form a cycle through "
+            + cycle
+            + ": the placement order is undefined",
+        "remove one of them: a colocation only needs one direction");
   }
 }

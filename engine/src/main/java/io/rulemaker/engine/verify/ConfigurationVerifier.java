@@ -80,14 +80,13 @@ public final class ConfigurationVerifier {
       for (Element location : constraints.children("rsc_location")) {
         if (String.valueOf(location.id()).matches("cli-(prefer|ban|standby)-.*")) {
           String end = Lifetime.end(location);
-          String holds = end == null ? "still holds" : "holds until [" + end + "]";
+          String holds = end == null ? "never expires" : "expires at [" + end + "]";
           problems.add(
               new Problem(
                   Problem.Severity.WARNING,
                   location.toString(),
-                  "a command such as move or ban left this constraint, which " + holds,
-                  "clear it when it has served its purpose: resource clear "
-                      + location.get("rsc")));
+                  "this constraint was created by a command such as move or ban, and " + holds,
+                  "remove it when it is no longer needed: resource clear " + location.get("rsc")));
         }
       }
     }

@@ -35,7 +35,7 @@ final class ConstraintCheck {
         default ->
             cluster.error(
                 constraint,
-                "<" + constraint.name() + "> is no constraint; it is ignored",
+                "<" + constraint.name() + "> is ignored because it is not a constraint type",
                 "use rsc_location, rsc_colocation, rsc_order or rsc_ticket");
       }
     }
@@ -55,7 +55,7 @@ final class ConstraintCheck {
       node(location);
       boolean scored = location.child("resource_set") != null;
       if (!location.has("score") && !scored) {
-        cluster.error(location, "the score is missing", "give it a score");
+        cluster.error(location, "the score is missing", "add a score");
       }
       score(location);
     }
@@ -63,12 +63,13 @@ final class ConstraintCheck {
       Element rule = cluster.document.resolve(written);
       if (rule == null) {
         cluster.error(
-            location, "rule [" + written.get("id-ref") + "] does not exist", "name a rule");
+            location,
+            "rule [" + written.get("id-ref") + "] does not exist",
+            "specify an existing rule");
         continue;
       }
       if (!rule.has("score") && !rule.has("score-attribute")) {
-        cluster.error(
-            rule, "rule without score: 0 is used", "give it a score or a score-attribute");
+        cluster.error(rule, "the rule has no score; using 0", "add a score or a score-attribute");
       }
       score(rule);
       role(rule, "role");
@@ -79,7 +80,9 @@ final class ConstraintCheck {
     ResourcePattern meant = ResourcePattern.compile(pattern);
     if (meant == null) {
       cluster.error(
-          location, "rsc-pattern [" + pattern + "] is no regular expression", "correct it");
+          location,
+          "rsc-pattern [" + pattern + "] is not a valid regular expression",
+          "correct the pattern");
     } else if (cluster.resources.stream().noneMatch(each -> meant.match(each.id) != null)) {
       cluster.warn(
           location, "rsc-pattern [" + pattern + "] matches no resource", "correct the pattern");
@@ -89,12 +92,15 @@ final class ConstraintCheck {
   private void node(Element location) {
     String node = location.get("node");
     if (node == null) {
-      cluster.error(location, "neither node nor rule says where", "add node and score, or a rule");
+      cluster.error(
+          location,
+          "the constraint has neither a node nor a rule",
+          "add node and score, or a rule");
     } else if (cluster.nodes.named(node) == null) {
       cluster.warn(
           location,
           "node [" + node + "] does not exist: the constraint has no effect",
-          "name one of the nodes, or remove the constraint");
+          "specify a configured node, or remove the constraint");
     }
   }
 
@@ -104,7 +110,8 @@ final class ConstraintCheck {
       name(colocation, "with-rsc");
       String rsc = colocation.get("rsc");
       if (rsc != null && rsc.equals(colocation.get("with-rsc"))) {
-        cluster.error(colocation, "resource [" + rsc + "] is colocated with itself", "remove it");
+        cluster.error(
+            colocation, "resource [" + rsc + "] is colocated with itself", "remove the constraint");
       }
       if (rsc != null
           && names.isTemplateOrTag(rsc)
@@ -116,7 +123,8 @@ final class ConstraintCheck {
       }
     }
     if (!colocation.has("score") && colocation.child("resource_set") == null) {
-      cluster.error(colocation, "without score the constraint has no effect", "give it a score");
+      cluster.error(
+          colocation, "the constraint has no effect because it has no score", "add a score");
     }
     score(colocation);
     role(colocation, "rsc-role");
@@ -134,7 +142,8 @@ final class ConstraintCheck {
       if (first != null
           && first.equals(order.get("then"))
           && order.get("first-action", "start").equals(order.get("then-action", "start"))) {
-        cluster.error(order, "resource [" + first + "] is ordered after itself", "remove it");
+        cluster.error(
+            order, "resource [" + first + "] is ordered after itself", "remove the constraint");
       }
       promotion(order, "first", "first-action");
       promotion(order, "then", "then-action");
@@ -160,11 +169,13 @@ final class ConstraintCheck {
       if (side.equals("first") && action.equals("promote")) {
         cluster.error(
             order,
-            what + ": what follows never starts",
+            what + ": the dependent resource will never start",
             "use start, or set promotable=true for its clone");
       } else {
         cluster.warn(
-            order, what + ": no effect", "use start or stop, or make its clone promotable");
+            order,
+            what + ": the constraint has no effect",
+            "use start or stop, or make its clone promotable");
       }
     }
   }
@@ -181,8 +192,8 @@ final class ConstraintCheck {
               + colocation.get(attribute)
               + "] of ["
               + resource.id
-              + "], which is not promotable: the constraint keeps nothing together",
-          "leave the role out, or set promotable=true for its clone");
+              + "], which is not promotable: the resources are not kept together",
+          "remove the role, or set promotable=true for its clone");
     }
   }
 
@@ -196,7 +207,7 @@ final class ConstraintCheck {
   private void ticket(Element constraint) {
     String ticket = constraint.get("ticket");
     if (ticket == null) {
-      cluster.error(constraint, "the ticket is missing", "name a ticket");
+      cluster.error(constraint, "the ticket is missing", "specify a ticket");
     } else {
       ticketState(constraint, ticket);
     }
@@ -208,7 +219,7 @@ final class ConstraintCheck {
     if ("fence".equalsIgnoreCase(constraint.get("loss-policy"))
         && !cluster.options().fencingEnabled) {
       cluster.error(
-          constraint, "loss-policy [fence] without fencing acts as stop", "enable fencing");
+          constraint, "loss-policy [fence] requires fencing; using stop", "enable fencing");
     }
   }
 
@@ -231,7 +242,7 @@ final class ConstraintCheck {
     }
     cluster.warn(
         constraint,
-        "ticket [" + ticket + "] was never granted: what depends on it does not run",
+        "ticket [" + ticket + "] has never been granted: resources that depend on it will not run",
         "grant the ticket, or correct its name");
   }
 
@@ -246,11 +257,14 @@ final class ConstraintCheck {
       Element set = cluster.document.resolve(written);
       if (set == null) {
         cluster.error(
-            constraint, "set [" + written.get("id-ref") + "] does not exist", "name a set");
+            constraint,
+            "set [" + written.get("id-ref") + "] does not exist",
+            "specify an existing set");
         continue;
       }
       if (set.child("resource_ref") == null) {
-        cluster.error(set, "set without resources", "add a resource_ref, or remove the set");
+        cluster.error(
+            set, "the set contains no resources", "add a resource_ref, or remove the set");
       }
       set.children("resource_ref").forEach(reference -> exists(set, reference.id()));
       bool(set, "sequential");
@@ -274,7 +288,7 @@ final class ConstraintCheck {
   private void name(Element constraint, String attribute) {
     String name = constraint.get(attribute);
     if (name == null) {
-      cluster.error(constraint, "the attribute " + attribute + " is missing", "name a resource");
+      cluster.error(constraint, "the attribute " + attribute + " is missing", "specify a resource");
     } else {
       exists(constraint, name);
     }
@@ -294,12 +308,12 @@ final class ConstraintCheck {
               + collective.id
               + "]: the constraint may have no"
               + " effect",
-          "name " + collective.id);
+          "refer to " + collective.id + " instead");
     } else {
       cluster.error(
           where,
           "resource [" + name + "] does not exist; the constraint is ignored",
-          "name a resource, template or tag, or remove the constraint");
+          "specify an existing resource, template or tag, or remove the constraint");
     }
   }
 
@@ -307,11 +321,11 @@ final class ConstraintCheck {
     String score = element.get("score");
     if (score != null && cluster.options().score(score).isEmpty()) {
       cluster.error(
-          element, "score [" + score + "] is none", "use an integer, INFINITY or -INFINITY");
+          element, "invalid score [" + score + "]", "use an integer, INFINITY or -INFINITY");
     } else if (score != null && score.matches("\\s*[+-]?\\d+[^\\d].*")) {
       cluster.warn(
           element,
-          "of score [" + score + "] only the digits at the start count",
+          "only the leading digits of score [" + score + "] are used",
           "use an integer, INFINITY or -INFINITY");
     }
   }
@@ -319,7 +333,7 @@ final class ConstraintCheck {
   private void bool(Element element, String attribute) {
     String text = element.get(attribute);
     if (text != null && Booleans.parse(text).isEmpty()) {
-      cluster.error(element, attribute + " [" + text + "] is no boolean", "use true or false");
+      cluster.error(element, attribute + " [" + text + "] is not a boolean", "use true or false");
     }
   }
 
@@ -328,7 +342,7 @@ final class ConstraintCheck {
     if (text != null && Role.parse(text).isEmpty()) {
       cluster.error(
           element,
-          attribute + " [" + text + "] is no role",
+          attribute + " [" + text + "] is not a valid role",
           "use Started, Stopped, Promoted or Unpromoted");
     }
   }
@@ -338,7 +352,7 @@ final class ConstraintCheck {
     if (text != null
         && !List.of(allowed.toLowerCase(Locale.ROOT).split(" "))
             .contains(text.toLowerCase(Locale.ROOT))) {
-      cluster.error(element, attribute + " [" + text + "] is unknown", "use one of " + allowed);
+      cluster.error(element, "unknown " + attribute + " [" + text + "]", "use one of " + allowed);
     }
   }
 }

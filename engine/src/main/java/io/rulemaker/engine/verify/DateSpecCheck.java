@@ -53,7 +53,12 @@ final class DateSpecCheck {
     if (!range.matches() || range.group(1) == null && range.group(3) == null) {
       cluster.error(
           spec,
-          part + " [" + text + "] is no range of numbers such as 1-5; the condition fails",
+          "invalid "
+              + part
+              + " ["
+              + text
+              + "], expected a number or a range such as 1-5; the condition evaluates to"
+              + " false",
           "correct the rule");
       return;
     }
@@ -65,17 +70,23 @@ final class DateSpecCheck {
     if (high < limits[0] || low > limits[1]) {
       cluster.error(
           spec,
-          part + " [" + text + "] is never: it goes from " + limits[0] + " to " + limits[1],
+          part
+              + " ["
+              + text
+              + "] never matches: valid values are "
+              + limits[0]
+              + " to "
+              + limits[1],
           "correct the rule");
     } else if (low > high) {
       cluster.error(
           spec,
-          part + " [" + text + "] ends before it begins, and is never",
-          "join two conditions by or: "
+          part + " [" + text + "] never matches: the range ends before it begins",
+          "combine two conditions with 'or': "
               + low
               + "-"
               + limits[1]
-              + ", and "
+              + " and "
               + limits[0]
               + "-"
               + high);

@@ -27,8 +27,8 @@ final class DefaultsCheck {
   }
 
   void check() {
-    section("rsc_defaults", ResourceCheck.META, OPERATION_DEFAULT_NAMES, "operations: op_defaults");
-    section("op_defaults", OPERATION_DEFAULT_NAMES, ResourceCheck.META, "resources: rsc_defaults");
+    section("rsc_defaults", ResourceCheck.META, OPERATION_DEFAULT_NAMES, "op_defaults");
+    section("op_defaults", OPERATION_DEFAULT_NAMES, ResourceCheck.META, "rsc_defaults");
   }
 
   private void section(String name, List<String> known, List<String> others, String home) {
@@ -41,7 +41,7 @@ final class DefaultsCheck {
         String setting = pair.get("name", "");
         if (!known.contains(setting) && others.contains(setting)) {
           cluster.warn(
-              section, "default [" + setting + "] has no effect here", "it is one of " + home);
+              section, "default [" + setting + "] has no effect here", "move it to " + home);
         } else if (SpellingSuggester.nearest(setting, known) != null) {
           cluster.warn(
               section,

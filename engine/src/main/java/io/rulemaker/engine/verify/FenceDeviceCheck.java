@@ -63,9 +63,9 @@ final class FenceDeviceCheck {
     if (targets.size() > 1) {
       cluster.warn(
           device.config.definition(),
-          "%s [%s] is switched for each of the nodes %s, so the wrong machine can be fenced"
+          "%s [%s] is used for all of the nodes %s, so the wrong machine can be fenced"
               .formatted(name, plug, targets),
-          "limit pcmk_host_list to one node, or replace " + name + " by pcmk_host_map");
+          "limit pcmk_host_list to one node, or replace " + name + " with pcmk_host_map");
     }
   }
 

@@ -79,11 +79,11 @@ final class IdCheck {
       if (id != null && (missing || id.equals(tag.id()))) {
         cluster.warn(
             tag,
-            "it names ["
+            "the tag refers to ["
                 + id
                 + "], which "
                 + (id.equals(tag.id()) ? "is the tag itself" : "does not exist"),
-            "correct the name, or take it out of the tag");
+            "correct the id, or remove it from the tag");
       }
     }
   }
@@ -92,7 +92,7 @@ final class IdCheck {
     String id = element.id();
     if (id == null) {
       if (ID_REQUIRED_ELEMENTS.contains(element.name()) && !element.has("id-ref")) {
-        cluster.error(named(element), "<" + element.name() + "> without id", "give it an id");
+        cluster.error(named(element), "<" + element.name() + "> has no id", "add an id");
       }
       return;
     }
@@ -104,8 +104,8 @@ final class IdCheck {
     if (other != null) {
       cluster.error(
           element,
-          "id [" + id + "] is that of a <" + other.name() + "> already",
-          "give one of them another id");
+          "id [" + id + "] is already used by a <" + other.name() + ">",
+          "change one of the ids");
     }
   }
 

@@ -204,7 +204,7 @@ final class OrderCycles {
     }
     cluster.error(
         where,
-        "mandatory orderings " + ids + " run in a circle: none of " + resources + " can start",
+        "mandatory orderings " + ids + " form a cycle: none of " + resources + " can start",
         "remove one of them or make it kind=Optional");
   }
 

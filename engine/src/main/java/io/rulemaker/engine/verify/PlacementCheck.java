@@ -47,9 +47,9 @@ final class PlacementCheck {
         if (reach.isUnfenceable(node)) {
           cluster.warn(
               cluster.document.section("nodes"),
-              "no fence device reaches node ["
+              "no fence device can fence node ["
                   + node.name
-                  + "]: when it is lost, what it may run starts nowhere else",
+                  + "]: if the node is lost, its resources cannot be recovered",
               reach.remedy(node));
         }
       }
@@ -103,18 +103,18 @@ final class PlacementCheck {
         (resource, nodes) ->
             nodes.forEach(
                 (node, ban) -> {
-                  Element wish = wanted.getOrDefault(resource, Map.of()).get(node);
-                  if (wish != null) {
+                  Element preference = wanted.getOrDefault(resource, Map.of()).get(node);
+                  if (preference != null) {
                     cluster.warn(
                         ban,
-                        "it bans ["
+                        "the constraint bans ["
                             + resource.id
                             + "] from ["
                             + node
-                            + "], where ["
-                            + wish.id()
-                            + "] wants it: the ban wins",
-                        "remove one of the two");
+                            + "], which overrides the preference in ["
+                            + preference.id()
+                            + "]",
+                        "remove one of the constraints");
                   }
                 }));
   }
@@ -128,14 +128,14 @@ final class PlacementCheck {
     if (everywhere) {
       cluster.warn(
           resource.config.definition(),
-          "constraints ban [" + resource.id + "] from every node: it runs nowhere",
+          "constraints ban [" + resource.id + "] from every node, so it cannot run",
           "remove one of them");
     } else if (!cluster.options().symmetric && !isAllowed(resource)) {
       cluster.warn(
           resource.config.definition(),
-          "symmetric-cluster is false, and no location constraint lets ["
+          "symmetric-cluster is false, and no location constraint allows ["
               + resource.id
-              + "] run anywhere",
+              + "] on any node",
           "add a location constraint with a score of at least 0, or set symmetric-cluster=true");
     }
   }
@@ -158,7 +158,9 @@ final class PlacementCheck {
       if (part.config.managed()) {
         cluster.warn(
             part.config.definition(),
-            "it is managed, but its parent [" + resource.id + "] is not: it is not started",
+            "the resource is managed but will not be started, because its parent ["
+                + resource.id
+                + "] is unmanaged",
             "manage " + resource.id);
       }
     }

@@ -46,7 +46,7 @@ final class RelationCheck {
     colocations.forEach(pair -> together.put(group(pair.left()), group(pair.right())));
     for (Pair order : orders) {
       interleave(order);
-      apart(order);
+      checkColocated(order);
     }
     checkStopOrderedFirst(orders);
     colocations.forEach(colocation -> promotion(colocation, orders));
@@ -89,11 +89,11 @@ final class RelationCheck {
           then.config.definition(),
           "clone ["
               + then.id
-              + "] follows clone ["
+              + "] is ordered after clone ["
               + first.id
               + "] without interleave: it restarts on all nodes whenever ["
               + first.id
-              + "] does on one",
+              + "] restarts on one",
           "set interleave=true for " + then.id);
     }
   }
@@ -102,7 +102,7 @@ final class RelationCheck {
    * Warns about an address or mount that is ordered but not colocated with a service. It is useful
    * only on the service's node.
    */
-  private void apart(Pair order) {
+  private void checkColocated(Pair order) {
     boolean serves = all(order.left(), ADDRESSES) || all(order.left(), STORAGE);
     if ((serves || all(order.right(), ADDRESSES))
         && !(order.left() instanceof Clone)
@@ -115,7 +115,7 @@ final class RelationCheck {
               + order.right().id
               + "] starts after ["
               + order.left().id
-              + "], perhaps on another node: no colocation keeps them together",
+              + "] but is not colocated with it, so they can run on different nodes",
           "colocate them, or put them into a group");
     }
   }
@@ -145,14 +145,14 @@ final class RelationCheck {
             && !Booleans.isFalse(down.constraint().get("symmetrical"))) {
           cluster.warn(
               down.constraint(),
-              "it voids ["
+              "the constraint cancels the later constraint ["
                   + up.constraint().id()
-                  + "], which is written behind it: ["
+                  + "]: ["
                   + up.left().id
-                  + "] restarts under ["
+                  + "] can restart while ["
                   + up.right().id
-                  + "]",
-              "remove it: [" + up.constraint().id() + "] orders the stops, too");
+                  + "] is running",
+              "remove it: [" + up.constraint().id() + "] already orders the stops");
         }
       }
     }
@@ -167,12 +167,12 @@ final class RelationCheck {
         && all(first(primary), STORAGE)) {
       cluster.warn(
           colocation.constraint(),
-          "["
+          "the colocation is reversed: ["
               + primary.id
-              + "] is placed first, and ["
+              + "] is placed before ["
               + dependent.id
-              + "] promoted there: too late",
-          "turn the colocation round: " + primary.id + " with " + dependent.id + ":Promoted");
+              + "] is promoted",
+          "reverse it: " + primary.id + " with " + dependent.id + ":Promoted");
       return;
     }
     if (!colocation.isPlain()
@@ -195,13 +195,17 @@ final class RelationCheck {
     if (before) {
       cluster.error(
           colocation.constraint(),
-          "[" + dependent.id + "] runs where [" + primary.id + "] is promoted, but starts before",
-          "turn the order round: " + primary.id + ":promote first, then " + dependent.id);
+          "["
+              + dependent.id
+              + "] is colocated with the promoted ["
+              + primary.id
+              + "], but is ordered before it",
+          "reverse the ordering: " + primary.id + ":promote first, then " + dependent.id);
     } else if (!after && all(first(dependent), STORAGE)) {
       cluster.warn(
           colocation.constraint(),
-          "nothing makes [" + dependent.id + "] wait until [" + primary.id + "] is promoted",
-          "add an order: " + primary.id + ":promote first, then " + dependent.id + ":start");
+          "[" + dependent.id + "] can start before [" + primary.id + "] is promoted",
+          "add an ordering: " + primary.id + ":promote first, then " + dependent.id + ":start");
     }
   }
 

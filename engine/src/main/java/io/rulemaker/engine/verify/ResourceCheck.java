@@ -159,27 +159,27 @@ final class ResourceCheck {
       if (!known.add(operation.name() + " every " + operation.intervalMs() + " ms")) {
         cluster.error(
             operation.xml(),
-            "operation ["
+            "duplicate operation ["
                 + operation.name()
                 + "] of "
                 + primitive.config.definition().id()
                 + " with interval ["
                 + operation.intervalMs()
-                + " ms] occurs twice; only the first counts",
-            "give it another interval, also for another role");
+                + " ms]; only the first is used",
+            "use a different interval for each, even if their roles differ");
       }
       // Agents may define custom operations, so report only likely misspellings.
       String meant = SpellingSuggester.nearest(operation.name(), OPERATIONS);
       if (meant != null) {
         cluster.warn(
             operation.xml(),
-            "operation [" + operation.name() + "] is unusual",
+            "unknown operation name [" + operation.name() + "]",
             "did you mean " + meant + "?");
       }
       if (operation.role() != null && Role.parse(operation.role()).isEmpty()) {
         cluster.error(
             operation.xml(),
-            "role [" + operation.role() + "] is none",
+            "invalid role [" + operation.role() + "]",
             "use Started, Stopped, Promoted or Unpromoted");
       }
       String onFail = operation.xml().get("on-fail");
@@ -192,7 +192,7 @@ final class ResourceCheck {
       String enabled = operation.xml().get("enabled");
       if (enabled != null && Booleans.parse(enabled).isEmpty()) {
         cluster.error(
-            operation.xml(), "enabled [" + enabled + "] is no boolean", "use true or false");
+            operation.xml(), "enabled [" + enabled + "] is not a boolean", "use true or false");
       }
       // Called for its side effect of reporting invalid timeouts, delays and failure reactions.
       OperationSettings.meta(
@@ -208,8 +208,8 @@ final class ResourceCheck {
     if (!looked && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
       cluster.warn(
           primitive.config.definition(),
-          "no monitor: the cluster does not notice when it dies",
-          "'rulemaker configure monitor " + id(primitive) + " 30s' adds one");
+          "no monitor operation: failures of this resource will not be detected",
+          "add one with 'rulemaker configure monitor " + id(primitive) + " 30s'");
     }
   }
 
@@ -226,8 +226,8 @@ final class ResourceCheck {
       if (ConfiguredParameter.of(cluster, primitive, name).isEmpty()) {
         cluster.warn(
             primitive.config.definition(),
-            "parameter [" + name + "] is missing: [" + type + "] does not start without it",
-            "'rulemaker resource param " + id(primitive) + " " + name + "=…' sets it");
+            "required parameter [" + name + "] of [" + type + "] is missing",
+            "set it with 'rulemaker resource param " + id(primitive) + " " + name + "=…'");
       }
     }
     boolean address = "IPaddr2".equals(type) || "IPaddr".equals(type);
@@ -236,13 +236,13 @@ final class ResourceCheck {
     if (other != null && !other.equals(id(primitive))) {
       cluster.warn(
           primitive.config.definition(),
-          "its address [" + ip + "] is that of [" + other + "], too",
-          "give it another address, or remove one of the two");
+          "address [" + ip + "] is also used by [" + other + "]",
+          "choose another address, or remove one of the resources");
     }
     if (address && ConfiguredParameter.of(cluster, primitive, "cidr_netmask").isEmpty()) {
       cluster.warn(
           primitive.config.definition(),
-          "address [" + type + "] without cidr_netmask: its agent guesses one on each node",
+          "[" + type + "] has no cidr_netmask, so the agent guesses it on each node",
           "set cidr_netmask, such as 24");
     }
   }
@@ -265,10 +265,10 @@ final class ResourceCheck {
           && !Booleans.isTrue(ConfiguredParameter.of(cluster, primitive, "force_clones"))) {
         cluster.warn(
             clone.config.definition(),
-            "it mounts ["
+            "the clone mounts ["
                 + type
-                + "] on several nodes at once: if they share the disk, that destroys the data",
-            "take " + id(primitive) + " out of the clone, or use gfs2 or ocfs2");
+                + "] on several nodes at once, which corrupts the data on a shared disk",
+            "remove " + id(primitive) + " from the clone, or use gfs2 or ocfs2");
       }
     }
   }
@@ -287,7 +287,7 @@ final class ResourceCheck {
     if (drbd && !clone.notifies()) {
       cluster.warn(
           clone.config.definition(),
-          "DRBD without notifications: its instances never connect or promote",
+          "DRBD requires notifications: without them its instances never connect or" + " promote",
           "set notify=true for " + clone.id);
     }
   }

@@ -30,10 +30,10 @@ final class UtilizationCheck {
         consumed |= !primitive.config.utilization().isEmpty();
         checkAmounts(primitive.config.definition());
         for (Map.Entry<String, Integer> need : primitive.config.utilization().entrySet()) {
-          if (need.getValue() > most(need.getKey())) {
+          if (need.getValue() > maxCapacity(need.getKey())) {
             scarce.add(need.getKey());
             if (used) {
-              runsNowhere(primitive, need.getKey(), need.getValue());
+              warnExceedsCapacity(primitive, need.getKey(), need.getValue());
             }
           }
         }
@@ -47,10 +47,10 @@ final class UtilizationCheck {
           cluster.document.section("crm_config"),
           "utilization has no effect: placement-strategy is [default]",
           scarce.isEmpty()
-              ? "'rulemaker property set placement-strategy=balanced' heeds it"
-              : "before you set another, give the nodes enough "
+              ? "enable it with 'rulemaker property set placement-strategy=balanced'"
+              : "before changing the strategy, give the nodes enough "
                   + String.join(", ", scarce)
-                  + ": what finds no room is stopped");
+                  + ": resources that do not fit are stopped");
     }
   }
 
@@ -64,33 +64,33 @@ final class UtilizationCheck {
         if (pair.get("value", "").matches("\\s*[+-]?\\d+\\s*[^\\s\\d].*")) {
           cluster.warn(
               owner,
-              "of utilization "
+              "only the leading digits of utilization "
                   + pair.get("name")
                   + " ["
                   + pair.get("value")
-                  + "] only the digits at the start count",
-              "use integers of one unit everywhere");
+                  + "] are used",
+              "use plain integers, all in the same unit");
         }
       }
     }
   }
 
-  private int most(String name) {
+  private int maxCapacity(String name) {
     return cluster.nodes.stream()
         .mapToInt(node -> node.utilization.getOrDefault(name, 0))
         .reduce(0, Math::max);
   }
 
-  private void runsNowhere(Primitive primitive, String name, int need) {
+  private void warnExceedsCapacity(Primitive primitive, String name, int need) {
     cluster.warn(
         primitive.config.definition(),
-        "it needs "
+        "the resource cannot run: it requires "
             + name
             + " ["
             + need
-            + "], and no node has more than ["
-            + most(name)
-            + "]: it runs nowhere",
-        "correct the name or the amount, here or at the nodes");
+            + "], but no node has more than ["
+            + maxCapacity(name)
+            + "]",
+        "correct the utilization of the resource or the capacity of the nodes");
   }
 }

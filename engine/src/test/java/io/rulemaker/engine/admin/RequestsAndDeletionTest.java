@@ -113,7 +113,7 @@ class RequestsAndDeletionTest {
         .add(new Element("template").set("id", "t").set("type", "Dummy"));
     edit.tree().resource("db").set("template", "t");
     assertEquals(
-        "template [t] is used by resource [db]; delete that first",
+        "template [t] is used by resource [db]; delete the resource first",
         assertThrows(EditException.class, () -> edit.delete("t")).getMessage());
   }
 

@@ -88,13 +88,13 @@ class CibReaderTest {
             .contains("unknown encoding klingon"));
     assertTrue(
         refusal(new ByteArrayInputStream(new byte[] {'<', 'c', (byte) 0xff, '>'}))
-            .contains("Bytes do not fit the encoding"));
+            .contains("Invalid bytes for the document's encoding"));
   }
 
   @Test
   void rejectsWrongRootElement() {
     assertEquals(
-        "Root element is [html] (in.xml:1:7): give a whole document, whose root is <cib>",
+        "Root element is [html] (in.xml:1:7): expected a complete document with root" + " <cib>",
         refusal("<html><body/></html>"));
   }
 
@@ -102,7 +102,7 @@ class CibReaderTest {
   void rejectsDoctypeAndEntityBombs() {
     String bomb =
         "<!DOCTYPE cib [<!ENTITY a \"aaaaaaaa\"><!ENTITY b \"&a;&a;&a;&a;\">]><cib x=\"&b;\"/>";
-    assertTrue(refusal(bomb).startsWith("Document type declaration refused"));
+    assertTrue(refusal(bomb).startsWith("Document type declarations are not allowed"));
     refusal("<!DOCTYPE cib SYSTEM \"file:///etc/passwd\"><cib/>");
   }
 

@@ -144,7 +144,7 @@ class OptionsAndNodesTest {
     assertEquals("remote", r1.attribute("#kind"));
     assertNull(r1.attribute("#uname"));
     assertTrue(Configured.primitive(cluster, "r1").config.migratable());
-    assertTrue(complainsOf(cluster, "connection [r2] leads to no remote node"));
+    assertTrue(complainsOf(cluster, "connection [r2] does not define a remote node"));
   }
 
   @Test

@@ -206,7 +206,7 @@ class ResourceReaderTest {
     assertEquals(2, theClone(cluster).settings.max());
     assertEquals(1, theClone(cluster).settings.nodeMax());
     assertFalse(cluster.resource("p:0").isUnique());
-    assertTrue(complainsOf(cluster, "it becomes anonymous"));
+    assertTrue(complainsOf(cluster, "treating the clone as anonymous"));
 
     cluster = cluster(resources(clone("c", lsb, "promotable", "true")));
     assertEquals(0, cluster.resources.size());
@@ -251,7 +251,7 @@ class ResourceReaderTest {
                         "1000000000")));
     assertEquals(2, theClone(cluster).instances.size());
     assertEquals(CloneReader.MAX_INSTANCES, ((Clone) cluster.resource("d")).instances.size());
-    assertTrue(complainsOf(cluster, "clone-max [1000000000] cannot be managed"));
+    assertTrue(complainsOf(cluster, "clone-max [1000000000] exceeds the limit"));
   }
 
   @Test
@@ -266,9 +266,9 @@ class ResourceReaderTest {
                 group("h", "", primitive("a"), primitive("b"))));
     assertEquals("[a, h]", cluster.resources.toString());
     assertEquals("[b]", ((Group) cluster.resource("h")).members.toString());
-    assertTrue(complainsOf(cluster, "group without members"));
-    assertTrue(complainsOf(cluster, "resource id [a] occurs twice"));
-    assertTrue(complainsOf(cluster, "<thing> is no resource"));
+    assertTrue(complainsOf(cluster, "the group is ignored because it has no members"));
+    assertTrue(complainsOf(cluster, "duplicate resource id [a]"));
+    assertTrue(complainsOf(cluster, "<thing> is ignored because it is not a resource type"));
   }
 
   @Test
@@ -381,8 +381,8 @@ class ResourceReaderTest {
                 + "<fencing-level id='l2' index='1' devices='f,g'/></fencing-topology>");
     assertTrue(complainsOf(cluster, "index [0]"));
     assertTrue(complainsOf(cluster, "no target"));
-    assertTrue(complainsOf(cluster, "target [n] is no node"));
-    assertTrue(complainsOf(cluster, "device [g]"));
+    assertTrue(complainsOf(cluster, "target [n] is not a configured node"));
+    assertTrue(complainsOf(cluster, "[g] is not a configured fence device"));
     assertEquals(4, cluster.problems.size());
   }
 }

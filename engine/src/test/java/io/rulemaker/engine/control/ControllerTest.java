@@ -246,7 +246,7 @@ class ControllerTest extends ControllerSteps {
             new ControllerTimer(
                 ControllerTimer.Kind.ACTION, 7, start.key().transition(), start.key().action())));
     assertTrue(status().contains("op-status=\"2\""), "recorded as a time-out");
-    assertTrue(status().contains("no answer from n1"));
+    assertTrue(status().contains("no response from n1"));
   }
 
   @Test

@@ -371,27 +371,29 @@ monitor a:Promoted 7s:30s
                 new CrmshLoader(configuration, false)
                     .statement(List.of("location", "l", "a", "much", "n1")));
     assertEquals(
-        "[much] is no score; write inf:, -inf: or a number and a colon", refusal.getMessage());
+        "invalid score [much]; expected inf:, -inf: or a number followed by a colon",
+        refusal.getMessage());
   }
 
   @Test
   void rejectsInvalidStatementsWithLineNumber() throws EditException {
     load(MEMBERS + "group g a");
     assertRefused("line 1: the agent, such as ocf:heartbeat:IPaddr2, is missing", "primitive x");
-    assertRefused("line 2: [primitve] is not understood here", "\nprimitve x lsb:x");
-    assertRefused("line 1: [a] exists already", "primitive a lsb:a");
-    assertRefused("line 1: id [g] is that of <group id=\"g\">", "location g b 1: n1");
-    assertRefused("line 1: [zz] is to be in [h], but is not configured", "group h zz");
-    assertRefused("line 1: [a] is in [g] already; 'delete g' frees it", "group h a");
+    assertRefused("line 2: unknown statement [primitve]", "\nprimitve x lsb:x");
+    assertRefused("line 1: [a] already exists", "primitive a lsb:a");
+    assertRefused("line 1: id [g] is already used by <group id=\"g\">", "location g b 1: n1");
+    assertRefused("line 1: [zz] is listed in [h] but is not configured", "group h zz");
+    assertRefused("line 1: [a] already belongs to [g]; run 'delete g' first", "group h a");
     assertRefused(
-        "line 1: [and] and [or] in one rule", "location l a rule 1: x eq 1 and y eq 2 or z eq 3");
-    assertRefused("line 1: [is] is no comparison", "location l a rule 1: x is 1");
-    assertRefused("line 1: [junk] makes no sense", "order o a b x=1 junk");
+        "line 1: a rule cannot mix [and] and [or]",
+        "location l a rule 1: x eq 1 and y eq 2 or z eq 3");
+    assertRefused("line 1: invalid comparison [is]", "location l a rule 1: x is 1");
+    assertRefused("line 1: unexpected [junk]", "order o a b x=1 junk");
     assertRefused("line 1: NAME=VALUE is missing", "property");
-    assertRefused("line 3: the quote [\"] is not closed", "\n\nprimitive x lsb:x params a=\"b");
-    assertRefused("line 1: [T] needs a colon behind", "rsc_ticket r T a");
-    assertRefused("line 1: there is no [zz] in the configuration", "delete zz");
-    assertRefused("line 1: [lsb:x:y] names no agent", "primitive x lsb:x:y");
+    assertRefused("line 3: unterminated quote [\"]", "\n\nprimitive x lsb:x params a=\"b");
+    assertRefused("line 1: [T] must be followed by a colon", "rsc_ticket r T a");
+    assertRefused("line 1: id [zz] not found in the configuration", "delete zz");
+    assertRefused("line 1: invalid agent [lsb:x:y]", "primitive x lsb:x:y");
     assertRefused("line 1: <lrm> cannot be configured on its own", "xml <lrm id=\"1\"/>");
   }
 
@@ -433,16 +435,17 @@ monitor a:Promoted 7s:30s
   @Test
   void rejectsDuplicateDefinitionAndReportsBothLines() throws EditException {
     String members = "primitive a lsb:a\nprimitive b lsb:b\n";
-    String second = "line 4: [x] is defined on line 3 already";
+    String second = "line 4: [x] is already defined on line 3";
     assertRefused(second, members + "colocation x inf: a b:Promoted\ncolocation x inf: a b");
     assertRefused(second, members + "primitive x lsb:x\nprimitive x lsb:y");
     assertRefused(second, members + "group x a\ntag x: b");
     assertRefused(second, members + "property x: a=1\nproperty $id=x a=2");
-    assertRefused("line 2: [node n1] is defined on line 1", "node 1: n1\nnode $id=2 n1:member");
+    assertRefused(
+        "line 2: [node n1] is already defined on line 1", "node 1: n1\nnode $id=2 n1:member");
     assertRefused(
         "line 2: [fencing_topology] is", "fencing_topology n1: a\nfencing_topology n2: a");
     assertRefused(
-        "line 2: [property no-quorum-policy] is defined on line 1",
+        "line 2: [property no-quorum-policy] is already defined on line 1",
         "property no-quorum-policy=stop\nproperty a=1 no-quorum-policy=ignore");
     load(members + "property a=1\nproperty b=2\ndelete a\nprimitive a lsb:other\nnode b");
     assertTrue(xml("resources").contains("type=\"other\""));
@@ -531,7 +534,7 @@ monitor a:Promoted 7s:30s
 </acl_target>
 """,
         xml("acls").replace("&apos;", "'"));
-    assertRefused("line 1: [nothing] names nothing that a right can be for", "role r read nothing");
+    assertRefused("line 1: invalid permission target [nothing]", "role r read nothing");
   }
 
   /** The input imitates text copied from a terminal or a web page. */

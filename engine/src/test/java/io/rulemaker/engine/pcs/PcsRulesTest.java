@@ -56,7 +56,7 @@ class PcsRulesTest {
             "resource defaults set update T meta priority=2",
             "resource defaults set delete db")) {
       String said = assertThrows(EditException.class, () -> after(command)).getMessage();
-      assertTrue(said.startsWith("there is no set ["), said);
+      assertTrue(said.matches("(operation|resource) defaults set \\[\\w+] not found; .*"), said);
     }
     assertThrows(EditException.class, () -> after("resource defaults set create id=S meta a=1"));
   }

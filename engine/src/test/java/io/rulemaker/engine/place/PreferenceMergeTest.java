@@ -99,7 +99,9 @@ class PreferenceMergeTest {
     run.constraints(set.append("</resource_set></rsc_colocation>").toString());
     Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20), run::run);
     assertTrue(
-        run.cluster.problems.stream().map(Problem::message).anyMatch(m -> m.contains("entangled")));
+        run.cluster.problems.stream()
+            .map(Problem::message)
+            .anyMatch(m -> m.contains("too complex")));
     assertEquals("node1", run.place("r0"));
   }
 }

@@ -90,7 +90,7 @@ class FailureReportTest {
     FailureForecast alone =
         of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
     assertNull(alone.remedy(), "a device of one host reaches no other");
-    assertTrue(alone.advice().startsWith("n1: name it in pcmk_host_list"), alone.advice());
+    assertTrue(alone.advice().startsWith("n1: add the node to pcmk_host_list"), alone.advice());
   }
 
   @Test

@@ -142,9 +142,9 @@ class ConfigurationVerifierTest {
   @Test
   void reportsInvalidScoresAndOptionValues() {
     assertOnly(
-        "W <rsc_colocation id=\"co\"> of score [1e99] only the digits at the start count",
+        "W <rsc_colocation id=\"co\"> only the leading digits of score [1e99] are used",
         ofConstraints(colocation("co", "a", "b", "1e99")));
-    assertOnly("score [much] is none", ofConstraints(colocation("co", "a", "b", "much")));
+    assertOnly("invalid score [much]", ofConstraints(colocation("co", "a", "b", "much")));
     assertEquals(List.of(), ofConstraints(colocation("co", "a", "b", "-99999999999999999999")));
     assertOnly(
         "option stonith-enabled [perhaps] is invalid",
@@ -157,7 +157,9 @@ class ConfigurationVerifierTest {
     cib.add(new Element("configuration"));
     assertTrue(
         ConfigurationVerifier.verify(cib).stream()
-            .anyMatch(p -> p.message().contains("epoch [9999999999999999999999] is no version")));
+            .anyMatch(
+                p ->
+                    p.message().contains("epoch [9999999999999999999999] is not a valid version")));
   }
 
   @Test
@@ -171,7 +173,7 @@ class ConfigurationVerifierTest {
     assertTrue(
         problems(twoOptions, dummy("a"), "")
             .toString()
-            .contains("no-quorum-policy [suicide] without fencing acts as stop"));
+            .contains("no-quorum-policy [suicide] requires fencing; using stop"));
   }
 
   @Test
@@ -181,8 +183,8 @@ class ConfigurationVerifierTest {
     List<String> found = problems(OPTIONS, FENCE + a, "");
     assertEquals(
         List.of(
-            "E <primitive id=\"a\"> <op> without id",
-            "E <op id=\"a\"> id [a] is that of a <primitive> already"),
+            "E <primitive id=\"a\"> <op> has no id",
+            "E <op id=\"a\"> id [a] is already used by a <primitive>"),
         found);
   }
 
@@ -193,7 +195,7 @@ class ConfigurationVerifierTest {
             + " id='a'><nvpair id='a1' name='ip' value='10.0.0.1'/></instance_attributes>%s"
             + "</primitive>";
     assertOnly(
-        "W <primitive id=\"ip\"> address [IPaddr2] without cidr_netmask",
+        "W <primitive id=\"ip\"> [IPaddr2] has no cidr_netmask",
         problems(OPTIONS, FENCE + String.format(ip, ""), ""));
     String mask =
         "<instance_attributes id='i'><nvpair id='i1' name='cidr_netmask' value='24'/>"
@@ -233,13 +235,13 @@ class ConfigurationVerifierTest {
             .toString();
     for (String expected :
         List.of(
-            "<op id=\"m2\"> operation [monitor] of a with interval [10000 ms] occurs twice",
-            "<op id=\"m2\"> role [Boss] is none",
+            "<op id=\"m2\"> duplicate operation [monitor] of a with interval [10000 ms]",
+            "<op id=\"m2\"> invalid role [Boss]",
             "<op id=\"s1\"> on-fail [panic] is unknown",
             "<op id=\"s1\"> start: timeout [soon] is invalid",
             "<op id=\"s2\"> stop: on-fail [standby] is invalid",
-            "<op id=\"s2\"> enabled [perhaps] is no boolean",
-            "<op id=\"m3\"> interval [often] is invalid")) {
+            "<op id=\"s2\"> enabled [perhaps] is not a boolean",
+            "<op id=\"m3\"> invalid interval [often]")) {
       assertTrue(found.contains(expected), () -> expected + " not in " + found);
     }
   }
@@ -288,41 +290,44 @@ class ConfigurationVerifierTest {
         .set("rsc-role", "Boss");
     cib.add(new Element("status")).add(new Element("node_state"));
     String found = ConfigurationVerifier.verify(cib).toString();
-    assertTrue(found.contains("ticket [T] was never granted"), found);
+    assertTrue(found.contains("ticket [T] has never been granted"), found);
     assertTrue(found.contains("the attribute rsc is missing"), found);
-    assertTrue(found.contains("rsc-role [Boss] is no role"), found);
+    assertTrue(found.contains("rsc-role [Boss] is not a valid role"), found);
     assertEquals(List.of(), ofConstraints(ticket));
   }
 
   @Test
   void reportsMissingConstraintAttributes() {
     assertOnly("the score is missing", ofConstraints("<rsc_location id='l' rsc='a' node='n1'/>"));
-    assertOnly("neither node nor rule", ofConstraints("<rsc_location id='l' rsc='a' score='1'/>"));
+    assertOnly(
+        "neither a node nor a rule", ofConstraints("<rsc_location id='l' rsc='a' score='1'/>"));
     assertOnly(
         "the attribute rsc is missing",
         ofConstraints("<rsc_location id='l' node='n1' score='1'/>"));
     assertOnly(
-        "without score the constraint has no effect",
+        "the constraint has no effect because it has no score",
         ofConstraints("<rsc_colocation id='co' rsc='a' with-rsc='b'/>"));
     assertOnly("the attribute then is missing", ofConstraints("<rsc_order id='o' first='a'/>"));
     assertOnly("the ticket is missing", ofConstraints("<rsc_ticket id='t' rsc='a'/>"));
     assertOnly(
-        "rule without score",
+        "the rule has no score",
         ofConstraints("<rsc_location id='l' rsc='a'><rule id='r'/></rsc_location>"));
     assertOnly(
-        "set without resources",
+        "the set contains no resources",
         ofConstraints("<rsc_order id='o'><resource_set id='s'/></rsc_order>"));
-    assertOnly("<rsc_unknown> is no constraint", ofConstraints("<rsc_unknown id='u'/>"));
+    assertOnly(
+        "<rsc_unknown> is ignored because it is not a constraint type",
+        ofConstraints("<rsc_unknown id='u'/>"));
   }
 
   @Test
   void reportsInvalidConstraintAttributeValues() {
-    assertOnly("kind [foo] is unknown", ofConstraints(order("o", "a", "b", "kind='foo'")));
+    assertOnly("unknown kind [foo]", ofConstraints(order("o", "a", "b", "kind='foo'")));
     assertOnly(
-        "first-action [fly] is unknown",
+        "unknown first-action [fly]",
         ofConstraints(order("o", "a", "b", "first-action='fly' then-action='start'")));
     assertOnly(
-        "symmetrical [maybe] is no boolean",
+        "symmetrical [maybe] is not a boolean",
         ofConstraints(order("o", "a", "b", "symmetrical='maybe'")));
     assertOnly(
         "cannot be symmetrical",
@@ -330,17 +335,17 @@ class ConfigurationVerifierTest {
     assertOnly(
         "first-action [promote] of [a], which is not promotable",
         ofConstraints(order("o", "a", "b", "first-action='promote' then-action='start'")));
-    assertOnly("score [lots] is none", ofConstraints(colocation("co", "a", "b", "lots")));
+    assertOnly("invalid score [lots]", ofConstraints(colocation("co", "a", "b", "lots")));
     assertOnly("colocated with itself", ofConstraints(colocation("co", "a", "a", "5")));
     assertOnly(
-        "rsc-pattern [(] is no regular expression",
+        "rsc-pattern [(] is not a valid regular expression",
         ofConstraints("<rsc_location id='l' rsc-pattern='(' node='n1' score='1'/>"));
   }
 
   @Test
   void checksEveryExpressionInRule() {
     assertOnly(
-        "E <expression id=\"e2\"> type [colour] is unknown",
+        "E <expression id=\"e2\"> unknown type [colour]",
         ofConstraints(
             "<rsc_location id='l' rsc='a'><rule id='r' score='1'><expression id='e1' attribute='x'"
                 + " operation='defined'/><expression id='e2' attribute='x' operation='eq' value='1'"
@@ -350,8 +355,8 @@ class ConfigurationVerifierTest {
   @Test
   void reportsCycleOfMandatoryOrderings() {
     assertOnly(
-        "E <rsc_order id=\"o1\"> mandatory orderings [o1, o2, o3] run in a circle: none of [a, b,"
-            + " c]",
+        "E <rsc_order id=\"o1\"> mandatory orderings [o1, o2, o3] form a cycle: none"
+            + " of [a, b, c]",
         ofConstraints(order("o1", "a", "b"), order("o2", "b", "c"), order("o3", "c", "a")));
     assertEquals(
         List.of(), ofConstraints(order("o1", "a", "b"), order("o2", "b", "a", "kind='Optional'")));
@@ -392,18 +397,18 @@ class ConfigurationVerifierTest {
   @Test
   void reportsCyclicAndContradictoryColocations() {
     assertOnly(
-        "W <rsc_colocation id=\"c1\"> mandatory colocations [c1, c2] run in a circle",
+        "W <rsc_colocation id=\"c1\"> mandatory colocations [c1, c2] form a cycle",
         ofConstraints(
             colocation("c1", "a", "b", "INFINITY"), colocation("c2", "b", "a", "INFINITY")));
     assertEquals(
         List.of(),
         ofConstraints(colocation("c1", "a", "b", "INFINITY"), colocation("c2", "b", "a", "500")));
     assertOnly(
-        "[a] must be apart from [b], but by [c2] together with it",
+        "[a] must run apart from [b], but [c2] requires them to run together",
         ofConstraints(
             colocation("c1", "a", "b", "-INFINITY"), colocation("c2", "b", "a", "INFINITY")));
     assertOnly(
-        "run in a circle",
+        "form a cycle",
         ofConstraints(
             colocation("c1", "g1", "a", "INFINITY"), colocation("c2", "a", "g", "INFINITY")));
   }

@@ -40,7 +40,7 @@ class CibValidatorTest {
   void rejectsMissingConfigurationAndUnknownSchema() {
     isRefused("no configuration", new Element("cib"));
     isRefused("no configuration", new Element("x"));
-    isRefused("Schema [pacemaker-9.9] is unknown", cib().set("validate-with", "pacemaker-9.9"));
+    isRefused("Unknown schema [pacemaker-9.9]", cib().set("validate-with", "pacemaker-9.9"));
   }
 
   @Test

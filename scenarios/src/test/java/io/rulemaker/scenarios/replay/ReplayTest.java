@@ -131,7 +131,8 @@ class ReplayTest {
   void rejectsImpossibleStepWithLineNumber() {
     assertRefused("  - node-joined: n1\n", "node [n1] is up already");
     assertRefused("  - node-lost: n7\n", "node [n7] is not up; the nodes that are: [n1, n2]");
-    assertRefused("  - stop: web\n", "resource [web] is not configured; there are [db]");
+    assertRefused(
+        "  - stop: web\n", "resource [web] is not configured; configured resources: [db]");
     assertRefused(
         "  - service-fails: {resource: db, node: n2}\n",
         "resource [db] does not run on [n2], so it cannot break there");
