@@ -16,8 +16,8 @@ import io.rulemaker.engine.text.ClusterReader.Status;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.policy.PolicyTestException;
 import io.rulemaker.scenarios.policy.PolicyTestFile;
+import io.rulemaker.transport.yaml.YamlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,7 +205,7 @@ final class PolicyCommand {
             outcome.failures().forEach(line -> console.line("  " + line));
           }
         }
-      } catch (PolicyTestException e) {
+      } catch (YamlException e) {
         throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
       }
     }

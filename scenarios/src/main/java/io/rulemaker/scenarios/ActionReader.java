@@ -1,6 +1,16 @@
 package io.rulemaker.scenarios;
 
+import static java.util.Objects.requireNonNullElse;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import io.rulemaker.engine.port.ExitCode;
+import io.rulemaker.scenarios.ScenarioReader.WrittenStep;
 import io.rulemaker.scenarios.StepAction.Backup;
 import io.rulemaker.scenarios.StepAction.Ban;
 import io.rulemaker.scenarios.StepAction.BreakFencing;
@@ -32,16 +42,18 @@ import io.rulemaker.scenarios.StepAction.SlowDisks;
 import io.rulemaker.scenarios.StepAction.SlowDown;
 import io.rulemaker.scenarios.StepAction.StepClocks;
 import io.rulemaker.scenarios.StepAction.Wait;
-import io.rulemaker.scenarios.Yaml.Entries;
-import io.rulemaker.scenarios.Yaml.Scalar;
+import io.rulemaker.transport.yaml.YamlFile;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
 
-/** Parses the actions of a scenario step, each given as a keyword and its value. */
-final class ActionReader {
+/** Binds a scenario step. Each keyword selects the type of its value; their order is preserved. */
+final class ActionReader extends JsonDeserializer<WrittenStep> {
   private static final Set<String> TASKS =
       Set.of(
           "start",
@@ -54,235 +66,265 @@ final class ActionReader {
           "migrate_from",
           "notify",
           "reload-agent");
-  private static final Map<String, Word> WORDS = words();
 
-  private ActionReader() {}
+  private static final Map<String, Keyword> KEYWORDS = keywords();
 
-  /** Parses the value of an action keyword. */
-  @FunctionalInterface
-  private interface Word {
-    StepAction read(YamlFields step, String word) throws ScenarioException;
+  /** Binds the value of a keyword. Throws IllegalArgumentException if the value is invalid. */
+  private interface Keyword {
+    StepAction read(JsonParser parser) throws IOException;
   }
 
-  /** Parses an action from its fields. */
-  @FunctionalInterface
-  private interface FieldsReader {
-    StepAction read(YamlFields fields) throws ScenarioException;
+  private record Link(List<String> from, List<String> to, boolean oneWay) {}
+
+  private record Delay(List<String> node, Duration by) {}
+
+  private record Flap(List<String> node, Duration down, Duration up) {}
+
+  private record ClockStep(List<String> node, Duration forward, Duration back) {}
+
+  private record TransientAttribute(String node, String name, String value) {}
+
+  private record NodeAttribute(List<String> node, String name, String value) {}
+
+  private record Crash(String resource, String node, Integer rc) {}
+
+  private record Failure(
+      String resource, String node, String operation, Integer rc, String reason, Integer times) {}
+
+  private record Hang(String resource, String node, String operation, Integer times) {}
+
+  private record Scope(String resource, String node) {}
+
+  private record Destination(String resource, String to) {}
+
+  private record Exclusion(String resource, String node, Duration lifetime) {}
+
+  private record Parameters(String resource, Map<String, String> set) {}
+
+  private record Properties(Map<String, String> values) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    Properties {
+      values.replaceAll((name, value) -> orEmpty(value));
+    }
   }
 
-  /** Returns a parser for the mapping under a keyword. Unknown fields are rejected. */
-  private static Word fields(FieldsReader reader) {
-    return (step, word) -> {
-      YamlFields fields = step.fields(word);
-      StepAction action = reader.read(fields);
-      fields.done();
-      return action;
-    };
+  @Override
+  public WrittenStep deserialize(JsonParser parser, DeserializationContext context)
+      throws IOException {
+    if (!parser.hasToken(JsonToken.START_OBJECT)) {
+      throw JsonMappingException.from(parser, "a step must be a mapping, such as 'wait: 10s'");
+    }
+    String title = null;
+    WrittenExpectations expect = null;
+    List<StepAction> actions = new ArrayList<>();
+    for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+      parser.nextToken();
+      try {
+        switch (key) {
+          case "step" -> title = parser.readValueAs(String.class);
+          case "expect" -> expect = value(parser, WrittenExpectations.class);
+          default -> actions.add(keyword(key, parser).read(parser));
+        }
+      } catch (IllegalArgumentException e) {
+        throw JsonMappingException.wrapWithPath(
+            JsonMappingException.from(parser, "[" + key + "]: " + e.getMessage()), this, key);
+      } catch (JsonMappingException e) {
+        throw JsonMappingException.wrapWithPath(e, this, key);
+      }
+    }
+    return new WrittenStep(title, actions, expect);
   }
 
-  private static Map<String, Word> words() {
-    Map<String, Word> words = new TreeMap<>();
-    words.put("node-lost", (step, word) -> new LoseNodes(nodes(step, word)));
-    words.put("node-isolated", (step, word) -> new Cut(nodes(step, word), List.of(), false));
-    words.put("cut", ActionReader::cut);
-    words.put("heal", ActionReader::heal);
-    words.put("slow", fields(part -> new SlowDown(nodes(part, "node"), part.duration("by", 0))));
-    words.put(
-        "link-flaps",
-        fields(
-            part ->
-                new FlapLinks(
-                    nodes(part, "node"),
-                    part.duration("down", 2_000),
-                    part.duration("up", 2_000))));
-    words.put("clock-step", fields(ActionReader::stepClocks));
-    words.put("host-frozen", (step, word) -> new Freeze(nodes(step, word), true, true));
-    words.put("service-frozen", (step, word) -> new Freeze(nodes(step, word), false, true));
-    words.put("thawed", (step, word) -> new Freeze(nodes(step, word), true, false));
-    words.put("disk-full", (step, word) -> new FillDisks(nodes(step, word), true));
+  private static Keyword keyword(String key, JsonParser parser) throws JsonMappingException {
+    if (KEYWORDS.containsKey(key)) {
+      return KEYWORDS.get(key);
+    }
+    List<String> valid = new ArrayList<>(KEYWORDS.keySet());
+    valid.addAll(List.of("step", "expect"));
+    throw JsonMappingException.from(parser, YamlFile.unknown("key", key, valid));
+  }
+
+  private static Map<String, Keyword> keywords() {
+    Map<String, Keyword> words = new HashMap<>();
+    words.put("node-lost", nodes(LoseNodes::new));
+    words.put("node-joined", nodes(JoinNodes::new));
+    words.put("node-leaves", nodes(LeaveNodes::new));
+    words.put("node-isolated", nodes(n -> new Cut(n, List.of(), false)));
+    words.put("cut", either(words.get("node-isolated"), Link.class, ActionReader::cut));
+    words.put("heal", nodes(n -> new Heal(n.equals(List.of("all")) ? List.of() : n)));
+    words.put("slow", as(Delay.class, v -> new SlowDown(required("node", v.node), ms(v.by, 0))));
+    words.put("link-flaps", as(Flap.class, ActionReader::flap));
+    words.put("clock-step", as(ClockStep.class, ActionReader::stepClocks));
+    words.put("host-frozen", nodes(n -> new Freeze(n, true, true)));
+    words.put("service-frozen", nodes(n -> new Freeze(n, false, true)));
+    words.put("thawed", nodes(n -> new Freeze(n, true, false)));
+    words.put("fencing-fails", nodes(n -> new BreakFencing(n, true)));
+    words.put("fencing-works", nodes(n -> new BreakFencing(n, false)));
+
+    words.put("disk-full", nodes(n -> new FillDisks(n, true)));
+    words.put("disk-works", nodes(n -> new FillDisks(n, false)));
     words.put(
         "disk-slow",
-        fields(part -> new SlowDisks(nodes(part, "node"), part.duration("by", 1_000))));
-    words.put("disk-works", (step, word) -> new FillDisks(nodes(step, word), false));
-    words.put("backup", (step, word) -> new Backup(step.required(word)));
-    words.put("wipe", (step, word) -> new ReplaceDisks(nodes(step, word), DiskContent.EMPTY));
-    words.put("restore", (step, word) -> new ReplaceDisks(nodes(step, word), DiskContent.RESTORED));
-    words.put("roll-back", (step, word) -> new ReplaceDisks(nodes(step, word), DiskContent.IMAGE));
-    words.put("recover", (step, word) -> new Recover(step.required(word)));
-    words.put("node-joined", (step, word) -> new JoinNodes(nodes(step, word)));
-    words.put("node-leaves", (step, word) -> new LeaveNodes(nodes(step, word)));
-    words.put("standby", (step, word) -> attribute(step, word, "standby", "on"));
-    words.put("online", (step, word) -> attribute(step, word, "standby", "off"));
-    words.put("maintenance", (step, word) -> attribute(step, word, "maintenance", "true"));
-    words.put("ready", (step, word) -> attribute(step, word, "maintenance", "false"));
+        as(Delay.class, v -> new SlowDisks(required("node", v.node), ms(v.by, 1_000))));
+    words.put("backup", text(Backup::new));
+    words.put("recover", text(Recover::new));
+    words.put("wipe", nodes(n -> new ReplaceDisks(n, DiskContent.EMPTY)));
+    words.put("restore", nodes(n -> new ReplaceDisks(n, DiskContent.RESTORED)));
+    words.put("roll-back", nodes(n -> new ReplaceDisks(n, DiskContent.IMAGE)));
+
+    words.put("standby", nodes(n -> new SetNodeAttribute(n, "standby", "on")));
+    words.put("online", nodes(n -> new SetNodeAttribute(n, "standby", "off")));
+    words.put("maintenance", nodes(n -> new SetNodeAttribute(n, "maintenance", "true")));
+    words.put("ready", nodes(n -> new SetNodeAttribute(n, "maintenance", "false")));
     words.put(
         "attribute",
-        fields(
-            part ->
+        as(
+            TransientAttribute.class,
+            v ->
                 new SetTransientAttribute(
-                    part.required("node"), part.required("name"), part.text("value", ""))));
+                    required("node", v.node), required("name", v.name), orEmpty(v.value))));
     words.put(
         "node-attribute",
-        fields(
-            part ->
-                new SetNodeAttribute(
-                    part.texts("node"), part.required("name"), part.text("value", ""))));
-    words.put("service-fails", ActionReader::breakService);
-    words.put("operation-fails", (step, word) -> failOperation(step, word, false));
-    words.put("operation-hangs", (step, word) -> failOperation(step, word, true));
-    words.put("repair", ActionReader::repair);
-    words.put("move", ActionReader::move);
+        as(
+            NodeAttribute.class,
+            v -> new SetNodeAttribute(v.node, required("name", v.name), orEmpty(v.value))));
+
+    Keyword crash = text(resource -> crash(new Crash(resource, null, null)));
+    words.put("service-fails", either(crash, Crash.class, ActionReader::crash));
+    words.put("operation-fails", as(Failure.class, v -> fail(v, false)));
     words.put(
-        "ban",
-        fields(
-            part ->
-                new Ban(
-                    part.required("resource"),
-                    part.required("node"),
-                    part.duration("lifetime", 0))));
-    words.put("clear", (step, word) -> new Clear(step.required(word)));
-    words.put("cleanup", (step, word) -> cleanUp(step, word, true));
-    words.put("refresh", (step, word) -> cleanUp(step, word, false));
-    words.put("start", (step, word) -> meta(step, word, "target-role", "Started"));
-    words.put("stop", (step, word) -> meta(step, word, "target-role", "Stopped"));
-    words.put("manage", (step, word) -> meta(step, word, "is-managed", "true"));
-    words.put("unmanage", (step, word) -> meta(step, word, "is-managed", "false"));
+        "operation-hangs",
+        as(
+            Hang.class,
+            v -> fail(new Failure(v.resource, v.node, v.operation, null, null, v.times), true)));
+    words.put("repair", scope(v -> new Repair(v.resource, v.node)));
+    words.put("cleanup", scope(v -> new CleanUp(v.resource, v.node, true)));
+    words.put("refresh", scope(v -> new CleanUp(v.resource, v.node, false)));
+
+    Keyword moveAway = text(resource -> new Move(resource, null));
+    words.put(
+        "move",
+        either(moveAway, Destination.class, v -> new Move(required("resource", v.resource), v.to)));
+    words.put("ban", as(Exclusion.class, ActionReader::ban));
+    words.put("clear", text(Clear::new));
+    words.put("start", names(r -> new SetMeta(r, "target-role", "Started")));
+    words.put("stop", names(r -> new SetMeta(r, "target-role", "Stopped")));
+    words.put("manage", names(r -> new SetMeta(r, "is-managed", "true")));
+    words.put("unmanage", names(r -> new SetMeta(r, "is-managed", "false")));
     words.put(
         "parameters",
-        fields(part -> new SetParameters(part.required("resource"), part.map("set"))));
-    words.put("grant", (step, word) -> new ChangeTickets(step.texts(word), true, null));
-    words.put("revoke", (step, word) -> new ChangeTickets(step.texts(word), false, null));
-    words.put("ticket-standby", (step, word) -> new ChangeTickets(step.texts(word), null, true));
-    words.put("ticket-activate", (step, word) -> new ChangeTickets(step.texts(word), null, false));
-    words.put("property", (step, word) -> new SetProperties(step.map(word)));
-    words.put("configure", (step, word) -> new Configure(step.required(word)));
-    words.put("fencing-fails", (step, word) -> new BreakFencing(nodes(step, word), true));
-    words.put("fencing-works", (step, word) -> new BreakFencing(nodes(step, word), false));
-    words.put("wait", (step, word) -> new Wait(step.duration(word, 0)));
+        as(Parameters.class, v -> new SetParameters(required("resource", v.resource), v.set)));
+
+    words.put("grant", names(t -> new ChangeTickets(t, true, null)));
+    words.put("revoke", names(t -> new ChangeTickets(t, false, null)));
+    words.put("ticket-standby", names(t -> new ChangeTickets(t, null, true)));
+    words.put("ticket-activate", names(t -> new ChangeTickets(t, null, false)));
+    words.put("property", as(Properties.class, v -> new SetProperties(v.values)));
+    words.put("configure", text(Configure::new));
+    words.put("wait", as(Duration.class, duration -> new Wait(duration.toMillis())));
     return words;
   }
 
-  /** Returns the actions of a step, in the order written. */
-  static List<StepAction> read(YamlFields step) throws ScenarioException {
-    List<StepAction> actions = new ArrayList<>();
-    for (String name : step.names()) {
-      Word word = WORDS.get(name);
-      if (word != null) {
-        actions.add(word.read(step, name));
-      }
-    }
-    Set<String> known = new java.util.TreeSet<>(WORDS.keySet());
-    known.addAll(List.of("step", "expect"));
-    step.done(known);
-    return actions;
+  private static StepAction cut(Link link) {
+    return new Cut(required("from", link.from), required("to", link.to), link.oneWay);
   }
 
-  private static List<String> nodes(YamlFields step, String word) throws ScenarioException {
-    List<String> nodes = step.texts(word);
-    if (nodes.isEmpty()) {
-      throw step.error(word, "[" + word + "] needs the name of a node");
-    }
-    return nodes;
+  private static StepAction flap(Flap flap) {
+    return new FlapLinks(required("node", flap.node), ms(flap.down, 2_000), ms(flap.up, 2_000));
   }
 
-  private static StepAction stepClocks(YamlFields part) throws ScenarioException {
-    long forwardMs = part.duration("forward", 0);
-    long backMs = part.duration("back", 0);
+  private static StepAction stepClocks(ClockStep step) {
+    long forwardMs = ms(step.forward, 0);
+    long backMs = ms(step.back, 0);
     if ((forwardMs == 0) == (backMs == 0)) {
-      throw part.error("node", "clock-step requires either [forward] or [back], such as 1h");
+      throw new IllegalArgumentException("specify either [forward] or [back], such as 1h");
     }
-    return new StepClocks(nodes(part, "node"), forwardMs - backMs);
+    return new StepClocks(required("node", step.node), forwardMs - backMs);
   }
 
-  /**
-   * Parses {@code cut: n1}, {@code cut: [n1, n2]}, or a cut between two sets of nodes, optionally
-   * one-way.
-   */
-  private static StepAction cut(YamlFields step, String word) throws ScenarioException {
-    if (!(step.part(word) instanceof Entries)) {
-      return new Cut(nodes(step, word), List.of(), false);
+  private static StepAction crash(Crash crash) {
+    int exitCode = requireNonNullElse(crash.rc, ExitCode.NOT_RUNNING);
+    return new BreakService(required("resource", crash.resource), crash.node, exitCode);
+  }
+
+  private static StepAction fail(Failure failure, boolean hangs) {
+    if (!TASKS.contains(required("operation", failure.operation))) {
+      throw new IllegalArgumentException(YamlFile.unknown("operation", failure.operation, TASKS));
     }
-    return fields(part -> new Cut(nodes(part, "from"), nodes(part, "to"), part.flag("one-way")))
-        .read(step, word);
+    return new FailOperation(
+        required("resource", failure.resource),
+        failure.node,
+        failure.operation,
+        requireNonNullElse(failure.rc, ExitCode.ERROR),
+        hangs,
+        orEmpty(failure.reason),
+        requireNonNullElse(failure.times, -1));
   }
 
-  private static StepAction heal(YamlFields step, String word) throws ScenarioException {
-    List<String> nodes = nodes(step, word);
-    return new Heal(nodes.equals(List.of("all")) ? List.of() : nodes);
+  private static StepAction ban(Exclusion ban) {
+    return new Ban(
+        required("resource", ban.resource), required("node", ban.node), ms(ban.lifetime, 0));
   }
 
-  private static StepAction attribute(YamlFields step, String word, String name, String value)
-      throws ScenarioException {
-    return new SetNodeAttribute(nodes(step, word), name, value);
+  private static <T> Keyword as(Class<T> type, Function<T, StepAction> action) {
+    return parser -> action.apply(value(parser, type));
   }
 
-  /** Parses {@code service-fails: web}, or the long form with a node and a return code. */
-  private static StepAction breakService(YamlFields step, String word) throws ScenarioException {
-    if (step.part(word) instanceof Scalar scalar) {
-      return new BreakService(scalar.text(), null, ExitCode.NOT_RUNNING);
+  /** Accepts a mapping of the given type, or a short form. */
+  private static <T> Keyword either(
+      Keyword shortForm, Class<T> type, Function<T, StepAction> action) {
+    return parser ->
+        (parser.isExpectedStartObjectToken() ? as(type, action) : shortForm).read(parser);
+  }
+
+  private static Keyword text(Function<String, StepAction> action) {
+    return as(String.class, action);
+  }
+
+  private static Keyword names(Function<List<String>, StepAction> action) {
+    return parser -> {
+      List<String> names = parser.readValueAs(new TypeReference<List<String>>() {});
+      if (names != null && names.stream().anyMatch(ActionReader::isMissing)) {
+        throw new IllegalArgumentException("a name in the list is empty");
+      }
+      return action.apply(requireNonNullElse(names, List.of()));
+    };
+  }
+
+  private static Keyword nodes(Function<List<String>, StepAction> action) {
+    return names(nodes -> action.apply(required("node", nodes)));
+  }
+
+  /** Accepts {@code all}, a resource, or a mapping with a resource and a node. */
+  private static Keyword scope(Function<Scope, StepAction> action) {
+    Keyword resource = text(id -> action.apply(new Scope(id.equals("all") ? null : id, null)));
+    return either(resource, Scope.class, action);
+  }
+
+  private static <T> T value(JsonParser parser, Class<T> type) throws IOException {
+    T value = parser.readValueAs(type);
+    if (isMissing(value)) {
+      throw new IllegalArgumentException("a value is required");
     }
-    return fields(
-            part ->
-                new BreakService(
-                    part.required("resource"),
-                    part.text("node"),
-                    part.number("rc", ExitCode.NOT_RUNNING)))
-        .read(step, word);
+    return value;
   }
 
-  private static StepAction failOperation(YamlFields step, String word, boolean hangs)
-      throws ScenarioException {
-    YamlFields fields = step.fields(word);
-    String task = fields.required("operation");
-    if (!TASKS.contains(task)) {
-      throw fields.error(
-          "operation",
-          "[" + task + "] is no operation; there are " + new java.util.TreeSet<>(TASKS));
+  private static <T> T required(String key, T value) {
+    if (isMissing(value)) {
+      throw new IllegalArgumentException("[" + key + "] is required");
     }
-    StepAction action =
-        new FailOperation(
-            fields.required("resource"),
-            fields.text("node"),
-            task,
-            hangs ? ExitCode.ERROR : fields.number("rc", ExitCode.ERROR),
-            hangs,
-            hangs ? "" : fields.text("reason", ""),
-            fields.number("times", -1));
-    fields.done();
-    return action;
+    return value;
   }
 
-  /** Parses {@code repair: all}, {@code repair: web}, or the long form with a node. */
-  private static StepAction repair(YamlFields step, String word) throws ScenarioException {
-    if (step.part(word) instanceof Scalar scalar) {
-      return new Repair(scalar.text().equals("all") ? null : scalar.text(), null);
-    }
-    return fields(part -> new Repair(part.text("resource"), part.text("node"))).read(step, word);
+  private static boolean isMissing(Object value) {
+    return value == null || value.equals("") || value.equals(List.of());
   }
 
-  /**
-   * Parses {@code move: {resource: web, to: s2}}. Without a target, the resource moves off its
-   * current node.
-   */
-  private static StepAction move(YamlFields step, String word) throws ScenarioException {
-    if (step.part(word) instanceof Scalar scalar) {
-      return new Move(scalar.text(), null);
-    }
-    return fields(part -> new Move(part.required("resource"), part.text("to"))).read(step, word);
+  private static String orEmpty(String text) {
+    return requireNonNullElse(text, "");
   }
 
-  private static StepAction cleanUp(YamlFields step, String word, boolean failuresOnly)
-      throws ScenarioException {
-    if (step.part(word) instanceof Scalar scalar) {
-      String resource = scalar.text().equals("all") ? null : scalar.text();
-      return new CleanUp(resource, null, failuresOnly);
-    }
-    return fields(part -> new CleanUp(part.text("resource"), part.text("node"), failuresOnly))
-        .read(step, word);
-  }
-
-  private static StepAction meta(YamlFields step, String word, String name, String value)
-      throws ScenarioException {
-    return new SetMeta(step.texts(word), name, value);
+  static long ms(Duration duration, long defaultMs) {
+    return duration == null ? defaultMs : duration.toMillis();
   }
 }

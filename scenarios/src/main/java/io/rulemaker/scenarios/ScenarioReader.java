@@ -1,32 +1,41 @@
 package io.rulemaker.scenarios;
 
+import static io.rulemaker.scenarios.ActionReader.ms;
+
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.rulemaker.scenarios.Scenario.Quorum;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.Scenario.Times;
-import io.rulemaker.scenarios.Yaml.Items;
-import io.rulemaker.scenarios.Yaml.Part;
-import java.io.IOException;
+import io.rulemaker.transport.yaml.YamlException;
+import io.rulemaker.transport.yaml.YamlFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 
 /**
  * Reads scenario files. The format is described in {@code scenarios/README.md}. Paths in a scenario
  * are relative to its file.
  */
 public final class ScenarioReader {
-  private static final Set<String> KNOWN_KEYS =
-      Set.of("title", "cluster", "policies", "nodes", "quorum", "timing", "steps");
+  private record Written(
+      String title,
+      String cluster,
+      List<String> policies,
+      List<String> nodes,
+      Quorum quorum,
+      Timing timing,
+      List<WrittenStep> steps) {}
 
-  private final String file;
-  private final Path folder;
+  private record Timing(
+      Duration operation, Duration monitor, Duration fencing, Duration loss, Duration reboot) {}
 
-  private ScenarioReader(String file, Path folder) {
-    this.file = file;
-    this.folder = folder;
-  }
+  @JsonDeserialize(using = ActionReader.class)
+  record WrittenStep(String title, List<StepAction> actions, WrittenExpectations expect) {}
+
+  private ScenarioReader() {}
 
   /**
    * Reads a scenario file.
@@ -34,8 +43,11 @@ public final class ScenarioReader {
    * @throws ScenarioException with a message of the form {@code file:line: problem; remedy}
    */
   public static Scenario read(Path path) throws ScenarioException {
-    Path parent = path.toAbsolutePath().getParent();
-    return new ScenarioReader(path.toString(), parent).scenario(text(path, path.toString()));
+    try {
+      return scenario(path, YamlFile.read(path));
+    } catch (YamlException e) {
+      throw new ScenarioException(e.getMessage(), e);
+    }
   }
 
   /** Returns whether a scenario value is an inline configuration rather than a file name. */
@@ -43,105 +55,63 @@ public final class ScenarioReader {
     return word.stripLeading().startsWith("<") || word.contains("\n");
   }
 
-  private static String text(Path path, String name) throws ScenarioException {
-    try {
-      return Files.readString(path);
-    } catch (java.nio.file.NoSuchFileException e) {
-      throw new ScenarioException(name + ": there is no such file; check the path", e);
-    } catch (java.nio.charset.CharacterCodingException e) {
-      throw new ScenarioException(name + ": not UTF-8 text; save it as UTF-8", e);
-    } catch (IOException e) {
-      throw new ScenarioException(name + ": cannot be read: " + e.getMessage(), e);
+  private static Scenario scenario(Path file, YamlFile yaml) throws YamlException {
+    Written written = yaml.bind(Written.class);
+    String cluster = written.cluster();
+    if (cluster == null || cluster.isEmpty()) {
+      throw yaml.invalid("/cluster", "is required; specify a CIB file or an inline configuration");
     }
-  }
-
-  private Scenario scenario(String text) throws ScenarioException {
-    YamlFields root = YamlFields.of(file, "a scenario", Yaml.read(file, text));
-    String cluster = root.required("cluster");
     boolean inline = isDocument(cluster);
-    Path clusterPath = inline ? null : folder.resolve(cluster);
-    if (!inline && !Files.isReadable(clusterPath)) {
-      throw root.error(
-          "cluster",
-          "there is no file ["
-              + cluster
-              + "] beside the scenario; name a CIB file, or write"
-              + " <cib> … </cib> here");
+    if (!inline && !Files.isReadable(sibling(file, cluster))) {
+      throw yaml.error(
+          "/cluster",
+          "cannot read [" + cluster + "]; specify a path relative to the scenario file");
     }
-    List<String> policies = new ArrayList<>();
-    for (String policy : root.texts("policies")) {
-      policies.add(folder.resolve(policy).normalize().toString());
-    }
-    Scenario scenario =
-        new Scenario(
-            file,
-            root.text("title", file),
-            inline ? cluster : null,
-            inline ? file + ":" + root.line("cluster") : clusterPath.normalize().toString(),
-            policies,
-            root.texts("nodes"),
-            quorum(root),
-            times(root),
-            steps(root));
-    root.done(KNOWN_KEYS);
-    return scenario;
+    return new Scenario(
+        file.toString(),
+        Objects.requireNonNullElse(written.title(), file.toString()),
+        inline ? cluster : null,
+        inline ? file + ":" + yaml.line("/cluster") : sibling(file, cluster).normalize().toString(),
+        written.policies().stream()
+            .map(policy -> sibling(file, policy).normalize().toString())
+            .toList(),
+        written.nodes(),
+        written.quorum(),
+        times(written.timing()),
+        steps(written.steps(), yaml));
   }
 
-  private Quorum quorum(YamlFields root) throws ScenarioException {
-    if (!root.has("quorum")) {
-      return null;
-    }
-    YamlFields fields = root.fields("quorum");
-    Quorum quorum =
-        new Quorum(
-            fields.flag("two-node"),
-            fields.flag("wait-for-all"),
-            fields.flag("auto-tie-breaker"),
-            fields.text("tie-breaker"));
-    fields.done();
-    return quorum;
+  private static Path sibling(Path file, String name) {
+    return file.toAbsolutePath().resolveSibling(name);
   }
 
-  private Times times(YamlFields root) throws ScenarioException {
-    if (!root.has("timing")) {
+  private static Times times(Timing timing) {
+    if (timing == null) {
       return new Times(-1, -1, -1, -1, -1);
     }
-    YamlFields fields = root.fields("timing");
-    Times times =
-        new Times(
-            fields.duration("operation", -1),
-            fields.duration("monitor", -1),
-            fields.duration("fencing", -1),
-            fields.duration("loss", -1),
-            fields.duration("reboot", -1));
-    fields.done();
-    return times;
+    return new Times(
+        ms(timing.operation(), -1),
+        ms(timing.monitor(), -1),
+        ms(timing.fencing(), -1),
+        ms(timing.loss(), -1),
+        ms(timing.reboot(), -1));
   }
 
-  private List<Step> steps(YamlFields root) throws ScenarioException {
-    if (!(root.part("steps") instanceof Items items) || items.parts().isEmpty()) {
-      throw root.error("steps", "a scenario needs [steps], a list of what happens");
+  private static List<Step> steps(List<WrittenStep> written, YamlFile yaml) throws YamlException {
+    if (written.isEmpty()) {
+      throw yaml.invalid("/steps", "is required; list at least one step");
     }
     List<Step> steps = new ArrayList<>();
-    for (Part part : items.parts()) {
-      steps.add(step(YamlFields.of(file, "a step", part)));
+    for (WrittenStep step : written) {
+      String at = "/steps/" + steps.size();
+      List<Expectation> expected =
+          step.expect() == null ? List.of() : step.expect().toExpectations(yaml, at + "/expect");
+      if (step.actions().isEmpty() && expected.isEmpty()) {
+        throw yaml.error(
+            at, "the step has no action and no expectation; add one or remove the step");
+      }
+      steps.add(new Step(yaml.line(at), step.title(), step.actions(), expected));
     }
     return steps;
-  }
-
-  private Step step(YamlFields fields) throws ScenarioException {
-    String name = fields.text("step");
-    List<Expectation> expected =
-        fields.has("expect") ? ExpectationReader.read(fields.fields("expect")) : List.of();
-    List<StepAction> actions = ActionReader.read(fields);
-    if (actions.isEmpty() && expected.isEmpty()) {
-      throw new ScenarioException(
-          file
-              + ":"
-              + fields.line()
-              + ": nothing happens in this step, and nothing is expected;"
-              + " remove it, or say what happens");
-    }
-    return new Step(fields.line(), name, actions, expected);
   }
 }

@@ -1,10 +1,12 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.cli.node.NodeConfig.ConfigException;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import io.rulemaker.transport.yaml.YamlException;
+import io.rulemaker.transport.yaml.YamlFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Objects;
 
 /**
  * Validates member addresses. The n-th addresses of all members are on one network and form a link,
@@ -12,72 +14,80 @@ import java.util.function.BiFunction;
  */
 final class MemberAddresses {
   /** The maximum number of links, the same as in Corosync; more would not be worth the overhead. */
-  private static final int MOST_LINKS = 8;
+  private static final int MAX_LINKS = 8;
 
-  private final BiFunction<String, String, ConfigException> wrong;
+  private static final int MAX_PORT = 65_535;
 
-  /**
-   * Creates a validator.
-   *
-   * @param wrong creates an exception from an option name and a problem description
-   */
-  MemberAddresses(BiFunction<String, String, ConfigException> wrong) {
-    this.wrong = wrong;
+  /** The {@code members} section: names with their addresses, or only a list of names. */
+  record Written(Map<String, List<String>> addresses) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    Written {
+      addresses.replaceAll((name, list) -> Objects.requireNonNullElse(list, List.of()));
+    }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Written ofNames(List<String> names) {
+      Map<String, List<String>> members = new LinkedHashMap<>();
+      names.forEach(name -> members.put(String.valueOf(name), List.of()));
+      return new Written(members);
+    }
   }
+
+  private MemberAddresses() {}
 
   /**
    * Validates the member list.
    *
-   * @param needed whether the bus requires addresses; if not, they may be omitted
-   * @return the addresses by member name, as written; empty if the file lists no members
+   * @param required whether the bus requires addresses
+   * @return the addresses by member name, in file order; never empty
    */
-  Map<String, List<String>> check(WrittenMembers written, boolean needed) throws ConfigException {
-    Map<String, List<String>> members = new LinkedHashMap<>();
-    Map<String, String> owners = new LinkedHashMap<>();
-    int links = -1;
-    if (written == null) {
-      return members;
+  static Map<String, List<String>> check(YamlFile yaml, Written written, boolean required)
+      throws YamlException {
+    if (written == null || written.addresses().isEmpty()) {
+      throw yaml.invalid("/members", "is required; list every member as name: host:port");
     }
+    Map<String, String> owners = new LinkedHashMap<>();
+    int links = written.addresses().values().iterator().next().size();
     for (Map.Entry<String, List<String>> member : written.addresses().entrySet()) {
       String name = member.getKey();
+      String pointer = "/members/" + name;
       List<String> addresses = member.getValue();
       if (!name.matches(NodeConfigReader.NAME)) {
-        throw wrong.apply(name, "[" + name + "] is no name; use letters, digits, '.', '_', '-'");
+        throw yaml.error(
+            pointer, "invalid name [" + name + "]; use letters, digits, '.', '_' and '-'");
       }
-      if (needed && addresses.isEmpty()) {
-        throw wrong.apply(name, "[] is no address; write host:port");
+      if (required && addresses.isEmpty()) {
+        throw yaml.invalid(pointer, "requires an address (host:port)");
       }
-      check(name, addresses);
+      checkAddresses(yaml, pointer, addresses);
       for (String address : addresses) {
         String owner = owners.put(address, name);
         if (owner != null) {
-          throw wrong.apply(name, "[" + address + "] is the address of [" + owner + "], too");
+          throw yaml.error(pointer, "address [" + address + "] is already used by [" + owner + "]");
         }
       }
-      if (needed && links >= 0 && addresses.size() != links) {
-        throw wrong.apply(
-            name,
-            "has ["
-                + addresses.size()
-                + "] addresses and members before it have ["
-                + links
-                + "]; all need the same number, the n-th ones in one network");
+      if (required && addresses.size() != links) {
+        throw yaml.invalid(
+            pointer,
+            "has %d addresses, but the first member has %d; all need the same number, one per link"
+                .formatted(addresses.size(), links));
       }
-      links = addresses.size();
-      members.put(name, addresses);
     }
-    return members;
+    return written.addresses();
   }
 
-  /** Validates the addresses of one node. */
-  void check(String option, List<String> addresses) throws ConfigException {
+  /** Validates a list of {@code host:port} addresses of one node. */
+  static void checkAddresses(YamlFile yaml, String pointer, List<String> addresses)
+      throws YamlException {
     for (String address : addresses) {
-      if (!address.matches("\\S+:\\d{1,5}")) {
-        throw wrong.apply(option, "[" + address + "] is no address; write host:port");
+      if (address == null
+          || !address.matches("\\S+:\\d{1,5}")
+          || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > MAX_PORT) {
+        throw yaml.error(pointer, "invalid address [" + address + "]; expected host:port");
       }
     }
-    if (addresses.size() > MOST_LINKS) {
-      throw wrong.apply(option, "has more than [" + MOST_LINKS + "] addresses");
+    if (addresses.size() > MAX_LINKS) {
+      throw yaml.invalid(pointer, "has more than " + MAX_LINKS + " addresses");
     }
   }
 }

@@ -1,12 +1,13 @@
 package io.rulemaker.cli.recipe;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.rulemaker.transport.yaml.YamlException;
+import io.rulemaker.transport.yaml.YamlFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +26,10 @@ import java.util.regex.Pattern;
  * @param configuration statements in crmsh syntax
  */
 public record Recipe(
-    String title, String prepare, Map<String, Parameter> parameters, String configuration) {
+    String title,
+    String prepare,
+    @JsonSetter(contentNulls = Nulls.FAIL) Map<String, Parameter> parameters,
+    String configuration) {
 
   /** The names of the built-in recipes; the first is a good starting point. */
   public static final List<String> NAMES =
@@ -90,16 +94,14 @@ public record Recipe(
       throw new RecipeException(
           "there is no recipe [" + name + "]; there are " + String.join(", ", NAMES));
     }
-    try (InputStream text =
-        file
-            ? Files.newInputStream(Path.of(name))
-            : Recipe.class.getResourceAsStream(name + ".yml")) {
-      Recipe recipe = new ObjectMapper(new YAMLFactory()).readValue(text, Recipe.class);
-      return recipe.checked(name);
-    } catch (JsonProcessingException e) {
-      int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
-      throw new RecipeException(
-          name + ":" + line + ": " + e.getOriginalMessage().lines().findFirst().orElse(""), e);
+    try (InputStream builtIn = file ? null : Recipe.class.getResourceAsStream(name + ".yml")) {
+      YamlFile yaml =
+          file
+              ? YamlFile.read(Path.of(name))
+              : new YamlFile(name, new String(builtIn.readAllBytes(), StandardCharsets.UTF_8));
+      return yaml.bind(Recipe.class).checked(name);
+    } catch (YamlException e) {
+      throw new RecipeException(e.getMessage(), e);
     } catch (IOException e) {
       throw new RecipeException("cannot read the recipe [" + name + "]: " + e, e);
     }

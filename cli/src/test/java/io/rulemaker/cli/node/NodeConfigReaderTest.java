@@ -130,6 +130,7 @@ class NodeConfigReaderTest {
             Map.of("security.protocol", "SSL", "ssl.truststore.location", "/etc/trust.p12")),
         config.bus());
     assertEquals(Set.of("s1", "s2", "s3"), config.members().keySet());
+    assertEquals(config, read(KAFKA.replace("[s1, s2, s3]", "{s1: , s2: '', s3: []}")));
     assertEquals(3000, config.lossDetectionMs());
   }
 
@@ -139,7 +140,7 @@ class NodeConfigReaderTest {
     ConfigException refused = assertThrows(ConfigException.class, () -> read(secret));
     assertEquals(
         file()
-            + ":11: [ssl.keystore.password] is a secret, but the file is open to others;"
+            + ":11: [ssl.keystore.password] is a secret, but the file is world-readable;"
             + " run: chmod 600 "
             + file(),
         refused.getMessage());
@@ -152,14 +153,15 @@ class NodeConfigReaderTest {
       delimiter = '|',
       quoteCharacter = '"',
       value = {
-        "bootstrap: k1:9092,k2:9092|bootstrap: k1|6|names no brokers",
-        "bootstrap: k1:9092,k2:9092|bootstraps: k1:1|6|unknown [bootstraps]",
-        "replication: 2|replication: 0|7|is no number of copies",
-        "replication: 2|replication: many|7|cannot be used",
+        "bootstrap: k1:9092,k2:9092|bootstrap: k1|6|must be host:port",
+        "bootstrap: k1:9092,k2:9092|bootstraps: k1:1|6|unknown key [bootstraps] (did you mean [bootstrap]?)",
+        "security.protocol: SSL|security.protocol:|9|has an empty value",
+        "replication: 2|replication: 0|7|must be from 1 to 9",
+        "replication: 2|replication: many|7|[replication] must be an integer, but is [many]",
         "security.protocol: SSL|secruity.protocol: SSL|9|is no property of a Kafka client",
         "security.protocol: SSL|acks: 0|9|is set by Rulemaker itself",
-        "members: [s1, s2, s3]|members: [s2, s3]|1|is none of the members",
-        "node: s1|node: s1@loss-detection: 500ms|2|is no time from 1000ms"
+        "members: [s1, s2, s3]|members: [s2, s3]|1|is not one of the members",
+        "node: s1|node: s1@loss-detection: 500ms|2|must be a duration from 1000ms"
       })
   void reportsInvalidKafkaSettingWithLineNumber(String good, String bad, int line, String what) {
     ConfigException refused =
@@ -177,7 +179,7 @@ class NodeConfigReaderTest {
       assertTrue(
           assertThrows(ConfigException.class, () -> read(GOOD + bus))
               .getMessage()
-              .contains("needs to know the brokers"));
+              .contains("requires brokers"));
     }
   }
 
@@ -187,28 +189,30 @@ class NodeConfigReaderTest {
       quoteCharacter = '"',
       ignoreLeadingAndTrailingWhitespace = false,
       value = {
-        "node: s1|node: s3|1|is none of the members",
-        "node: s1|node: a b|1|is no name",
-        "cluster: demo|clutser: demo|2|unknown [clutser]",
-        "  s2: 10.0.0.2:7800|  s2: 10.0.0.2|5|is no address",
-        "  s2: 10.0.0.2:7800|  s2: 10.0.0.1:7800|5|is the address of [s1], too",
+        "node: s1|node: s3|1|is not one of the members",
+        "node: s1|node: a b|1|must be a name",
+        "cluster: demo|clutser: demo|2|unknown key [clutser] (did you mean [cluster]?)",
+        "  s2: 10.0.0.2:7800|  s2: 10.0.0.2|5|invalid address",
+        "  s2: 10.0.0.2:7800|  s2: 10.0.0.1:7800|5|is already used by [s1]",
         "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.1.0.2:7800]|5|all need the same number",
-        "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.0.0.2:7800]|5|is the address of [s2], too",
-        "  s2: 10.0.0.2:7800|  s2: []|5|is no address",
-        "  s2: 10.0.0.2:7800|  s1: 10.0.0.2:7800|5|uplicate",
-        "  two_node: true|  two_node: perhaps|7|cannot be used",
-        "  two_node: true|  auto_tie_breaker_node: s9|7|is none of",
-        "  two_node: true|  quorum_votes: {s9: 1}|7|is none of",
-        "  two_node: true|  quorum_votes: {s1: -1}|7|is not from 0",
-        "  two_node: true|  quorum_votes: {s1: 0, s2: 0}|7|gives no member",
-        "loss-detection: 1500ms|loss-detection: 10ms|8|is no time from",
-        "loss-detection: 1500ms|bus: carrier-pigeon|8|is no bus",
-        "policies: [policies]|http: {}|9|needs to know where to listen",
-        "policies: [policies]|http: {listen: nowhere}|1|is no address",
-        "policies: [policies]|http: {listen: 'h:70000'}|1|is no address",
-        "policies: [policies]|http: {port: 1}|1|unknown [port]",
-        "loss-detection: 1500ms|log-level: chatty|8|is none of",
-        "loss-detection: 1500ms|log-level: @x|8|not YAML"
+        "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.0.0.2:7800]|5|is already used by [s2]",
+        "  s2: 10.0.0.2:7800|  s2: []|5|requires an address",
+        "  s2: 10.0.0.2:7800|  s1: 10.0.0.2:7800|5|duplicate key [s1]",
+        "  two_node: true|  two_node: perhaps|7|[two_node] must be true or false",
+        "  two_node: true|  auto_tie_breaker_node: s9|7|unknown member [s9]",
+        "  two_node: true|  quorum_votes: {s9: 1}|7|unknown member [s9]",
+        "  two_node: true|  quorum_votes: {s1: }|7|has an empty value",
+        "cluster: demo|cluster: [a]|2|[cluster] must be a single value",
+        "  two_node: true|  quorum_votes: {s1: -1}|7|must be from 0",
+        "  two_node: true|  quorum_votes: {s1: 0, s2: 0}|7|at least one member",
+        "loss-detection: 1500ms|loss-detection: 10ms|8|must be a duration from",
+        "loss-detection: 1500ms|bus: carrier-pigeon|8|must be jgroups or kafka",
+        "policies: [policies]|http: {}|9|[listen] is required",
+        "policies: [policies]|http: {listen: nowhere}|9|invalid address",
+        "policies: [policies]|http: {listen: 'h:70000'}|9|invalid address",
+        "policies: [policies]|http: {port: 1}|9|unknown key [port]",
+        "loss-detection: 1500ms|log-level: chatty|8|unknown log level",
+        "loss-detection: 1500ms|log-level: @x|8|invalid YAML"
       })
   void reportsInvalidSettingWithLineNumber(String good, String bad, int line, String what) {
     ConfigException refused =
@@ -224,7 +228,7 @@ class NodeConfigReaderTest {
     assertTrue(
         assertThrows(ConfigException.class, () -> read("node: s1\ncluster: c\n"))
             .getMessage()
-            .contains("[members] is missing"));
+            .contains("[members] is required"));
     assertTrue(
         assertThrows(ConfigException.class, () -> NodeConfigReader.read(file()))
                 .getMessage()

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Suggests the closest known word for a misspelled one. */
-final class WordSuggester {
+public final class WordSuggester {
   private WordSuggester() {}
 
   /** Returns {@code did you mean [x]} if a known word is close enough, otherwise the given hint. */
@@ -15,7 +15,7 @@ final class WordSuggester {
   }
 
   /** Returns the closest known word, if any is close enough. */
-  static Optional<String> of(String word, Collection<String> known) {
+  public static Optional<String> of(String word, Collection<String> known) {
     String wanted = word.toLowerCase(Locale.ROOT);
     return known.stream()
         .filter(other -> isSimilar(wanted, other.toLowerCase(Locale.ROOT)))

@@ -1,19 +1,19 @@
 package io.rulemaker.scenarios.policy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.language.Vocabulary;
-import java.io.IOException;
+import io.rulemaker.transport.yaml.YamlException;
+import io.rulemaker.transport.yaml.YamlFile;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -29,18 +30,20 @@ import java.util.Set;
  * of records that must not be concluded).
  */
 public final class PolicyTestFile {
-  private static final ObjectMapper YAML =
-      YAMLMapper.builder()
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .build();
+  private static final ObjectMapper FACTS = new ObjectMapper();
 
-  private final Path file;
-  private final JsonNode cases;
+  private final YamlFile yaml;
+  private final Case[] cases;
 
-  private PolicyTestFile(Path file, JsonNode cases) {
-    this.file = file;
-    this.cases = cases;
+  private record Case(
+      String name, List<JsonNode> given, List<JsonNode> expect, List<String> never) {}
+
+  private PolicyTestFile(YamlFile yaml) throws YamlException {
+    this.yaml = yaml;
+    this.cases = yaml.bind(Case[].class);
+    if (cases.length == 0 || Arrays.asList(cases).contains(null)) {
+      throw yaml.error("", "expected a list of test cases with [name], [given] and [expect]");
+    }
   }
 
   /**
@@ -53,39 +56,27 @@ public final class PolicyTestFile {
   public record Outcome(String name, List<String> failures, Set<Derivation> concluding) {}
 
   /** Reads a test file. On failure, the exception message is a single line for the user. */
-  public static PolicyTestFile read(Path file) throws PolicyTestException {
-    try {
-      JsonNode cases = YAML.readTree(file.toFile());
-      if (cases == null || !cases.isArray() || cases.isEmpty()) {
-        throw new PolicyTestException(
-            file + ": no list of cases; write '- name: …', 'given: […]', 'expect: […]'");
-      }
-      return new PolicyTestFile(file, cases);
-    } catch (JsonProcessingException e) {
-      String where = e.getLocation() == null ? "" : ":" + e.getLocation().getLineNr();
-      throw new PolicyTestException(
-          file + where + ": " + e.getOriginalMessage().lines().findFirst().orElse("not YAML"), e);
-    } catch (IOException e) {
-      throw new PolicyTestException(file + ": cannot be read [" + e.getMessage() + "]", e);
-    }
+  public static PolicyTestFile read(Path file) throws YamlException {
+    return new PolicyTestFile(YamlFile.read(file));
   }
 
   /** Runs all cases against the user policies of a policy set. */
-  public List<Outcome> run(PolicySet policies) throws PolicyTestException {
+  public List<Outcome> run(PolicySet policies) throws YamlException {
     List<Outcome> outcomes = new ArrayList<>();
-    for (JsonNode one : cases) {
-      String name = one.path("name").asText("case " + (outcomes.size() + 1));
-      outcomes.add(run(name, one, policies));
+    for (int i = 0; i < cases.length; i++) {
+      String name = Objects.requireNonNullElse(cases[i].name(), "case " + (i + 1));
+      outcomes.add(run(name, cases[i], "/" + i, policies));
     }
     return outcomes;
   }
 
-  private Outcome run(String name, JsonNode one, PolicySet policies) throws PolicyTestException {
-    checkKeys(name, one);
+  private Outcome run(String name, Case test, String at, PolicySet policies) throws YamlException {
+    if (test.expect().isEmpty() && test.never().isEmpty()) {
+      throw yaml.error(at, "the test case checks nothing; add [expect] or [never]");
+    }
     List<Object> facts = new ArrayList<>();
-    for (JsonNode given : one.path("given")) {
-      Map.Entry<String, JsonNode> entry = onlyEntry(name, given);
-      facts.add(fact(name, entry.getKey(), entry.getValue()));
+    for (JsonNode given : test.given()) {
+      facts.add(fact(at + "/given/" + facts.size(), given));
     }
     Conclusions conclusions;
     try {
@@ -94,19 +85,20 @@ public final class PolicyTestFile {
       return new Outcome(name, List.of(failure.getMessage()), Set.of());
     }
     List<String> failures = new ArrayList<>();
-    for (JsonNode expected : one.path("expect")) {
-      Map.Entry<String, JsonNode> entry = onlyEntry(name, expected);
-      List<?> concluded = conclusions.of(type(name, entry.getKey()));
+    for (int i = 0; i < test.expect().size(); i++) {
+      String item = at + "/expect/" + i;
+      Map.Entry<String, JsonNode> entry = onlyEntry(item, test.expect().get(i));
+      List<?> concluded = conclusions.of(type(item, entry.getKey()));
       if (concluded.stream()
-          .noneMatch(fact -> matchesExpected(entry.getValue(), YAML.valueToTree(fact)))) {
+          .noneMatch(fact -> matchesExpected(entry.getValue(), FACTS.valueToTree(fact)))) {
         failures.add(
             "expected " + entry.getKey() + " " + entry.getValue() + ", concluded " + concluded);
       }
     }
-    for (JsonNode never : one.path("never")) {
-      List<?> concluded = conclusions.of(type(name, never.asText()));
+    for (String never : test.never()) {
+      List<?> concluded = conclusions.of(type(at + "/never", never));
       if (!concluded.isEmpty()) {
-        failures.add("expected no " + never.asText() + ", concluded " + concluded);
+        failures.add("expected no " + never + ", concluded " + concluded);
       }
     }
     return new Outcome(name, failures, conclusions.rules());
@@ -125,71 +117,47 @@ public final class PolicyTestFile {
     return conclusions;
   }
 
-  private void checkKeys(String name, JsonNode one) throws PolicyTestException {
-    for (Iterator<String> keys = one.fieldNames(); keys.hasNext(); ) {
-      String key = keys.next();
-      if (!List.of("name", "given", "expect", "never").contains(key)) {
-        throw problem(name, "[" + key + "] is not known; use name, given, expect, never");
-      }
-    }
-    if (one.path("expect").isEmpty() && one.path("never").isEmpty()) {
-      throw problem(name, "it expects nothing; add expect or never");
-    }
-  }
-
-  private Map.Entry<String, JsonNode> onlyEntry(String name, JsonNode node)
-      throws PolicyTestException {
+  private Map.Entry<String, JsonNode> onlyEntry(String at, JsonNode node) throws YamlException {
     if (!node.isObject() || node.size() != 1) {
-      throw problem(name, "[" + node + "] is not one record; write 'Record: {component: value}'");
+      throw yaml.error(at, "expected one 'Record: {component: value}', but found [" + node + "]");
     }
-    return node.fields().next();
+    return node.properties().iterator().next();
   }
 
-  private Object fact(String name, String typeName, JsonNode values) throws PolicyTestException {
-    Class<? extends Record> type = type(name, typeName);
-    ObjectNode complete = YAML.createObjectNode();
+  private Object fact(String at, JsonNode given) throws YamlException {
+    Map.Entry<String, JsonNode> entry = onlyEntry(at, given);
+    Class<? extends Record> type = type(at, entry.getKey());
+    ObjectNode values = FACTS.createObjectNode();
     for (RecordComponent component : type.getRecordComponents()) {
       if (component.getType() == String.class) {
-        complete.put(component.getName(), "");
+        values.put(component.getName(), "");
       }
     }
-    List<String> known =
-        Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
-    for (Iterator<String> given = values.fieldNames(); given.hasNext(); ) {
-      String component = given.next();
-      if (!known.contains(component)) {
-        throw problem(
-            name, typeName + " has no [" + component + "]; it has " + String.join(", ", known));
-      }
-    }
-    if (values.isObject()) {
-      complete.setAll((ObjectNode) values);
+    if (entry.getValue() instanceof ObjectNode written) {
+      values.setAll(written);
     }
     try {
-      return YAML.treeToValue(complete, type);
+      return FACTS.treeToValue(values, type);
+    } catch (UnrecognizedPropertyException e) {
+      throw yaml.error(
+          at, YamlFile.unknown("component", e.getPropertyName(), e.getKnownPropertyIds()));
     } catch (JsonProcessingException e) {
       String component =
           e instanceof JsonMappingException where && !where.getPath().isEmpty()
               ? where.getPath().get(0).getFieldName()
               : "";
-      throw problem(
-          name,
-          "%s: [%s] is no value for [%s]; docs/reference/vocabulary.md says what it takes"
-              .formatted(typeName, values.path(component).asText(), component));
+      throw yaml.error(
+          at,
+          "invalid value [%s] for [%s] of %s; see docs/reference/vocabulary.md"
+              .formatted(values.path(component).asText(), component, entry.getKey()));
     }
   }
 
-  private Class<? extends Record> type(String name, String typeName) throws PolicyTestException {
-    return Vocabulary.ofBuiltInRules(typeName)
+  private Class<? extends Record> type(String at, String name) throws YamlException {
+    return Vocabulary.ofBuiltInRules(name)
         .orElseThrow(
             () ->
-                problem(
-                    name,
-                    "there is no record [" + typeName + "]; the vocabulary reference lists all"));
-  }
-
-  private PolicyTestException problem(String name, String what) {
-    return new PolicyTestException(file + ": " + name + ": " + what);
+                yaml.error(at, "unknown record [" + name + "]; see docs/reference/vocabulary.md"));
   }
 
   /** Returns whether the named components are equal; objects and lists are compared as a whole. */

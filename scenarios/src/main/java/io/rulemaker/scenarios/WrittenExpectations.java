@@ -1,0 +1,95 @@
+package io.rulemaker.scenarios;
+
+import io.rulemaker.scenarios.Expectation.Because;
+import io.rulemaker.scenarios.Expectation.Believed;
+import io.rulemaker.scenarios.Expectation.Done;
+import io.rulemaker.scenarios.Expectation.FailCount;
+import io.rulemaker.scenarios.Expectation.Fenced;
+import io.rulemaker.scenarios.Expectation.Flagged;
+import io.rulemaker.scenarios.Expectation.NodeState;
+import io.rulemaker.scenarios.Expectation.NotDone;
+import io.rulemaker.scenarios.Expectation.NothingMoved;
+import io.rulemaker.scenarios.Expectation.Order;
+import io.rulemaker.scenarios.Expectation.Promoted;
+import io.rulemaker.scenarios.Expectation.Quorum;
+import io.rulemaker.scenarios.Expectation.Running;
+import io.rulemaker.scenarios.Expectation.Unpromoted;
+import io.rulemaker.transport.yaml.YamlException;
+import io.rulemaker.transport.yaml.YamlFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The {@code expect} mapping of a scenario step. Resources and nodes map to their values. */
+record WrittenExpectations(
+    Map<String, List<String>> running,
+    Map<String, List<String>> promoted,
+    Map<String, List<String>> unpromoted,
+    Map<String, List<String>> believed,
+    List<String> stopped,
+    List<String> done,
+    List<String> notDone,
+    List<String> order,
+    boolean nothingMoved,
+    List<String> fenced,
+    Map<String, String> nodes,
+    Map<String, String> because,
+    Map<String, Map<String, String>> failCount,
+    List<String> blocked,
+    List<String> unmanaged,
+    List<String> failed,
+    boolean quorum) {
+  private static final Set<String> STATES =
+      Set.of("online", "offline", "standby", "maintenance", "unclean", "pending");
+
+  /** Returns the expectations with their line numbers; {@code at} points to this mapping. */
+  List<Expectation> toExpectations(YamlFile yaml, String at) throws YamlException {
+    List<Expectation> all = new ArrayList<>();
+    running.forEach(
+        (id, on) -> all.add(new Running(yaml.line(at + "/running/" + id), id, new TreeSet<>(on))));
+    promoted.forEach(
+        (id, on) ->
+            all.add(new Promoted(yaml.line(at + "/promoted/" + id), id, new TreeSet<>(on))));
+    unpromoted.forEach(
+        (id, on) ->
+            all.add(new Unpromoted(yaml.line(at + "/unpromoted/" + id), id, new TreeSet<>(on))));
+    believed.forEach(
+        (id, on) ->
+            all.add(new Believed(yaml.line(at + "/believed/" + id), id, new TreeSet<>(on))));
+    stopped.forEach(id -> all.add(new Running(yaml.line(at + "/stopped"), id, Set.of())));
+
+    done.forEach(pattern -> all.add(new Done(yaml.line(at + "/done"), pattern)));
+    notDone.forEach(pattern -> all.add(new NotDone(yaml.line(at + "/not-done"), pattern)));
+    if (yaml.has(at + "/order")) {
+      all.add(new Order(yaml.line(at + "/order"), order));
+    }
+    if (nothingMoved) {
+      all.add(new NothingMoved(yaml.line(at + "/nothing-moved")));
+    }
+    if (yaml.has(at + "/fenced")) {
+      all.add(new Fenced(yaml.line(at + "/fenced"), new TreeSet<>(fenced)));
+    }
+
+    for (Map.Entry<String, String> node : nodes.entrySet()) {
+      String pointer = at + "/nodes/" + node.getKey();
+      if (!STATES.contains(node.getValue())) {
+        throw yaml.error(pointer, YamlFile.unknown("node state", node.getValue(), STATES));
+      }
+      all.add(new NodeState(yaml.line(pointer), node.getKey(), node.getValue()));
+    }
+    because.forEach((id, text) -> all.add(new Because(yaml.line(at + "/because/" + id), id, text)));
+    for (String id : failCount.keySet()) {
+      int line = yaml.line(at + "/fail-count/" + id);
+      failCount.get(id).forEach((node, count) -> all.add(new FailCount(line, id, node, count)));
+    }
+    blocked.forEach(id -> all.add(new Flagged(yaml.line(at + "/blocked"), id, "blocked")));
+    unmanaged.forEach(id -> all.add(new Flagged(yaml.line(at + "/unmanaged"), id, "unmanaged")));
+    failed.forEach(id -> all.add(new Flagged(yaml.line(at + "/failed"), id, "failed")));
+    if (yaml.has(at + "/quorum")) {
+      all.add(new Quorum(yaml.line(at + "/quorum"), quorum));
+    }
+    return all;
+  }
+}
