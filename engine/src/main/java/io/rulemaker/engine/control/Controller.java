@@ -13,6 +13,7 @@ import io.rulemaker.engine.port.Require;
 import io.rulemaker.engine.port.TransitionKey;
 import io.rulemaker.engine.simulate.ActionNames;
 import io.rulemaker.engine.transition.GraphAction;
+import io.rulemaker.engine.transition.TransitionGraph;
 import io.rulemaker.engine.transition.TransitionRun;
 import io.rulemaker.engine.value.Score;
 import io.rulemaker.rules.PolicySet;
@@ -348,7 +349,11 @@ public final class Controller {
     decision = made;
     settings = new Settings(decision.cluster().options());
     transitions++;
-    transition = new TransitionRun(PromotionBarrier.addTo(decision.graph()), settings.limits());
+    TransitionGraph graph = decision.graph();
+    if (isRetryForUnexecutedActions) {
+      graph = ConnectionCycles.removeFrom(graph, decision.cluster());
+    }
+    transition = new TransitionRun(PromotionBarrier.addTo(graph), settings.limits());
     records =
         new OperationHistoryWriter(
             cib, new ActionNames(decision.cluster()), problem -> step.wants(new Note(problem)));

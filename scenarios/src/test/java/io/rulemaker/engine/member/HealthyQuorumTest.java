@@ -295,11 +295,50 @@ class HealthyQuorumTest {
     assertEquals(1, cluster.world().nodesOf("app").size());
   }
 
+  @Test
+  void movesResourcesToAndFromAnExecutorWhileItsConnectionMigrates() throws Exception {
+    executors = List.of("x1");
+    start(
+        3,
+        DEVICE
+            + DB_ON_N2
+            + "primitive app Dummy\nlocation edge app 100: x1\norder app-first app db\n");
+    String holder =
+        cluster.leader().state().cib().child("status").children("node_state").stream()
+            .filter(state -> holdsConnection(state, "x1"))
+            .findFirst()
+            .orElseThrow()
+            .get("uname");
+
+    change(
+        new ConfigurationEdit(cluster.leader().state().cib())
+            .move("db", "x1")
+            .move("app", "n2")
+            .ban("x1", holder));
+    cluster.pass(30_000);
+
+    assertEquals(Set.of("x1"), cluster.world().nodesOf("db"));
+    assertEquals(Set.of("n2"), cluster.world().nodesOf("app"));
+  }
+
+  private static boolean holdsConnection(Element nodeState, String executor) {
+    List<Element> monitors = new ArrayList<>();
+    nodeState.walk(
+        entry -> {
+          if (entry.get("operation_key", "").matches(executor + "_monitor_[1-9].*")) {
+            monitors.add(entry);
+          }
+        });
+    return !monitors.isEmpty();
+  }
+
   private void setBatchLimit(String value) {
-    ConfigurationEdit edit = new ConfigurationEdit(cluster.leader().state().cib());
-    edit.property("batch-limit", value);
+    change(new ConfigurationEdit(cluster.leader().state().cib()).property("batch-limit", value));
+  }
+
+  private void change(ConfigurationEdit edit) {
     List<Reply> replies = new ArrayList<>();
-    Command change = new Command.ChangeConfiguration(null, edit.result(), "limit", "test");
+    Command change = new Command.ChangeConfiguration(null, edit.result(), "a change", "test");
     cluster.leader().service().ask(change, replies::add);
     cluster.pass(1_000);
     assertInstanceOf(Reply.Done.class, replies.get(0));
