@@ -62,6 +62,7 @@ class ArchitectureTest {
           // Devices, pipes, and files in /run that must not survive a reboot.
           "AgentTools",
           "Console",
+          "RunningAgents",
           "SbdGuard",
           "StartedFiles",
           "WatchdogStateFile",

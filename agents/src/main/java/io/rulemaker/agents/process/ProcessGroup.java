@@ -57,17 +57,24 @@ final class ProcessGroup {
     return members;
   }
 
-  /**
-   * Returns whether a live process belongs to this group. Parses {@code PID (NAME) STATE PPID PGRP
-   * …}, where the name may contain spaces and parentheses.
-   */
   private boolean containsProcess(Path process) {
+    String[] status = status(process);
+    return status != null && Long.parseLong(status[2]) == id;
+  }
+
+  /**
+   * Returns the fields of a process's {@code stat} file that follow its name: state, parent, group
+   * and so on. The name may contain spaces and parentheses.
+   *
+   * @return null if the process has exited
+   */
+  static String[] status(Path process) {
     try {
       String stat = Files.readString(process.resolve("stat"));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 4);
-      return Long.parseLong(fields[2]) == id && !fields[0].equals("Z");
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
+      return fields[0].equals("Z") ? null : fields;
     } catch (IOException e) {
-      return false; // the process has exited in the meantime
+      return null;
     }
   }
 }

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -40,6 +41,7 @@ public final class ProcessRunner implements AutoCloseable {
 
   private final long killGraceMs;
   private final ScheduledExecutorService worker;
+  private final Optional<RunningAgents> agents;
 
   /**
    * Creates a runner with its own thread pool.
@@ -49,6 +51,12 @@ public final class ProcessRunner implements AutoCloseable {
    *     occupy one
    */
   public ProcessRunner(long killGraceMs, int threads) {
+    this(killGraceMs, threads, null);
+  }
+
+  /** Creates a runner that delays an agent while an orphaned one of its resource is running. */
+  public ProcessRunner(long killGraceMs, int threads, RunningAgents agents) {
+    this.agents = Optional.ofNullable(agents);
     this.killGraceMs = killGraceMs;
     this.worker = Executors.newScheduledThreadPool(threads, daemonThreads());
   }
@@ -72,6 +80,10 @@ public final class ProcessRunner implements AutoCloseable {
   }
 
   private void start(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
+    if (agents.filter(running -> running.blocks(spec)).isPresent()) {
+      worker.schedule(() -> start(spec, whenDone), OUTPUT_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      return;
+    }
     List<String> command = new ArrayList<>(PREFIX);
     command.addAll(spec.command());
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -85,6 +97,7 @@ public final class ProcessRunner implements AutoCloseable {
           new ProcessOutcome(ProcessOutcome.Ending.NOT_STARTED, -1, "", e.getMessage(), 0));
       return;
     }
+    agents.ifPresent(running -> running.add(process.pid(), spec));
     new Child(process, spec, whenDone).begin();
   }
 
@@ -161,6 +174,7 @@ public final class ProcessRunner implements AutoCloseable {
     }
 
     private void finish() {
+      agents.ifPresent(running -> running.remove(process.pid()));
       outputPollTask.cancel(false);
       timeoutTask.cancel(false);
       fetch();

@@ -6,6 +6,7 @@ import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.LocalExecutor;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.agents.process.ProcessRunner;
+import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.MemberOutput;
@@ -46,7 +47,7 @@ final class LocalWorker implements AutoCloseable {
 
   private static final int THREADS = 2;
 
-  private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, THREADS);
+  private final ProcessRunner processes;
   private final LocalExecutor executor;
   private final LocalFencer fencer;
 
@@ -63,6 +64,7 @@ final class LocalWorker implements AutoCloseable {
    */
   LocalWorker(
       StartedResourceStore started,
+      RunningAgents running,
       Map<String, String> environment,
       Path agentLogs,
       ConnectionAgent connections,
@@ -73,6 +75,7 @@ final class LocalWorker implements AutoCloseable {
       Clock clock,
       Consumer<Event> reports) {
 
+    this.processes = new ProcessRunner(KILL_GRACE_MS, THREADS, running);
     createStateDirectory();
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions =

@@ -1,6 +1,7 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.agents.StartedResourceStore;
+import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.cli.channel.LocalServer;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
@@ -215,11 +216,13 @@ final class NodeService implements ClusterLink.Listener {
             this::ownPolicies);
     AccessGate gate = new AccessGate(clients::ask, clocks.wall());
     StartedResourceStore started;
+    RunningAgents running;
     try {
       this.server =
           new LocalServer(
               config.socket(), config.socketGroup(), config.node(), user -> gate.of(user, null));
       started = new StartedFiles(runtimePath("started"), config.node());
+      running = new RunningAgents(runtimePath("agents"));
       this.tools =
           new AgentTools(
               config.data().resolve(AgentTools.FOLDER),
@@ -251,6 +254,7 @@ final class NodeService implements ClusterLink.Listener {
     this.worker =
         new LocalWorker(
             started,
+            running,
             tools.environment(),
             config.agentLogs(),
             connections,

@@ -7,6 +7,10 @@ import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.engine.value.Task;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -23,6 +27,9 @@ public final class SimulatedAgents implements Executor {
   private final PromotionScoreAttribute scores;
   private final String machine;
   private int underWay;
+
+  /** The resources with a running agent, and the calls that wait for it after a service restart. */
+  private final Map<String, List<Runnable>> waiting = new HashMap<>();
 
   /** The current rates of agent failures and hangs, per 1000 calls. */
   public static final class Trouble {
@@ -61,6 +68,11 @@ public final class SimulatedAgents implements Executor {
       power.after(1, () -> whenDone.accept(missing));
       return;
     }
+    if (waiting.containsKey(request.resource())) {
+      waiting.get(request.resource()).add(() -> perform(request, whenDone));
+      return;
+    }
+    waiting.put(request.resource(), new ArrayList<>());
     try {
       watcher.called(machine, request);
     } catch (InvariantViolation violation) {
@@ -94,6 +106,7 @@ public final class SimulatedAgents implements Executor {
           OperationResult result = result(request, done, hung, fails).after(durationMs);
           scores.after(request, result.exitCode());
           watcher.ended(machine, request, result);
+          waiting.remove(request.resource()).forEach(Runnable::run);
           whenDone.accept(result);
         });
   }

@@ -1,0 +1,109 @@
+package io.rulemaker.agents.process;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the running resource agents, one file per process. Agents survive a crash of the service.
+ * Its next run must let them finish before it probes, or it would report a resource as stopped that
+ * is about to start.
+ */
+public final class RunningAgents {
+  private static final Logger LOG = LoggerFactory.getLogger(RunningAgents.class);
+  private static final String RESOURCE_VARIABLE = "OCF_RESOURCE_INSTANCE";
+
+  /** The position of the start time in {@code /proc/PID/stat}, counted from the state. */
+  private static final int START_TIME_FIELD = 19;
+
+  private final Path directory;
+  private final List<Orphan> orphans = new CopyOnWriteArrayList<>();
+
+  /**
+   * An agent that an earlier run of the service started.
+   *
+   * @param startTime distinguishes the process from a later one with the same PID
+   * @param deadlineNanos when it times out, on the system-wide monotonic clock
+   */
+  private record Orphan(long pid, String startTime, long deadlineNanos, String resource) {}
+
+  /**
+   * Reads the records of the previous run.
+   *
+   * @param directory a directory that a reboot empties; created if necessary
+   */
+  public RunningAgents(Path directory) throws IOException {
+    this.directory = Files.createDirectories(directory);
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[0-9]*")) {
+      for (Path file : files) {
+        long pid = Long.parseLong(file.getFileName().toString());
+        String[] fields = Files.readString(file).split(" ", 3);
+        if (fields.length == 3 && fields[0].equals(startTime(pid))) {
+          LOG.warn("Waiting for the agent of [{}] that was running before the restart", fields[2]);
+          orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
+        } else {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether an orphaned agent of the same resource is still running. Kills it if it has
+   * exceeded its timeout.
+   */
+  boolean blocks(ProcessSpec spec) {
+    boolean blocked = false;
+    for (Orphan orphan : orphans) {
+      if (!orphan.startTime().equals(startTime(orphan.pid()))) {
+        orphans.remove(orphan);
+        remove(orphan.pid());
+      } else if (orphan.resource().equals(spec.environment().get(RESOURCE_VARIABLE))) {
+        blocked = true;
+        if (System.nanoTime() - orphan.deadlineNanos() > 0) {
+          new ProcessGroup(orphan.pid()).kill();
+        }
+      }
+    }
+    return blocked;
+  }
+
+  /** Records a new process, if it is a resource agent. */
+  void add(long pid, ProcessSpec spec) {
+    String resource = spec.environment().get(RESOURCE_VARIABLE);
+    if (resource == null) {
+      return;
+    }
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(spec.timeoutMs());
+    try {
+      Files.writeString(file(pid), startTime(pid) + " " + deadlineNanos + " " + resource);
+    } catch (IOException e) {
+      LOG.warn("Cannot record the agent process of [{}]: {}", resource, e.toString());
+    }
+  }
+
+  /** Removes the record of a process that has exited. */
+  void remove(long pid) {
+    try {
+      Files.deleteIfExists(file(pid));
+    } catch (IOException e) {
+      LOG.warn("Cannot delete [{}]: {}", file(pid), e.toString());
+    }
+  }
+
+  private Path file(long pid) {
+    return directory.resolve(Long.toString(pid));
+  }
+
+  /** Returns the start time of a process in clock ticks since boot; null if it has exited. */
+  private static String startTime(long pid) {
+    String[] status = ProcessGroup.status(Path.of("/proc", Long.toString(pid)));
+    return status == null ? null : status[START_TIME_FIELD];
+  }
+}
