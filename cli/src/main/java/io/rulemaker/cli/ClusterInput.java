@@ -1,11 +1,12 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.EffectivePolicies;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.LiveSession;
+import io.rulemaker.cli.live.Output;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
@@ -112,13 +113,17 @@ final class ClusterInput {
     return ClusterReader.read(in, "standard input", unsaid);
   }
 
+  Output output() {
+    return session.output;
+  }
+
   /** Returns whether {@code --live} was specified. */
   boolean isLive() {
     return live;
   }
 
   private Element running() throws CommandFailure {
-    Reply.State state = session.state();
+    Reply.State state = session.admin().state();
     inForce = state.policies();
     surroundings = state.surroundings();
     return state.cib();

@@ -1,11 +1,13 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.https.RemoteMember;
 import io.rulemaker.cli.live.FileCluster;
-import io.rulemaker.cli.live.LiveConnection;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.engine.member.Command;
@@ -34,7 +36,7 @@ final class ClusterLocator {
   static LiveConnector standard() {
     return whom -> {
       if (whom.socket() != null && whom.server() != null) {
-        throw new CommandFailure(ExitCodes.USAGE, "both --socket and --server: name one member");
+        throw new AdminException(INVALID_ARGUMENT, "both --socket and --server: name one member");
       }
       String file = or(null, FILE_VARIABLE);
       if (file != null && whom.socket() == null && whom.server() == null) {
@@ -71,20 +73,20 @@ final class ClusterLocator {
   private static final class Member implements LiveConnection {
     private final LiveClient client;
 
-    Member(Path socket) throws CommandFailure {
+    Member(Path socket) {
       try {
         client = LiveClient.connect(socket);
       } catch (IOException e) {
-        throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
+        throw new AdminException(UNREACHABLE, e.getMessage(), e);
       }
     }
 
     @Override
-    public Reply ask(Command command) throws CommandFailure {
+    public Reply ask(Command command) {
       try {
         return client.ask(command);
       } catch (IOException e) {
-        throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
+        throw new AdminException(UNREACHABLE, e.getMessage(), e);
       }
     }
 

@@ -1,17 +1,17 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.PolicyComparison;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
+import io.rulemaker.engine.survive.DecisionDifference;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scenarios.recording.DecisionDifference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,11 +1,12 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.Draft;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.CommandTranslator.UnsupportedCommandException;
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Program;
-import io.rulemaker.cli.live.Draft;
+import io.rulemaker.cli.live.ChangePrinter;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import java.io.BufferedReader;
@@ -188,24 +189,20 @@ final class CrmShell {
       draft = null;
       return ExitCodes.OK;
     }
-    return attempt(() -> draft = new Draft(live.open(new MemberOptions())));
+    return attempt(() -> draft = new Draft(live.admin(new MemberOptions())));
   }
 
   private int commit(boolean force) {
-    return attempt(() -> draft.commit(console, force));
+    return attempt(() -> draft.commit(force, ChangePrinter.warnings(console)));
   }
 
-  private interface Attempt {
-    void run() throws CommandFailure;
-  }
-
-  private int attempt(Attempt attempt) {
+  private int attempt(Runnable attempt) {
     try {
       attempt.run();
       return ExitCodes.OK;
-    } catch (CommandFailure e) {
+    } catch (AdminException e) {
       console.error(Program.name() + ": " + e.getMessage());
-      return e.exitCode();
+      return e.kind().exitCode();
     }
   }
 
@@ -263,7 +260,7 @@ final class CrmShell {
     if (what.equals("new")) {
       shadowName = name.equals("live") ? "copy" : name;
       live = whom -> shadow;
-      int code = attempt(() -> shadow = new Draft(running.open(new MemberOptions())));
+      int code = attempt(() -> shadow = new Draft(running.admin(new MemberOptions())));
       return code == ExitCodes.OK ? enter(level) : code;
     }
     if (what.equals("use") || what.equals("delete")) {
@@ -279,7 +276,7 @@ final class CrmShell {
       return ExitCodes.NO_SUCH_THING;
     }
     if (what.equals("commit")) {
-      return attempt(() -> shadow.commit(console, false));
+      return attempt(() -> shadow.commit(false, ChangePrinter.warnings(console)));
     }
     if (what.equals("reset")) {
       return attempt(shadow::begin);

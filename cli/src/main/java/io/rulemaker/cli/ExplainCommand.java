@@ -1,10 +1,10 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.PolicyAdvice;
-import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.Decision;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.explain.ActionExplanation;
@@ -14,13 +14,10 @@ import io.rulemaker.engine.explain.ResourceExplanation;
 import io.rulemaker.engine.explain.Standing;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Explains the placement of a resource or the reason for an action. */
@@ -59,9 +56,6 @@ final class ExplainCommand implements Callable<Integer> {
       description = "Explain what prevents the resource from running on this node.")
   private String nodeName;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
-
   ExplainCommand(Console console) {
     this.console = console;
   }
@@ -80,7 +74,7 @@ final class ExplainCommand implements Callable<Integer> {
       explainNode(decision, explainer, resource);
     } else {
       ResourceExplanation explanation = explainer.resource(resource);
-      print(explanation, ExplanationText.of(explanation));
+      input.output().show(explanation, () -> print(ExplanationText.of(explanation)));
     }
     return ExitCodes.OK;
   }
@@ -93,11 +87,9 @@ final class ExplainCommand implements Callable<Integer> {
           "there is no resource and no action [%s] in this cluster; '%s' lists the resources"
               .formatted(subject, input.listing()));
     }
-    if (json) {
-      console.json(actions);
-    } else {
-      actions.forEach(action -> ExplanationText.of(action).forEach(console::line));
-    }
+    input
+        .output()
+        .show(actions, () -> actions.forEach(action -> print(ExplanationText.of(action))));
   }
 
   private void explainNode(Decision decision, Explainer explainer, Resource resource)
@@ -109,27 +101,33 @@ final class ExplainCommand implements Callable<Integer> {
           "there is no node [" + nodeName + "]; the nodes are " + decision.cluster().nodes);
     }
     Standing standing = explainer.on(resource, node);
-    if (json) {
-      Map<String, Object> answer = new LinkedHashMap<>();
-      answer.put("resource", resource.id);
-      answer.put("node", node.name);
-      answer.put("runs", standing.runs());
-      answer.put("answer", standing.answer());
-      answer.put("points", standing.points());
-      answer.put("explanation", explainer.resource(resource));
-      console.json(answer);
-      return;
-    }
-    console.line(standing.answer());
-    standing.points().forEach(point -> console.line("  * " + point));
-    ExplanationText.of(explainer.resource(resource)).forEach(console::line);
+    ResourceExplanation explanation = explainer.resource(resource);
+    input
+        .output()
+        .show(
+            new NodeExplanation(
+                resource.id,
+                node.name,
+                standing.runs(),
+                standing.answer(),
+                standing.points(),
+                explanation),
+            () -> {
+              console.line(standing.answer());
+              standing.points().forEach(point -> console.line("  * " + point));
+              print(ExplanationText.of(explanation));
+            });
   }
 
-  private void print(Object explanation, List<String> text) throws CommandFailure {
-    if (json) {
-      console.json(explanation);
-    } else {
-      text.forEach(console::line);
-    }
+  private record NodeExplanation(
+      String resource,
+      String node,
+      boolean runs,
+      String answer,
+      List<String> points,
+      ResourceExplanation explanation) {}
+
+  private void print(List<String> lines) {
+    lines.forEach(console::line);
   }
 }

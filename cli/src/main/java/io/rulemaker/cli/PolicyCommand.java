@@ -1,9 +1,9 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.EffectivePolicies;
 import io.rulemaker.cli.live.PolicyAdvice;
 import io.rulemaker.cli.report.RuleTrace;
 import io.rulemaker.engine.cib.CibException;
@@ -163,11 +163,13 @@ final class PolicyCommand {
           String word)
       throws CommandFailure {
     Element cib = input.read(console);
-    if (time) {
-      RuleTrace.times(cib, input.policies(), input.now(cib)).forEach(console::line);
-      return;
-    }
-    RuleTrace.of(cib, input.policies(), input.now(cib), word).forEach(console::line);
+    input
+        .output()
+        .list(
+            time
+                ? RuleTrace.times(cib, input.policies(), input.now(cib))
+                : RuleTrace.of(cib, input.policies(), input.now(cib), word),
+            line -> line);
   }
 
   @Command(

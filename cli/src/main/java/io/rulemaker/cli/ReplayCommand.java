@@ -1,10 +1,10 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.https.TimelinePage;
-import io.rulemaker.cli.live.EffectivePolicies;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.recording.RecordingException;

@@ -1,12 +1,12 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Program;
-import io.rulemaker.cli.live.EffectivePolicies;
 import io.rulemaker.cli.live.LiveConnector;
-import io.rulemaker.cli.live.LiveSession;
+import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.cli.live.PolicyAdvice;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
@@ -80,13 +80,15 @@ final class SimulateCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nFiles to write:%n")
   private SimulateOptions.Files files = new SimulateOptions.Files();
 
-  @Mixin private final LiveSession session;
+  @Mixin private MemberOptions member;
+
+  private final LiveConnector connector;
 
   private List<PolicySource> inForce = List.of();
 
   SimulateCommand(Console console, LiveConnector source) {
     this.console = console;
-    this.session = new LiveSession(console, source);
+    this.connector = source;
   }
 
   @Override
@@ -118,7 +120,7 @@ final class SimulateCommand implements Callable<Integer> {
     try {
       Path source = source();
       if (input.live && source == null) {
-        Reply.State state = session.state();
+        Reply.State state = connector.admin(member).state();
         inForce = state.policies();
         return state.cib();
       }

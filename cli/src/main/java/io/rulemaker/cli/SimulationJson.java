@@ -3,7 +3,7 @@ package io.rulemaker.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.cli.report.StatusJson;
+import io.rulemaker.admin.status.StatusJson;
 import io.rulemaker.engine.Decision;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;

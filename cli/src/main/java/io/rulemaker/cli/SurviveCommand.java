@@ -46,9 +46,6 @@ final class SurviveCommand implements Callable<Integer> {
   @Option(names = "--all", description = "Also show failures that cause no outage.")
   private boolean all;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
-
   SurviveCommand(Console console) {
     this.console = console;
   }
@@ -68,17 +65,21 @@ final class SurviveCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
     }
     long harmful = forecasts.stream().filter(each -> !each.survived()).count();
-    if (json) {
-      console.json(forecasts);
-    } else {
-      String losses = pairs ? "two losses at once" : "single loss";
-      console.line(
-          "Survives any "
-              + losses
-              + ": "
-              + (harmful == 0 ? "yes" : "no, " + harmful + " of " + forecasts.size() + " do harm"));
-      forecasts.stream().filter(each -> all || shouldReport(each)).forEach(this::tell);
-    }
+    input
+        .output()
+        .show(
+            forecasts,
+            () -> {
+              String losses = pairs ? "two losses at once" : "single loss";
+              console.line(
+                  "Survives any "
+                      + losses
+                      + ": "
+                      + (harmful == 0
+                          ? "yes"
+                          : "no, " + harmful + " of " + forecasts.size() + " do harm"));
+              forecasts.stream().filter(each -> all || shouldReport(each)).forEach(this::tell);
+            });
     return harmful == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 

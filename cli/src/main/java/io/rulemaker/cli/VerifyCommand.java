@@ -39,9 +39,6 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Mixin private ClusterInput input;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
-
   @Option(names = "--strict", description = "Treat warnings as errors.")
   private boolean strict;
 
@@ -76,12 +73,8 @@ final class VerifyCommand implements Callable<Integer> {
     }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     long warnings = problems.size() - errors;
-    if (json) {
-      console.json(problems);
-    } else {
-      problems.forEach(problem -> console.line(problem.toString()));
-    }
-    if (!json && !(quiet && problems.isEmpty())) {
+    input.output().list(problems, Problem::toString);
+    if (input.output().isText() && !(quiet && problems.isEmpty())) {
       console.line(
           problems.isEmpty()
               ? "Nothing is wrong with this configuration."

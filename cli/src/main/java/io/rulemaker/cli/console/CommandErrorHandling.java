@@ -1,5 +1,6 @@
 package io.rulemaker.cli.console;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.port.Require;
 import io.rulemaker.rules.PolicyFailure;
@@ -64,7 +65,9 @@ public final class CommandErrorHandling {
 
   private static int failure(Exception exception, Console console) {
     int exitCode = exitCode(exception);
-    boolean defect = exitCode == ExitCodes.INTERNAL && !(exception instanceof CommandFailure);
+    boolean defect =
+        exitCode == ExitCodes.INTERNAL
+            && !(exception instanceof CommandFailure || exception instanceof AdminException);
     console.error(
         Program.name()
             + ": "
@@ -81,6 +84,8 @@ public final class CommandErrorHandling {
   private static int exitCode(Exception exception) {
     if (exception instanceof CommandFailure failure) {
       return failure.exitCode();
+    } else if (exception instanceof AdminException failure) {
+      return failure.kind().exitCode();
     } else if (exception instanceof PolicyFailure) {
       return ExitCodes.BAD_CONFIGURATION;
     } else if (exception instanceof Require.InvalidFieldException) {

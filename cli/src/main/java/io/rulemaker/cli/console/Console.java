@@ -8,6 +8,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
@@ -44,11 +45,11 @@ public final class Console {
   }
 
   /** Writes a value as pretty-printed JSON. */
-  public void json(Object value) throws CommandFailure {
+  public void json(Object value) {
     try {
       line(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value));
     } catch (JsonProcessingException e) {
-      throw new CommandFailure(ExitCodes.INTERNAL, "the answer cannot be written as JSON", e);
+      throw new UncheckedIOException(e);
     }
   }
 

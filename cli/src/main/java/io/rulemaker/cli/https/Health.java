@@ -3,8 +3,8 @@ package io.rulemaker.cli.https;
 import static org.eclipse.jetty.http.HttpStatus.OK_200;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 
-import io.rulemaker.cli.live.SafetyWarning;
-import io.rulemaker.cli.live.StatusView;
+import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.fencing.sbd.SbdDevice;
 import java.io.IOException;

@@ -10,13 +10,13 @@ import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.integration.IncomingMessageMapper;
 import io.rulemaker.cli.integration.Integrations;
-import io.rulemaker.cli.recipe.Recipe;
-import io.rulemaker.cli.recipe.RecipeException;
-import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.AttributeChanged;
 import io.rulemaker.engine.integration.Integration;

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.https;
 
-import io.rulemaker.cli.live.StatusView;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.rules.Derivation;

@@ -6,8 +6,8 @@ import static io.rulemaker.cli.https.ProblemList.Severity.OK;
 import static io.rulemaker.cli.https.ProblemList.Severity.WARNING;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
-import io.rulemaker.cli.live.SafetyWarning;
-import io.rulemaker.cli.live.StatusView;
+import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.PolicyRecord;
 import io.rulemaker.engine.control.UnconfirmedChange;

@@ -2,12 +2,12 @@ package io.rulemaker.cli.https;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.change.Preview;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.LiveCommands;
-import io.rulemaker.cli.live.LiveConnection;
-import io.rulemaker.cli.live.Preview;
-import io.rulemaker.cli.recipe.Recipe;
 import io.rulemaker.engine.survive.ChangeSimulation;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -131,13 +131,13 @@ final class RemoteCommands implements Router.Endpoint {
     StringWriter errors = new StringWriter();
     Console console = new Console(new PrintWriter(output), new PrintWriter(errors));
     int exitCode = LiveCommands.run(words, console, live);
-    ChangeSimulation changeSimulation = preview.changeSimulation();
+
     return new Outcome(
         exitCode,
         output.toString().lines().toList(),
         errors.toString().lines().toList(),
-        changeSimulation == null ? List.of() : changeSimulation.effects(),
-        changeSimulation == null ? List.of() : changeSimulation.fenced(),
+        preview.prediction().effects(),
+        preview.prediction().fenced(),
         exitCode == ExitCodes.OK ? actor.undo() : List.of());
   }
 

@@ -1,5 +1,10 @@
 package io.rulemaker.cli.https;
 
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
 import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
@@ -7,10 +12,9 @@ import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.LiveConnection;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.transport.Envelope;
@@ -56,10 +60,9 @@ public final class RemoteMember implements LiveConnection {
    * @param server the server URL, such as {@code https://s1:7801}
    * @param trust a PEM file with trusted certificates; null to use this machine's default
    *     certificate authorities
-   * @throws CommandFailure if the settings or files are invalid
+   * @throws AdminException if the settings or files are invalid
    */
-  public RemoteMember(String server, Path trust, String user, Path tokenFile)
-      throws CommandFailure {
+  public RemoteMember(String server, Path trust, String user, Path tokenFile) {
     if (!server.matches("https://[^/?#@\\s]+/?")) {
       throw usage("Invalid --server '" + server + "': expected https://HOST:PORT.");
     }
@@ -74,12 +77,12 @@ public final class RemoteMember implements LiveConnection {
       this.authorization = "Basic " + Base64.getEncoder().encodeToString(pair);
       this.trust = trust == null ? SSLContext.getDefault() : trusting(trust);
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
     }
   }
 
-  private static CommandFailure usage(String text) {
-    return new CommandFailure(ExitCodes.USAGE, text);
+  private static AdminException usage(String text) {
+    return new AdminException(INVALID_ARGUMENT, text);
   }
 
   /** Returns a context that trusts the certificates in a PEM file, and no others. */
@@ -108,7 +111,7 @@ public final class RemoteMember implements LiveConnection {
   }
 
   @Override
-  public Reply ask(Command command) throws CommandFailure {
+  public Reply ask(Command command) {
     long number = ++lastRequestNumber;
     try {
       byte[] response = post(wire.write(new Envelope("client", number, command)));
@@ -118,19 +121,17 @@ public final class RemoteMember implements LiveConnection {
           && envelope.get().message() instanceof Reply reply) {
         return reply;
       }
-      throw new CommandFailure(
-          ExitCodes.NOT_CONNECTED, "[" + server + "] sent a reply of an incompatible version");
+      throw new AdminException(
+          UNREACHABLE, "[" + server + "] sent a reply of an incompatible version");
     } catch (WireFormat.WireException e) {
-      throw new CommandFailure(
-          ExitCodes.NOT_CONNECTED,
-          "[" + server + "] is not a Rulemaker node: " + e.getMessage(),
-          e);
+      throw new AdminException(
+          UNREACHABLE, "[" + server + "] is not a Rulemaker node: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.NOT_CONNECTED, "[" + server + "] " + describe(e), e);
+      throw new AdminException(UNREACHABLE, "[" + server + "] " + describe(e), e);
     }
   }
 
-  private byte[] post(byte[] request) throws IOException, CommandFailure {
+  private byte[] post(byte[] request) throws IOException {
     HttpsURLConnection connection = (HttpsURLConnection) url.openConnection();
     connection.setSSLSocketFactory(trust.getSocketFactory());
     connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
@@ -170,20 +171,20 @@ public final class RemoteMember implements LiveConnection {
     }
   }
 
-  private CommandFailure rejection(int status, HttpsURLConnection connection) {
+  private AdminException rejection(int status, HttpsURLConnection connection) {
     if (status == HTTP_UNAUTHORIZED) {
-      return new CommandFailure(
-          ExitCodes.DENIED, "[" + server + "] rejected the login: unknown user or invalid token");
+      return new AdminException(
+          DENIED, "[" + server + "] rejected the login: unknown user or invalid token");
     }
-    int exitCode =
+    AdminException.Kind kind =
         switch (status) {
-          case HTTP_FORBIDDEN, HTTP_TOO_MANY_REQUESTS -> ExitCodes.DENIED;
-          case HTTP_BAD_REQUEST, HTTP_ENTITY_TOO_LARGE -> ExitCodes.BAD_INPUT;
-          case HTTP_UNAVAILABLE -> ExitCodes.TEMPORARY;
-          default -> ExitCodes.NOT_CONNECTED;
+          case HTTP_FORBIDDEN, HTTP_TOO_MANY_REQUESTS -> DENIED;
+          case HTTP_BAD_REQUEST, HTTP_ENTITY_TOO_LARGE -> INVALID_INPUT;
+          case HTTP_UNAVAILABLE -> TRY_AGAIN;
+          default -> UNREACHABLE;
         };
-    return new CommandFailure(
-        exitCode, "[" + server + "] returned HTTP " + status + ": " + errorDetail(connection));
+    return new AdminException(
+        kind, "[" + server + "] returned HTTP " + status + ": " + errorDetail(connection));
   }
 
   private static String errorDetail(HttpsURLConnection connection) {

@@ -3,9 +3,9 @@ package io.rulemaker.cli.https;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cli.channel.PendingReply;
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.rules.PolicySet;
@@ -99,7 +99,7 @@ final class StateCache {
       if (view == null) {
         try {
           view = StatusView.of(state(), policies.get());
-        } catch (CommandFailure e) {
+        } catch (AdminException e) {
           throw new HttpError(SERVICE_UNAVAILABLE_503, e.getMessage(), e);
         }
       }

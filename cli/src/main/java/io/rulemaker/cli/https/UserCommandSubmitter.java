@@ -1,10 +1,11 @@
 package io.rulemaker.cli.https;
 
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.cli.channel.PendingReply;
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.LiveConnection;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
@@ -25,7 +26,7 @@ final class UserCommandSubmitter implements LiveConnection {
   }
 
   @Override
-  public Reply ask(Command command) throws CommandFailure {
+  public Reply ask(Command command) {
     String who = user.name() + " over https";
     Reply reply =
         PendingReply.get(
@@ -38,9 +39,8 @@ final class UserCommandSubmitter implements LiveConnection {
                     callback),
             LiveClient.TIMEOUT_MS);
     if (reply == null) {
-      throw new CommandFailure(
-          ExitCodes.NOT_CONNECTED,
-          "the member did not answer in time; whether it was done is unknown");
+      throw new AdminException(
+          UNREACHABLE, "the member did not answer in time; whether it was done is unknown");
     }
     if (reply instanceof Reply.Done && undo.isEmpty()) {
       undo = undoCommand(command);

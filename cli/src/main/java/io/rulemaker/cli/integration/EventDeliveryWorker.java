@@ -1,5 +1,6 @@
 package io.rulemaker.cli.integration;
 
+import io.rulemaker.admin.status.Progress;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.integration.CamelComponentLoader;

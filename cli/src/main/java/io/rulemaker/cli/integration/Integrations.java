@@ -1,5 +1,7 @@
 package io.rulemaker.cli.integration;
 
+import io.rulemaker.admin.status.IntegrationStates;
+import io.rulemaker.admin.status.Progress;
 import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.AttributeChanged;
@@ -29,10 +31,6 @@ import java.util.function.Supplier;
  * again with the same IDs.
  */
 public final class Integrations implements AutoCloseable {
-  /**
-   * The prefix of the attributes that hold the leader's progress; the integration name is appended.
-   */
-  public static final String STATE = "integration-";
 
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
 
@@ -172,7 +170,7 @@ public final class Integrations implements AutoCloseable {
     if (!(reply instanceof Reply.State state) || state.cib() == null) {
       return;
     }
-    states(state.cib())
+    IntegrationStates.of(state.cib())
         .forEach(
             (id, text) -> {
               EventDeliveryWorker delivery = deliveries.get(id);
@@ -199,50 +197,12 @@ public final class Integrations implements AutoCloseable {
               ? published.remove(id) != null
               : !state.equals(published.put(id, state))) {
             member.accept(
-                new Command.Happen(new AttributeChanged(node, STATE + id, state, true)),
+                new Command.Happen(
+                    new AttributeChanged(
+                        node, IntegrationStates.ATTRIBUTE_PREFIX + id, state, true)),
                 reply -> {});
           }
         });
-  }
-
-  /**
-   * Returns the state of each integration by name: the progress, followed by a space and any
-   * problem. If several nodes have recorded a state as leader, the newest is used.
-   */
-  private static Map<String, String> states(Element cib) {
-    Map<String, String> states = new LinkedHashMap<>();
-    cib.getOrCreateChild("status")
-        .walk(
-            pair -> {
-              String name = pair.get("name", "");
-              if (pair.is("nvpair")
-                  && name.startsWith(STATE)
-                  && pair.parent().is("private_attributes")) {
-                states.merge(
-                    name.substring(STATE.length()), pair.get("value", ""), Integrations::newer);
-              }
-            });
-    return states;
-  }
-
-  private static String newer(String one, String other) {
-    Progress first = Progress.parse(one.split(" ", 2)[0]);
-    Progress second = Progress.parse(other.split(" ", 2)[0]);
-    return first.and(second).equals(first) ? one : other;
-  }
-
-  /** Returns the current problem of each failing integration, by name. */
-  public static Map<String, String> problems(Element cib) {
-    Map<String, String> problems = new LinkedHashMap<>();
-    states(cib)
-        .forEach(
-            (id, state) -> {
-              String[] parts = state.split(" ", 2);
-              if (parts.length == 2) {
-                problems.put(id, parts[1]);
-              }
-            });
-    return problems;
   }
 
   /** Handles an incoming message; throws if it must be redelivered. */

@@ -2,6 +2,7 @@ package io.rulemaker.cli.integration;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.status.Progress;
 import io.rulemaker.engine.control.Recording.Decided;
 import io.rulemaker.engine.history.Incident;
 import io.rulemaker.engine.history.Timeline.TimelineEvent;

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.integration;
 
-import io.rulemaker.cli.report.ExplainedDecision;
+import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Recording.Decided;
 import io.rulemaker.engine.explain.ExplainedEffect;

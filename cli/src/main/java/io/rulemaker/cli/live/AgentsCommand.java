@@ -1,15 +1,22 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.port.AgentId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
@@ -29,25 +36,25 @@ public final class AgentsCommand {
   }
 
   @Command(name = "classes", description = "List the agent classes and OCF providers.")
-  void classes() {
+  void classes(@Mixin Output output) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      for (String standard : InstalledAgents.STANDARDS) {
-        console.line(
-            standard.equals("ocf") ? "ocf / " + String.join(" ", agents.providers()) : standard);
-      }
+      output.list(
+          InstalledAgents.STANDARDS,
+          name -> name.equals("ocf") ? "ocf / " + String.join(" ", agents.providers()) : name);
     }
   }
 
   @Command(
       name = "providers",
       description = "List all OCF providers, or those that provide a given agent.")
-  void providers(@Parameters(arity = "0..1", paramLabel = "AGENT") String type) {
+  void providers(
+      @Mixin Output output, @Parameters(arity = "0..1", paramLabel = "AGENT") String type) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      for (String provider : agents.providers()) {
-        if (type == null || agents.list("ocf", provider).contains(type)) {
-          console.line(provider);
-        }
-      }
+      output.list(
+          agents.providers().stream()
+              .filter(each -> type == null || agents.list("ocf", each).contains(type))
+              .toList(),
+          name -> name);
     }
   }
 
@@ -57,42 +64,45 @@ public final class AgentsCommand {
           "List the agents of a class (ocf, lsb, systemd, stonith), or the OCF agents"
               + " whose name contains the given text.")
   void list(
+      @Mixin Output output,
       @Parameters(index = "0", arity = "0..1", paramLabel = "CLASS[:PROVIDER]") String named,
-      @Parameters(index = "1", arity = "0..1", paramLabel = "PROVIDER") String of)
-      throws CommandFailure {
+      @Parameters(index = "1", arity = "0..1", paramLabel = "PROVIDER") String of) {
     String[] parts = (named == null ? "ocf" : named).split(":", 2);
     String provider = parts.length > 1 ? parts[1] : of;
-    if (!InstalledAgents.STANDARDS.contains(parts[0]) && find(parts[0].toLowerCase(Locale.ROOT))) {
-      return;
-    }
-    if (!InstalledAgents.STANDARDS.contains(parts[0])) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "there is no class [" + parts[0] + "]; there are " + InstalledAgents.STANDARDS);
-    }
     try (InstalledAgents agents = InstalledAgents.standard()) {
-      List<String> providers =
-          provider != null || !parts[0].equals("ocf")
-              ? List.of(provider == null ? "" : provider)
-              : agents.providers();
-      TreeSet<String> names = new TreeSet<>();
-      providers.forEach(each -> names.addAll(agents.list(parts[0], each)));
-      names.forEach(console::line);
+      if (InstalledAgents.STANDARDS.contains(parts[0])) {
+        List<String> providers =
+            provider == null && parts[0].equals("ocf")
+                ? agents.providers()
+                : List.of(Objects.requireNonNullElse(provider, ""));
+        output.list(
+            providers.stream()
+                .flatMap(each -> agents.list(parts[0], each).stream())
+                .distinct()
+                .sorted()
+                .toList(),
+            name -> name);
+        return;
+      }
+      List<String> found = find(agents, parts[0]);
+      if (found.isEmpty()) {
+        throw new AdminException(
+            INVALID_ARGUMENT,
+            "No agent class or OCF agent matches '%s'. The classes are %s.",
+            parts[0],
+            InstalledAgents.STANDARDS);
+      }
+      output.list(found, name -> name);
     }
   }
 
-  /** Prints the OCF agents whose name contains the text, and returns whether there were any. */
-  private boolean find(String text) {
-    boolean found = false;
-    try (InstalledAgents agents = InstalledAgents.standard()) {
-      for (String provider : agents.providers()) {
-        for (String name : agents.list("ocf", provider)) {
-          if (name.toLowerCase(Locale.ROOT).contains(text)) {
-            console.line("ocf:" + provider + ":" + name);
-            found = true;
-          }
-        }
-      }
+  /** Returns the OCF agents whose name contains the text. */
+  private static List<String> find(InstalledAgents agents, String text) {
+    List<String> found = new ArrayList<>();
+    for (String provider : agents.providers()) {
+      agents.list("ocf", provider).stream()
+          .filter(name -> name.toLowerCase(Locale.ROOT).contains(text.toLowerCase(Locale.ROOT)))
+          .forEach(name -> found.add("ocf:" + provider + ":" + name));
     }
     return found;
   }
@@ -101,7 +111,7 @@ public final class AgentsCommand {
       name = "info",
       aliases = {"meta", "describe"},
       description = "Show an agent's description, parameters and defaults.")
-  void info(@Parameters(paramLabel = "AGENT") String name) throws CommandFailure {
+  void info(@Mixin Output output, @Parameters(paramLabel = "AGENT") String name) {
     AgentId agent;
     try {
       boolean device = name.startsWith("fence_");
@@ -109,21 +119,24 @@ public final class AgentsCommand {
           AgentId.parse(
               name.contains(":") ? name : (device ? "stonith:" : "ocf:heartbeat:") + name);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
+      throw new AdminException(INVALID_ARGUMENT, e.getMessage(), e);
     }
     try (InstalledAgents agents = InstalledAgents.standard()) {
       if (agents.lacks(agent)) {
-        throw new CommandFailure(
-            ExitCodes.NO_SUCH_THING,
-            "agent [" + agent + "] is not installed here; 'rulemaker agent list' shows what is");
+        throw new AdminException(
+            NOT_FOUND,
+            "Agent '%s' is not installed on this machine. See 'rulemaker agent list'.",
+            agent);
       }
       if (!agents.hasParameterMetadata(agent)) {
-        console.line(agent + " takes no parameters");
+        output.show(
+            Map.of("parameters", List.of()), () -> console.line(agent + " takes no parameters"));
         return;
       }
-      print(agent, agents.metadata(agent));
+      AgentMetadata metadata = agents.metadata(agent);
+      output.show(metadata, () -> print(agent, metadata));
     } catch (MetadataException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
     }
   }
 

@@ -1,13 +1,8 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Command.Happen;
-import io.rulemaker.engine.member.Reply;
+import io.rulemaker.admin.NodeChanges;
+import io.rulemaker.admin.ValueSet;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,9 +15,8 @@ import picocli.CommandLine.Parameters;
       "Show or set node attributes; NAME= removes one. Without --permanent, uses"
           + " transient attributes, which are cleared when the node leaves."
     })
-public final class AttributeCommand extends ClusterChangeCommand implements Callable<Integer> {
+public final class AttributeCommand extends ClusterChangeCommand implements Runnable {
   @Mixin private ChangeSession session;
-  @Mixin private Output output;
 
   @Option(
       names = {"-N", "--node"},
@@ -39,36 +33,16 @@ public final class AttributeCommand extends ClusterChangeCommand implements Call
   private List<String> pairs;
 
   @Override
-  public Integer call() throws CommandFailure {
-    return permanent
-        ? ConfiguredValues.NODE_ATTRIBUTES.showOrSet(session, output, node, pairs)
-        : showOrSetTransient();
-  }
-
-  /**
-   * Shows or sets transient attributes, which are stored in the status and cleared when the node
-   * leaves.
-   */
-  private int showOrSetTransient() throws CommandFailure {
-    List<String> arguments = pairs == null ? List.of() : pairs;
-    Reply.State state = session.state();
-    String name = LiveSession.nodeOrLocal(node, state);
-    NodeCommand.requireNode(state, name);
-    if (!NameValueArguments.set(arguments)) {
-      Map<String, String> all = TransientAttributes.of(state.cib(), name);
-      NameValueArguments.show(session, output, "node [" + name + "]", all, arguments);
-      return ExitCodes.OK;
+  public void run() {
+    if (permanent) {
+      NameValueArguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, node, pairs);
+    } else if (NameValueArguments.assigns(pairs)) {
+      session.apply(NodeChanges.setTransientAttributes(node, NameValueArguments.parse(pairs)));
+    } else {
+      NameValueArguments.show(
+          session,
+          pairs,
+          names -> session.admin().configuration().transientAttributes(node, names));
     }
-    for (Map.Entry<String, String> value : NameValueArguments.parse(arguments).entrySet()) {
-      session.carryOut(
-          new Happen(new Event.AttributeChanged(name, value.getKey(), value.getValue())),
-          "node "
-              + name
-              + " has "
-              + (value.getValue() == null
-                  ? "no " + value.getKey()
-                  : value.getKey() + "=" + value.getValue()));
-    }
-    return ExitCodes.OK;
   }
 }

@@ -1,11 +1,12 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.admin.ConfigurationEdit;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.engine.pcs.PcsPrinter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
       "Show the configuration, or one section of it, in pcs format.",
       "Use 'rulemaker configure show' for crmsh syntax or XML."
     })
-public final class ConfigCommand extends ClusterQueryCommand implements Callable<Integer> {
+public final class ConfigCommand extends ClusterQueryCommand implements Runnable {
   @Mixin private LiveSession session;
 
   @Option(names = "--full", description = "Show constraint IDs.")
@@ -40,21 +41,22 @@ public final class ConfigCommand extends ClusterQueryCommand implements Callable
   private List<String> names = List.of();
 
   @Override
-  public Integer call() throws CommandFailure {
-    PcsPrinter printer = new PcsPrinter(new ConfigurationEdit(session.state().cib()).result());
+  public void run() {
+    if (!session.output.isText()) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "This command prints only text. For JSON or XML, use 'rulemaker configure show'.");
+    }
+    PcsPrinter printer = new PcsPrinter(Cibs.configuration(session.admin().state().cib()));
     String text = section == null ? printer.all() : printer.section(section, names, ids);
     if (text == null) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "there is no section [" + section + "]; see 'rulemaker config --help'");
+      throw new AdminException(
+          INVALID_ARGUMENT, "Unknown section '%s'. See 'rulemaker config --help'.", section);
     }
     if (text.isEmpty() && !names.isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING,
-          "there is no " + section + " " + names + "; 'rulemaker config' shows what there is");
+      throw new AdminException(
+          NOT_FOUND, "No %s matches %s. See 'rulemaker config'.", section, names);
     }
-    if (!text.isEmpty()) {
-      session.line(text.stripTrailing());
-    }
-    return ExitCodes.OK;
+    text.stripTrailing().lines().forEach(session::line);
   }
 }

@@ -1,11 +1,9 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.engine.crmsh.CrmshLoader;
+import io.rulemaker.admin.ConfigurationChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Mixin;
@@ -14,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Runs one crmsh statement as a command, such as {@code configure primitive …} (L-40). */
-public final class DefineCommand extends ClusterChangeCommand implements Callable<Integer> {
+public final class DefineCommand extends ClusterChangeCommand implements Runnable {
   private static final Map<String, String> FORMS =
       Map.ofEntries(
           Map.entry(
@@ -38,7 +36,7 @@ public final class DefineCommand extends ClusterChangeCommand implements Callabl
           Map.entry("rsc_defaults", "[ID:] [SCORE:] [rule EXPRESSION] NAME=VALUE…"),
           Map.entry("op_defaults", "[ID:] [SCORE:] [rule EXPRESSION] NAME=VALUE…"),
           Map.entry("node", "[ID:] NAME [attributes K=V…] [utilization K=V…]"),
-          Map.entry("tag", "ID: THING…"),
+          Map.entry("tag", "ID: OBJECT…"),
           Map.entry("monitor", "RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
           Map.entry("fencing_topology", "[NODE:|attr:K=V|pattern:RX] DEVICE[,DEVICE]… …"),
           Map.entry("alert", "ID PROGRAM [attributes K=V…] [meta K=V…] [to { RECIPIENT … }]"),
@@ -67,13 +65,9 @@ public final class DefineCommand extends ClusterChangeCommand implements Callabl
   }
 
   @Override
-  public Integer call() throws CommandFailure {
+  public void run() {
     List<String> statement = new ArrayList<>(List.of(spec.name()));
     statement.addAll(words);
-    return session.change(
-        (edit, state) -> {
-          new CrmshLoader(edit.result(), false).statement(statement);
-          return "configured " + spec.name() + " " + words.get(0);
-        });
+    session.apply(ConfigurationChanges.define(statement));
   }
 }

@@ -1,7 +1,9 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ final class Editor {
    * @param suffix the file suffix, from which editors detect the syntax
    * @return the saved text
    */
-  static String edit(String text, String suffix) throws CommandFailure {
+  static String edit(String text, String suffix) {
     Path file = null;
     try {
       file = Files.createTempFile("rulemaker-", suffix);
@@ -25,37 +27,38 @@ final class Editor {
       run(file);
       return Files.readString(file);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "the text to be edited cannot be kept: " + e.getMessage(), e);
+      throw new AdminException(
+          CANNOT_WRITE, "Cannot write the temporary file for the editor: " + e.getMessage(), e);
     } finally {
       delete(file);
     }
   }
 
   /** Saves text that cannot be applied now to a temporary file, and returns its path. */
-  static Path keep(String text, String suffix) throws CommandFailure {
+  static Path keep(String text, String suffix) {
     try {
       return Files.writeString(Files.createTempFile("rulemaker-kept-", suffix), text);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "what you wrote cannot be kept: " + e.getMessage(), e);
+      throw new AdminException(CANNOT_WRITE, "Cannot save the edited text: " + e.getMessage(), e);
     }
   }
 
-  private static void run(Path file) throws IOException, CommandFailure {
+  private static void run(Path file) throws IOException {
     String editor = firstOf("VISUAL", "EDITOR");
     // Run through a shell, because these variables may contain options.
     List<String> command = List.of("sh", "-c", editor + " \"$1\"", "edit", file.toString());
     try {
       int code = new ProcessBuilder(command).inheritIO().start().waitFor();
       if (code != 0) {
-        throw new CommandFailure(
-            ExitCodes.BAD_INPUT,
-            "the editor [" + editor + "] ended with [" + code + "]; nothing was changed");
+        throw new AdminException(
+            INVALID_INPUT,
+            "The editor '%s' exited with code %s. Nothing was changed.",
+            editor,
+            code);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "interrupted; nothing was changed", e);
+      throw new AdminException(INVALID_INPUT, "Interrupted. Nothing was changed.", e);
     }
   }
 
@@ -69,13 +72,13 @@ final class Editor {
     return "vi";
   }
 
-  private static void delete(Path file) throws CommandFailure {
+  private static void delete(Path file) {
     if (file != null) {
       try {
         Files.deleteIfExists(file);
       } catch (IOException e) {
-        throw new CommandFailure(
-            ExitCodes.CANNOT_WRITE, "cannot delete [" + file + "]: " + e.getMessage(), e);
+        throw new AdminException(
+            CANNOT_WRITE, "Cannot delete '" + file + "': " + e.getMessage(), e);
       }
     }
   }

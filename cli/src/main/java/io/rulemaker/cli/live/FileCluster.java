@@ -1,7 +1,10 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.CibBackedCluster;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.text.ClusterReader;
@@ -19,13 +22,13 @@ public final class FileCluster extends CibBackedCluster {
   private final Path file;
 
   /** Reads the file. */
-  public FileCluster(Path file) throws CommandFailure {
+  public FileCluster(Path file) {
     super(file.toString());
     this.file = file;
     try {
       this.cib = ClusterReader.read(file, ClusterReader.Status.NONE);
     } catch (CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
     }
   }
 
@@ -35,22 +38,18 @@ public final class FileCluster extends CibBackedCluster {
   }
 
   @Override
-  void store() throws CommandFailure {
+  protected void store() {
     try {
       if (ClusterReader.isText(file)) {
-        throw new CommandFailure(
-            ExitCodes.BAD_INPUT,
-            "["
-                + file
-                + "] is a text; make a CIB of it that can be changed: 'rulemaker -f "
-                + file
-                + " configure save xml CIB.xml'");
+        throw new AdminException(
+            INVALID_INPUT,
+            "Cannot modify '%1$s': it is not XML. Convert it with 'rulemaker -f %1$s configure save xml CIB.xml'.",
+            file);
       }
       DurableFile.write(
           file, CibWriter.write(cib).getBytes(StandardCharsets.UTF_8), Access.PRESERVED);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + file + "] cannot be written: " + e.getMessage(), e);
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + e.getMessage(), e);
     }
   }
 }

@@ -1,20 +1,20 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import static io.rulemaker.engine.history.Incident.seconds;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.history.Incident;
-import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import java.time.Instant;
 import java.util.List;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Shows recent incidents and their impact. */
-@picocli.CommandLine.Command(
+@Command(
     name = "incident",
     description = {
       "Show recent incidents: failures, downtime and the cluster's response. Each"
@@ -22,23 +22,22 @@ import picocli.CommandLine.Parameters;
     })
 final class IncidentCommand extends ClusterQueryCommand {
 
-  @picocli.CommandLine.Command(
+  @Command(
       name = "list",
       description = "List incidents: ongoing ones first, then the newest first.")
-  static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
-    Reply.Account account = account(session, null);
+  static void list(@Mixin LiveSession session) {
+    Reply.Account account = session.admin().history().incidents(null);
     List<Incident> incidents = account.incidents();
-    output.show(
-        session.console(),
+    session.output.show(
+        incidents,
         () -> {
           if (incidents.isEmpty()) {
-            session.line(nothing(account));
+            session.line(noIncidents(account));
           } else {
-            tellAbsence(session, account);
+            warnIfIncomplete(session, account);
           }
           incidents.forEach(incident -> session.line(incident.id() + "  " + incident.account()));
         },
-        () -> incidents,
         () -> {
           Element list = new Element("incidents");
           incidents.forEach(incident -> list.add(xml(incident)));
@@ -46,66 +45,51 @@ final class IncidentCommand extends ClusterQueryCommand {
         });
   }
 
-  @picocli.CommandLine.Command(
+  @Command(
       name = "show",
       description = "Show an incident (default: an ongoing one, or else the newest).")
   static void show(
       @Mixin LiveSession session,
-      @Mixin Output output,
       @Parameters(
               arity = "0..1",
               paramLabel = "INCIDENT",
               description = "Incident ID, as shown by 'list'.")
-          String id)
-      throws CommandFailure {
-    Reply.Account account = account(session, id);
+          String id) {
+    Reply.Account account = session.admin().history().incidents(id);
     List<Incident> incidents = account.incidents();
     if (incidents.isEmpty()) {
-      throw new CommandFailure(ExitCodes.NO_SUCH_THING, nothing(account));
+      throw new AdminException(NOT_FOUND, noIncidents(account));
     }
     Incident incident = incidents.get(0);
-    output.show(
-        session.console(),
+    session.output.show(
+        incident,
         () -> {
-          tellAbsence(session, account);
-          tell(session, incident);
+          warnIfIncomplete(session, account);
+          print(session, incident);
         },
-        () -> incident,
         () -> xml(incident));
   }
 
   /** Warns that this member may have missed the newest incident because it was down itself. */
-  private static void tellAbsence(LiveSession session, Reply.Account account) {
+  private static void warnIfIncomplete(LiveSession session, Reply.Account account) {
     boolean knows = account.incidents().stream().anyMatch(each -> each.toMs() >= account.sinceMs());
     if (!knows) {
       session.line(
-          "this member was itself away until "
+          "This member was down until "
               + Instant.ofEpochSecond(account.sinceMs() / 1000)
-              + "; another one may know a newer incident: 'rulemaker incident show' there");
+              + ". Run 'rulemaker incident show' on another member for newer incidents.");
     }
   }
 
-  private static String nothing(Reply.Account account) {
+  private static String noIncidents(Reply.Account account) {
     return account.sinceMs() == 0
-        ? "this member does not follow the cluster yet, and knows no incident"
-        : "nothing failed since this member joined, "
+        ? "No incidents: this member has not joined the cluster yet."
+        : "No incidents since this member joined at "
             + Instant.ofEpochSecond(account.sinceMs() / 1000)
-            + "; another one may know what failed before";
+            + ". Other members may have earlier ones.";
   }
 
-  private static Reply.Account account(LiveSession session, String id) throws CommandFailure {
-    Reply reply = session.ask(new Command.LookBack(id));
-    if (reply instanceof Reply.Account account) {
-      return account;
-    }
-    throw id != null
-            && reply instanceof Reply.Refused refused
-            && refused.kind() == Reply.Kind.INVALID
-        ? new CommandFailure(ExitCodes.NO_SUCH_THING, refused.text())
-        : LiveSession.refused(reply);
-  }
-
-  private static void tell(LiveSession session, Incident incident) {
+  private static void print(LiveSession session, Incident incident) {
     session.line(
         "%s  %s; %s"
             .formatted(
@@ -113,34 +97,34 @@ final class IncidentCommand extends ClusterQueryCommand {
                 incident.what(),
                 incident.lasts()
                     ? incident.away()
-                    : "over after " + seconds(incident.toMs() - incident.fromMs())));
+                    : "resolved after " + seconds(incident.toMs() - incident.fromMs())));
     incident.failures().stream()
         .filter(failure -> !failure.equals(incident.what()))
         .forEach(failure -> session.line("  then: " + failure));
     for (Incident.Outage outage : incident.outages()) {
       session.line(
-          "  away: "
+          "  downtime: "
               + outage.service()
               + " for "
               + seconds(outage.ms())
               + ", "
               + outage.from()
-              + (outage.to().isEmpty() ? ", and still" : " -> " + outage.to()));
+              + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to()));
     }
     incident
         .decisions()
         .forEach(
             decision -> {
               session.line(
-                  "  after %s decided, because %s:"
+                  "  decision after %s (%s):"
                       .formatted(seconds(decision.atMs() - incident.fromMs()), decision.text()));
               decision.details().forEach(line -> session.line("    " + line));
             });
     if (!incident.longest().isEmpty()) {
-      session.line("  longest: " + incident.longest());
+      session.line("  longest step: " + incident.longest());
     }
     if (incident.remedy() != null) {
-      session.line("  less harm another time after: rulemaker " + incident.remedy());
+      session.line("  to reduce the impact: rulemaker " + incident.remedy());
     }
   }
 

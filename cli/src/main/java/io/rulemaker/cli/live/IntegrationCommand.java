@@ -1,21 +1,21 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.archive.Secrets;
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.integration.Integrations;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.integration.Integration;
-import io.rulemaker.engine.member.Reply;
 import io.rulemaker.transport.integration.CamelComponentLoader;
 import io.rulemaker.transport.integration.IntegrationLink;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +43,7 @@ final class IntegrationCommand extends ClusterChangeCommand {
             + " syslog server=.",
         "events= selects from failure, news, decision, incident (default: all)."
       })
-  static int add(
+  static void add(
       @Mixin ChangeSession session,
       @Option(
               names = "--receive",
@@ -54,124 +54,69 @@ final class IntegrationCommand extends ClusterChangeCommand {
           boolean receive,
       @Parameters(index = "0", paramLabel = "NAME") String id,
       @Parameters(index = "1", paramLabel = "KIND") String kind,
-      @Parameters(index = "2..*", arity = "0..*", paramLabel = "NAME=VALUE") List<String> pairs)
-      throws CommandFailure {
-    Map<String, String> parameters = NameValueArguments.parse(pairs == null ? List.of() : pairs);
-    parameters.values().removeIf(value -> value == null);
-    Integration integration =
-        new Integration(
-            id,
-            Integration.Kind.of(kind)
-                .orElseThrow(
-                    () ->
-                        new CommandFailure(
-                            ExitCodes.USAGE,
-                            "[%s] is no kind of integration; there are %s"
-                                .formatted(kind, Integration.Kind.texts()))),
-            receive,
-            parameters);
-    if (integration.problem().isPresent()) {
-      throw new CommandFailure(ExitCodes.USAGE, integration.problem().get());
-    }
-    return session.change(
-        (edit, state) -> {
-          integration.putInto(edit.result());
-          return "integration " + id + (receive ? " tells the cluster" : " is told of events");
-        });
+      @Parameters(index = "2..*", arity = "0..*", paramLabel = "NAME=VALUE") List<String> pairs) {
+    Map<String, String> parameters = NameValueArguments.parse(pairs);
+    parameters.values().removeIf(Objects::isNull);
+    session.apply(ConfigurationChanges.addIntegration(id, kind, receive, parameters));
   }
 
   @Command(
       name = "list",
       description = "List the integrations and their problems, with secrets hidden.")
-  static void list(@Mixin LiveSession session, @Mixin Output output) throws CommandFailure {
-    Reply.State state = session.state();
-    Map<String, String> problems = Integrations.problems(state.cib());
-    List<Map<String, Object>> all = new ArrayList<>();
-    for (Integration each : Integration.of(state.cib())) {
-      Map<String, Object> entry = new LinkedHashMap<>();
-      entry.put("id", each.id());
-      entry.put("kind", each.kind().text());
-      entry.put("receives", each.receives());
-      entry.put("parameters", shown(each));
-      entry.put("problem", problems.getOrDefault(each.id(), ""));
-      all.add(entry);
-    }
-    output.show(
-        session.console(),
-        () -> all.forEach(entry -> session.line(line(entry))),
-        () -> all,
-        () -> {
-          Element list = new Element("integrations");
-          all.forEach(
-              entry -> {
-                Element one = list.add(new Element("integration"));
-                entry.forEach((name, value) -> one.set(name, String.valueOf(value)));
-              });
-          return list;
-        });
+  static void list(@Mixin LiveSession session) {
+    List<IntegrationState> all = session.admin().configuration().integrations();
+    session.output.show(all, () -> all.forEach(each -> session.line(line(each))), () -> xml(all));
   }
 
-  private static Map<String, String> shown(Integration integration) {
-    Map<String, String> shown = new TreeMap<>();
-    integration.parameters().forEach((name, value) -> shown.put(name, Secrets.shown(name, value)));
-    return shown;
-  }
-
-  private static String line(Map<String, Object> entry) {
-    String problem = entry.get("problem").toString();
-    return entry.get("id")
+  private static String line(IntegrationState each) {
+    return each.id()
         + ": "
-        + entry.get("kind")
-        + (Boolean.TRUE.equals(entry.get("receives")) ? ", receives " : " ")
-        + entry.get("parameters")
-        + (problem.isEmpty() ? "" : " FAILS: " + problem);
+        + each.kind()
+        + (each.receives() ? ", receives " : " ")
+        + each.parameters()
+        + (each.problem().isEmpty() ? "" : " FAILING: " + each.problem());
+  }
+
+  private static Element xml(List<IntegrationState> all) {
+    Element list = new Element("integrations");
+    for (IntegrationState each : all) {
+      list.add(new Element("integration"))
+          .set("id", each.id())
+          .set("kind", each.kind())
+          .set("receives", String.valueOf(each.receives()))
+          .set("parameters", each.parameters().toString())
+          .set("problem", each.problem());
+    }
+    return list;
   }
 
   @Command(name = "remove", description = "Remove an integration.")
-  static int remove(@Mixin ChangeSession session, @Parameters(paramLabel = "NAME") String id)
-      throws CommandFailure {
-    return session.change(
-        (edit, state) -> {
-          if (!Integration.remove(edit.result(), id)) {
-            throw missing(id);
-          }
-          return "integration " + id + " was removed";
-        });
-  }
-
-  private static CommandFailure missing(String id) {
-    return new CommandFailure(
-        ExitCodes.NO_SUCH_THING,
-        "there is no integration [" + id + "]; 'rulemaker integration list' shows what there is");
+  static void remove(@Mixin ChangeSession session, @Parameters(paramLabel = "NAME") String id) {
+    session.apply(ConfigurationChanges.removeIntegration(id));
   }
 
   @Command(
       name = "test",
       description = "Send a 'test' event from this machine and report the result.")
-  static void test(@Mixin LiveSession session, @Parameters(paramLabel = "NAME") String id)
-      throws CommandFailure {
-    Integration integration =
-        Integration.of(session.state().cib()).stream()
-            .filter(each -> each.id().equals(id))
-            .findFirst()
-            .orElseThrow(() -> missing(id));
+  static void test(@Mixin LiveSession session, @Parameters(paramLabel = "NAME") String id) {
+    session.output.rejectXml();
+    Integration integration = session.admin().configuration().integration(id);
     if (integration.receives()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "[" + id + "] tells the cluster: let the other system send something");
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Integration '%s' only receives messages. To test it, send one from the external system.",
+          id);
     }
-    String json =
-        "{\"id\":\"test\",\"kind\":\"test\",\"at\":\""
-            + Instant.now()
-            + "\",\"text\":\"a test of integration "
-            + id
-            + "\"}";
+    String text = "Test of integration " + id;
+    Map<String, String> event =
+        Map.of("id", "test", "kind", "test", "at", Instant.now().toString(), "text", text);
     try (IntegrationLink link = new IntegrationLink(integration, CamelComponentLoader.loader())) {
       link.open();
-      link.send("a test of integration " + id, json);
+      link.send(text, new ObjectMapper().writeValueAsString(event));
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.UNAVAILABLE, "integration [" + id + "] was not told: " + e.getMessage(), e);
+      throw new AdminException(
+          UNAVAILABLE, "Failed to send to integration '" + id + "': " + e.getMessage(), e);
     }
-    session.line("integration " + id + " was told");
+    session.output.show(event, () -> session.line("Sent a test event to integration " + id));
   }
 }

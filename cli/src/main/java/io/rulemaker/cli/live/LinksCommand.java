@@ -1,10 +1,6 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.PeerLink;
-import java.util.concurrent.Callable;
+import io.rulemaker.admin.status.LinkStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -18,27 +14,12 @@ import picocli.CommandLine.Mixin;
       "For a member that is not connected, shows the address at which it is expected"
           + " and the result of the last connection attempt."
     })
-public final class LinksCommand extends ClusterQueryCommand implements Callable<Integer> {
+public final class LinksCommand extends ClusterQueryCommand implements Runnable {
   @Mixin private LiveSession session;
-  @Mixin private Output output;
 
   @Override
-  public Integer call() throws CommandFailure {
-    Reply.State state = session.state();
-    output.show(
-        session.console(),
-        () -> show(state),
-        () -> PeerLinkFormatter.json(Output.mapper(), state.links()),
-        () -> PeerLinkFormatter.xml(state));
-    return ExitCodes.OK;
-  }
-
-  private void show(Reply.State state) {
-    if (state.links().stream().allMatch(PeerLink::awaited)) {
-      session.line("One link only: in touch are " + String.join(", ", state.members()) + ".");
-    }
-    if (!state.links().isEmpty()) {
-      PeerLinkFormatter.table(state).forEach(session::line);
-    }
+  public void run() {
+    LinkStatus links = session.admin().cluster().links();
+    session.output.show(links, () -> links.lines().forEach(session::line), links::xml);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.cli.live;
 
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.engine.crmsh.CrmshLoader;

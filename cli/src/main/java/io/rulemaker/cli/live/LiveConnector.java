@@ -1,16 +1,18 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.connection.LiveConnection;
 
 /** Locates and connects to the member that commands talk to. */
 @FunctionalInterface
 public interface LiveConnector {
 
-  /**
-   * Connects to a member.
-   *
-   * @param whom the options that select the member
-   * @throws CommandFailure if no member is reachable
-   */
-  LiveConnection open(MemberOptions whom) throws CommandFailure;
+  /** Connects to the selected member; throws {@link AdminException} if it is unreachable. */
+  LiveConnection open(MemberOptions member);
+
+  /** Returns the admin API of the selected member, for the user of this process. */
+  default Admin admin(MemberOptions member) {
+    return new Admin(open(member), Caller.local());
+  }
 }

@@ -1,6 +1,9 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.admin.EditException;
@@ -21,7 +24,7 @@ import picocli.CommandLine.Option;
     exitCodeList = {
       "0:the documents are equal",
       "1:the documents differ",
-      "64:wrong option or argument",
+      LiveExitCodes.USAGE,
       "65:a document cannot be read"
     })
 public final class MakePatchCommand implements Callable<Integer> {
@@ -50,13 +53,13 @@ public final class MakePatchCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CommandFailure {
+  public Integer call() {
     Element source = read(original);
     Element patch;
     try {
       patch = XmlDiff.between(source, read(changed), source.is("cib") && !noVersion);
     } catch (EditException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
     }
     if (patch.child("change") == null) {
       return ExitCodes.OK;
@@ -65,7 +68,7 @@ public final class MakePatchCommand implements Callable<Integer> {
     return ExitCodes.PROBLEM_FOUND;
   }
 
-  private static Element read(String fileOrXml) throws CommandFailure {
-    return ConfigurationSource.read(fileOrXml).requireXml("crm_diff", ExitCodes.BAD_INPUT);
+  private static Element read(String fileOrXml) {
+    return ConfigurationSource.read(fileOrXml).requireXml("crm_diff", INVALID_INPUT);
   }
 }

@@ -1,39 +1,32 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.ValueSet;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.engine.cib.Element;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
-/**
- * Handles {@code NAME=VALUE} arguments, which set or remove a value, and {@code NAME} arguments,
- * which query one.
- */
+/** Handles {@code NAME=VALUE} arguments, which set or remove a value, and {@code NAME} queries. */
 final class NameValueArguments {
   private NameValueArguments() {}
 
-  /** Returns whether the arguments are assignments rather than queries; fails if they are mixed. */
-  static boolean set(List<String> arguments) throws CommandFailure {
-    long assignments = arguments.stream().filter(a -> a.indexOf('=') > 0).count();
-    if (assignments > 0 && assignments < arguments.size()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          arguments + " both sets and asks; write NAME=VALUE for all, or for none");
-    }
-    return assignments > 0;
+  /** Returns the values of a variadic parameter, which picocli passes as null if there are none. */
+  static List<String> orEmpty(List<String> arguments) {
+    return arguments == null ? List.of() : arguments;
   }
 
   /** Returns the values by name, with null for those to be removed ({@code NAME=}). */
-  static Map<String, String> parse(List<String> arguments) throws CommandFailure {
+  static Map<String, String> parse(List<String> arguments) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (String argument : arguments) {
+    for (String argument : orEmpty(arguments)) {
       int equals = argument.indexOf('=');
       if (equals <= 0) {
-        throw new CommandFailure(
-            ExitCodes.USAGE, "[" + argument + "] is no assignment; write NAME=VALUE");
+        throw new AdminException(
+            INVALID_ARGUMENT, "Invalid argument '%s': expected NAME=VALUE.", argument);
       }
       String value = argument.substring(equals + 1);
       values.put(argument.substring(0, equals), value.isEmpty() ? null : value);
@@ -41,51 +34,28 @@ final class NameValueArguments {
     return values;
   }
 
-  /** Returns a description of the changed values. */
-  static String text(Map<String, String> values) {
-    List<String> parts = new ArrayList<>();
-    values.forEach((name, value) -> parts.add(value == null ? "no " + name : name + "=" + value));
-    return String.join(", ", parts);
+  /** Returns whether the arguments contain an assignment. */
+  static boolean assigns(List<String> arguments) {
+    return orEmpty(arguments).stream().anyMatch(argument -> argument.indexOf('=') > 0);
   }
 
-  /** Returns a description of the changes that omits the values. */
-  static String names(Map<String, String> values) {
-    List<String> parts = new ArrayList<>();
-    values.forEach((name, value) -> parts.add((value == null ? "no " : "another ") + name));
-    return String.join(", ", parts);
-  }
-
-  /**
-   * Shows all values or the requested ones. A single requested value is printed without its name,
-   * for use in scripts.
-   *
-   * @param whose the owner of the values, for the error message about an unknown name
-   */
-  static void show(
-      LiveSession session, Output output, String whose, Map<String, String> all, List<String> names)
-      throws CommandFailure {
-    Map<String, String> shown = all;
-    if (!names.isEmpty()) {
-      shown = new LinkedHashMap<>();
-      for (String name : names) {
-        if (!all.containsKey(name)) {
-          throw new CommandFailure(
-              ExitCodes.NO_SUCH_THING, whose + " has no [" + name + "]; there are " + all.keySet());
-        }
-        shown.put(name, all.get(name));
-      }
+  /** Sets values of a node or resource, or shows them if there is no assignment. */
+  static void showOrSet(ChangeSession session, ValueSet set, String owner, List<String> arguments) {
+    if (assigns(arguments)) {
+      session.apply(set.set(owner, parse(arguments)));
+    } else {
+      show(session, arguments, names -> session.admin().configuration().values(set, owner, names));
     }
-    Map<String, String> values = shown;
-    output.show(
-        session.console(),
-        () -> {
-          if (names.size() == 1) {
-            session.line(values.get(names.get(0)));
-          } else {
-            values.forEach((name, value) -> session.line(name + "=" + value));
-          }
-        },
-        () -> values,
+  }
+
+  /** Shows the requested values. A single one is printed without its name, for use in scripts. */
+  static void show(
+      LiveSession session, List<String> names, Function<List<String>, Map<String, String>> query) {
+    Map<String, String> values = query.apply(orEmpty(names));
+    boolean bare = orEmpty(names).size() == 1;
+    session.output.show(
+        values,
+        () -> values.forEach((name, value) -> session.line(bare ? value : name + "=" + value)),
         () -> xml(values));
   }
 

@@ -1,7 +1,9 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.engine.member.Reply;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -13,20 +15,19 @@ final class NodeNames {
       arity = "0..*",
       paramLabel = "NODE",
       description = "Names of the nodes (default: the local node).")
-  private List<String> names;
+  private List<String> names = List.of();
 
   @Option(names = "--all", description = "Apply to all nodes.")
   private boolean all;
 
-  /** Returns the selected node names. Names given on the command line are not validated. */
-  List<String> in(Reply.State state) throws CommandFailure {
-    boolean named = names != null && !names.isEmpty();
-    if (all && named) {
-      throw new CommandFailure(ExitCodes.USAGE, names + " or --all, not both");
+  List<String> resolve(LiveSession session) {
+    if (names.isEmpty()) {
+      Reply.State state = session.admin().state();
+      return all ? Cibs.nodeNames(state.cib()) : List.of(state.node());
     }
     if (all) {
-      return LiveSession.nodes(state.cib()).stream().map(node -> node.get("uname")).toList();
+      throw new AdminException(INVALID_ARGUMENT, "Specify either node names or --all, not both.");
     }
-    return named ? names : List.of(state.node());
+    return names;
   }
 }

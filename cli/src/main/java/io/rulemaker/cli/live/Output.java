@@ -1,41 +1,100 @@
 package io.rulemaker.cli.live;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import io.rulemaker.cli.console.CommandFailure;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** The output format option of a command. */
+/** The output option of all commands. It renders one result as text, JSON or XML. */
 public final class Output {
-
-  /** The supported output formats. */
-  enum Format {
+  private enum Format {
     TEXT,
     JSON,
     XML
   }
 
+  private final Console console;
+
   @Option(
       names = "--output-as",
       paramLabel = "FORMAT",
-      description = "Output format: text (default), json or xml.")
-  Format format = Format.TEXT;
+      description = "Output format: text (default), json, or xml where supported.")
+  private Format requested;
 
-  /** Prints the output in the requested format; the other formats are not computed. */
-  void show(Console console, Runnable text, Supplier<Object> json, Supplier<Element> xml)
-      throws CommandFailure {
-    switch (format) {
-      case TEXT -> text.run();
-      case JSON -> console.json(json.get());
-      case XML -> console.line(CibWriter.write(xml.get()).stripTrailing());
+  @Option(names = "--json", description = "Same as --output-as=json.")
+  private boolean json;
+
+  /** Called by the command factory. */
+  public Output(Console console) {
+    this.console = console;
+  }
+
+  /** Prints a result that has no XML form. */
+  public void show(Object result, Runnable text) {
+    rejectXml();
+    if (isText()) {
+      text.run();
+    } else {
+      console.json(result);
     }
   }
 
-  static ObjectMapper mapper() {
-    return new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+  /** Prints a result. Only the requested form is computed. */
+  public void show(Object result, Runnable text, Supplier<Element> xml) {
+    showAll(result, text, () -> List.of(xml.get()));
+  }
+
+  void showAll(Object result, Runnable text, Supplier<List<Element>> xml) {
+    if (format() == Format.XML) {
+      xml.get().forEach(element -> console.line(CibWriter.write(element).stripTrailing()));
+    } else {
+      show(result, text);
+    }
+  }
+
+  /** Prints a list, one line per item in the text form. */
+  public <T> void list(List<T> items, Function<T, String> line) {
+    show(items, () -> items.forEach(item -> console.line(line.apply(item))));
+  }
+
+  /** Rejects XML. A command calls this before any work that has effects or takes time. */
+  public void rejectXml() {
+    if (format() == Format.XML) {
+      throw unsupported("text or json");
+    }
+  }
+
+  /** Rejects every format except text. */
+  public void requireText() {
+    if (!isText()) {
+      throw unsupported("text");
+    }
+  }
+
+  public boolean isText() {
+    return format() == Format.TEXT;
+  }
+
+  private AdminException unsupported(String expected) {
+    return new AdminException(
+        INVALID_ARGUMENT,
+        "Unsupported output format '%s' for this command: expected %s.",
+        format().name().toLowerCase(Locale.ROOT),
+        expected);
+  }
+
+  private Format format() {
+    if (json && requested != null && requested != Format.JSON) {
+      throw new AdminException(INVALID_ARGUMENT, "Specify either --json or --output-as, not both.");
+    }
+    return json ? Format.JSON : Objects.requireNonNullElse(requested, Format.TEXT);
   }
 }

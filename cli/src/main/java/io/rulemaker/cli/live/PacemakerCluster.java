@@ -1,7 +1,12 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.CibBackedCluster;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
@@ -21,7 +26,7 @@ public final class PacemakerCluster extends CibBackedCluster {
   private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
 
   private PacemakerCluster(Element cib) {
-    super("Pacemaker's cluster");
+    super("the Pacemaker cluster");
     this.cib = cib;
   }
 
@@ -40,9 +45,9 @@ public final class PacemakerCluster extends CibBackedCluster {
   /**
    * Queries Pacemaker for its CIB.
    *
-   * @throws CommandFailure if Pacemaker is not running on this host
+   * @throws AdminException if Pacemaker is not running on this host
    */
-  public static PacemakerCluster read() throws CommandFailure {
+  public static PacemakerCluster read() {
     try {
       Process process =
           new ProcessBuilder(List.of(PROGRAM.toString(), "--query"))
@@ -50,17 +55,16 @@ public final class PacemakerCluster extends CibBackedCluster {
               .start();
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.waitFor() != 0) {
-        throw new CommandFailure(
-            ExitCodes.NOT_CONNECTED,
-            "no node service answers: neither Rulemaker nor Pacemaker runs on this host; start the"
-                + " one that you use ('systemctl status rulemaker pacemaker' says more)");
+        throw new AdminException(
+            UNREACHABLE,
+            "Neither Rulemaker nor Pacemaker is running on this host. See 'systemctl status rulemaker pacemaker'.");
       }
-      return new PacemakerCluster(CibReader.parse(text, "what cibadmin --query prints"));
+      return new PacemakerCluster(CibReader.parse(text, "the output of cibadmin --query"));
     } catch (IOException | CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCodes.TIMEOUT, "interrupted", e);
+      throw new AdminException(TIMEOUT, "interrupted", e);
     }
   }
 
@@ -70,10 +74,9 @@ public final class PacemakerCluster extends CibBackedCluster {
   }
 
   @Override
-  void store() throws CommandFailure {
-    throw new CommandFailure(
-        ExitCodes.DENIED,
-        "Pacemaker runs this cluster: change it by its own tools, or let this program take it over"
-            + " (rulemaker cluster adopt)");
+  protected void store() {
+    throw new AdminException(
+        DENIED,
+        "Pacemaker manages this cluster. Use its tools, or migrate with 'rulemaker cluster adopt'.");
   }
 }

@@ -1,13 +1,10 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.engine.admin.ConfigurationEdit;
-import io.rulemaker.engine.pcs.PcsChange;
+import io.rulemaker.admin.ConfigurationChanges;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 import picocli.CommandLine.Mixin;
@@ -16,7 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** A configuration change in pcs syntax, such as {@code resource create …}. */
-public final class PcsCommand extends ClusterChangeCommand implements Callable<Integer> {
+public final class PcsCommand extends ClusterChangeCommand implements Runnable {
   /** The pcs-style subcommands of {@code resource}, with their syntax descriptions. */
   private static final Map<String, String> RESOURCE = new LinkedHashMap<>();
 
@@ -24,44 +21,42 @@ public final class PcsCommand extends ClusterChangeCommand implements Callable<I
     RESOURCE.put(
         "create",
         "ID AGENT [K=V…] [op NAME K=V…]… [meta K=V…] [clone|promotable [K=V…]] [--group G]"
-            + " [--disabled]: a resource, with the operations that its agent advises");
+            + " [--disabled]: create a resource with its recommended operations");
     RESOURCE.put("update", "ID [K=V…] [meta K=V…] [op NAME K=V…]…");
-    RESOURCE.put("delete", "ID…: deletes resources with all that they hold");
+    RESOURCE.put("delete", "ID…: delete resources and their members");
     RESOURCE.put("group", "add G RESOURCE… [--before R|--after R], remove G RESOURCE…, delete G");
-    RESOURCE.put("ungroup", "G [RESOURCE…]: makes members resources of their own");
-    RESOURCE.put("clone", "RESOURCE [ID] [K=V…]: runs it on several nodes");
-    RESOURCE.put("promotable", "RESOURCE [ID] [K=V…]: a clone whose instances are promoted");
-    RESOURCE.put("master", "[ID] RESOURCE [K=V…]: as promotable, in older words");
-    RESOURCE.put("unclone", "CLONE|RESOURCE: keeps one instance");
+    RESOURCE.put("ungroup", "G [RESOURCE…]: remove members from a group");
+    RESOURCE.put("clone", "RESOURCE [ID] [K=V…]: run a resource on several nodes");
+    RESOURCE.put("promotable", "RESOURCE [ID] [K=V…]: create a promotable clone");
+    RESOURCE.put("master", "[ID] RESOURCE [K=V…]: legacy name of promotable");
+    RESOURCE.put("unclone", "CLONE|RESOURCE: remove the clone, keeping its resource");
     RESOURCE.put(
         "bundle",
         "create|update ID [container docker|podman image=… replicas=N] [network K=V…]"
-            + " [port-map K=V…]… [storage-map K=V…]… [meta K=V…]: containers for a resource");
+            + " [port-map K=V…]… [storage-map K=V…]… [meta K=V…]: run a resource in containers");
     RESOURCE.put("op", "add|remove RESOURCE NAME [K=V…], defaults K=V…");
-    RESOURCE.put("defaults", "K=V…: meta-attributes of all resources that have none of their own");
+    RESOURCE.put("defaults", "K=V…: set default meta attributes");
   }
 
   private static final Map<String, String> SUBJECTS =
       Map.of(
           "constraint",
-          "[location|order|colocation|ticket …], remove ID…: changes constraints, such as"
+          "[location|order|colocation|ticket …], remove ID…: change constraints, such as"
               + " 'order start vip then start web', 'colocation add web with vip INFINITY',"
               + " 'location web prefers n1=50'",
           "stonith",
-          "create ID AGENT [K=V…], update, delete, level add N NODE DEVICE…: changes fence"
+          "create ID AGENT [K=V…], update, delete, level add N NODE DEVICE…: change fence"
               + " devices",
           "alert",
           "create path=PROGRAM [id=ID] [options K=V…], recipient add ID value=V, update, remove:"
-              + " programs that are told what happens",
+              + "  manage alert agents",
           "acl",
           "enable, disable, role create ID [read|write|deny xpath PATH|id ID]…, user|group create"
-              + " NAME [ROLE…], role assign ROLE NAME, delete: permissions to see and change the"
+              + " NAME [ROLE…], role assign ROLE NAME, delete: manage access to the"
               + " configuration",
           "tag",
-          "create ID RESOURCE…, update ID [add|remove RESOURCE…]…, remove ID…: names for several"
+          "create ID RESOURCE…, update ID [add|remove RESOURCE…]…, remove ID…: name sets of"
               + " resources");
-
-  private static final List<String> CREATE = List.of("resource", "create");
 
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
@@ -87,33 +82,11 @@ public final class PcsCommand extends ClusterChangeCommand implements Callable<I
   }
 
   @Override
-  public Integer call() throws CommandFailure {
-    List<String> all = new ArrayList<>();
-    if (!SUBJECTS.containsKey(spec.name())) {
-      all.add("resource");
-    }
+  public void run() {
+    List<String> all =
+        new ArrayList<>(SUBJECTS.containsKey(spec.name()) ? List.of() : List.of("resource"));
     all.add(spec.name());
     all.addAll(words);
-    return session.change(
-        (edit, state) -> {
-          String said = PcsChange.apply(edit, all);
-          boolean created = all.subList(0, Math.min(2, all.size())).equals(CREATE);
-          if (created && !all.contains("--no-default-ops") && session.isLocalMember()) {
-            advise(edit, new ConfigurationEdit(state.cib()));
-          }
-          return said;
-        });
-  }
-
-  /** Adds the operations recommended by its agent to the new resource. */
-  private void advise(ConfigurationEdit edit, ConfigurationEdit before) {
-    try (InstalledAgents agents = InstalledAgents.standard()) {
-      words.stream()
-          .filter(word -> before.tree().findResource(word) == null)
-          .map(edit.tree()::findResource)
-          .filter(found -> found != null && found.is("primitive"))
-          .findFirst()
-          .ifPresent(resource -> RecommendedOperations.complete(agents, resource, words));
-    }
+    session.apply(ConfigurationChanges.pcs(all));
   }
 }

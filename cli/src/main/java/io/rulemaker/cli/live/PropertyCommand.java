@@ -1,8 +1,7 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.engine.admin.NameValueBlocks;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.admin.ConfigurationChanges;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -23,38 +22,23 @@ final class PropertyCommand extends ClusterChangeCommand {
               + " use in scripts.")
   static void list(
       @Mixin LiveSession session,
-      @Mixin Output output,
-      @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names)
-      throws CommandFailure {
-    Element configuration = session.state().cib().child("configuration");
-    Element options = configuration == null ? null : configuration.child("crm_config");
-    Map<String, String> all =
-        options == null ? Map.of() : NameValueBlocks.all(options, "cluster_property_set");
-    NameValueArguments.show(session, output, "the cluster", all, names == null ? List.of() : names);
+      @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
+    NameValueArguments.show(session, names, session.admin().configuration()::properties);
   }
 
   @Command(name = "set", description = "Set cluster properties.")
-  static int set(
+  static void set(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME=VALUE") List<String> pairs)
-      throws CommandFailure {
-    Map<String, String> values = NameValueArguments.parse(pairs);
-    return session.change(
-        (edit, state) -> {
-          values.forEach(edit::property);
-          return "the cluster has " + NameValueArguments.text(values);
-        });
+      @Parameters(arity = "1..*", paramLabel = "NAME=VALUE") List<String> pairs) {
+    session.apply(ConfigurationChanges.setProperties(NameValueArguments.parse(pairs)));
   }
 
   @Command(name = "unset", description = "Remove cluster properties, restoring their defaults.")
-  static int unset(
+  static void unset(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME") List<String> names)
-      throws CommandFailure {
-    return session.change(
-        (edit, state) -> {
-          names.forEach(name -> edit.property(name, null));
-          return "the cluster has no " + String.join(", no ", names);
-        });
+      @Parameters(arity = "1..*", paramLabel = "NAME") List<String> names) {
+    Map<String, String> values = new LinkedHashMap<>();
+    names.forEach(name -> values.put(name, null));
+    session.apply(ConfigurationChanges.setProperties(values));
   }
 }

@@ -1,15 +1,20 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.recipe.Recipe;
-import io.rulemaker.cli.recipe.RecipeException;
-import io.rulemaker.engine.crmsh.CrmshLoader;
-import io.rulemaker.engine.member.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,13 +31,13 @@ import picocli.CommandLine.ScopeType;
     exitCodeList = {
       LiveExitCodes.DONE,
       LiveExitCodes.CONDITION_NOT_MET,
-      "64:no such recipe, or a value that is missing, unknown or wrong",
+      "64:unknown recipe, or a missing, unknown or invalid value",
       LiveExitCodes.TEMPORARY,
       LiveExitCodes.DENIED,
       LiveExitCodes.CONFIGURATION,
       LiveExitCodes.NOT_CONNECTED,
       LiveExitCodes.NO_QUORUM,
-      "107:not confirmed; --yes confirms it",
+      "107:not confirmed; use --yes",
       LiveExitCodes.EXISTS,
       LiveExitCodes.TIMEOUT
     })
@@ -44,17 +49,20 @@ public final class RecipeCommand {
   }
 
   @Command(name = "list", description = "List the recipes and their required parameters.")
-  void list() throws CommandFailure {
-    for (String name : Recipe.NAMES) {
-      Recipe recipe = Recipe.read(name);
-      List<String> needed =
-          recipe.parameters().entrySet().stream()
-              .filter(each -> each.getValue().required())
-              .map(each -> each.getKey() + "=…")
-              .toList();
-      console.line("%-20s%s".formatted(name, recipe.title()));
-      console.line("%-20s%s".formatted("", String.join(" ", needed)));
-    }
+  void list(@Mixin Output output) {
+    Map<String, Recipe> recipes = new LinkedHashMap<>();
+    Recipe.NAMES.forEach(name -> recipes.put(name, Recipe.read(name)));
+    output.show(recipes, () -> recipes.forEach(this::printSummary));
+  }
+
+  private void printSummary(String name, Recipe recipe) {
+    List<String> needed =
+        recipe.parameters().entrySet().stream()
+            .filter(each -> each.getValue().required())
+            .map(each -> each.getKey() + "=…")
+            .toList();
+    console.line("%-20s%s".formatted(name, recipe.title()));
+    console.line("%-20s%s".formatted("", String.join(" ", needed)));
   }
 
   @Command(
@@ -62,13 +70,17 @@ public final class RecipeCommand {
       aliases = "info",
       description = "Show a recipe's parameters, defaults and configuration.")
   void show(
+      @Mixin Output output,
       @Parameters(paramLabel = "RECIPE", description = "Recipe name, or a file NAME.yml.")
-          String name)
-      throws CommandFailure {
+          String name) {
     Recipe recipe = Recipe.read(name);
+    output.show(recipe, () -> print(recipe));
+  }
+
+  private void print(Recipe recipe) {
     console.line(recipe.title());
     if (recipe.prepare() != null) {
-      console.line("Needs " + recipe.prepare());
+      console.line("Requires " + recipe.prepare());
     }
     console.line("");
     console.line("Parameters (*: required, []: default):");
@@ -93,7 +105,7 @@ public final class RecipeCommand {
             + " do, then asks for confirmation. Afterwards, change the result like any other"
             + " configuration: 'configure edit', 'configure delete'."
       })
-  static int apply(
+  static void apply(
       @Mixin ChangeSession session,
       @Option(
               names = {"-y", "--yes"},
@@ -107,42 +119,22 @@ public final class RecipeCommand {
       @Parameters(index = "1..*", paramLabel = "NAME=VALUE") List<String> given)
       throws CommandFailure {
     Recipe recipe = Recipe.read(name);
-    Map<String, String> values;
+    Map<String, String> values = NameValueArguments.parse(given);
+    values.replaceAll((key, value) -> Objects.requireNonNullElse(value, ""));
+    Change change;
     try {
-      values = recipe.values(assignments(given));
+      change = ConfigurationChanges.applyRecipe(recipe, values);
     } catch (RecipeException e) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "recipe [" + name + "]: " + e.getMessage() + "; see 'rulemaker recipe show " + name + "'",
-          e);
+      throw new AdminException(
+          INVALID_ARGUMENT, e.getMessage() + " (see 'rulemaker recipe show " + name + "')", e);
     }
-    session.line(
-        recipe.configuration(recipe.shown(values), nodes(session.state())).stripTrailing());
-    session.line("");
-    return new ConfigurationUpdate(session, session.options, yes ? null : "Do it?")
-        .make(
-            (edit, state) -> {
-              new CrmshLoader(edit.result(), false)
-                  .load(recipe.configuration(values, nodes(state)));
-              return "configured " + values.get(Recipe.NAME);
-            });
-  }
-
-  private static Map<String, String> assignments(List<String> words) throws CommandFailure {
-    Map<String, String> values = new LinkedHashMap<>();
-    for (String word : words == null ? List.<String>of() : words) {
-      int equals = word.indexOf('=');
-      if (equals < 1) {
-        throw new CommandFailure(ExitCodes.USAGE, "[" + word + "] has to be NAME=VALUE");
-      }
-      values.put(word.substring(0, equals), word.substring(equals + 1));
+    List<String> nodes = Cibs.nodeNames(session.admin().state().cib());
+    session.progress(
+        recipe.configuration(recipe.shown(recipe.values(values)), nodes).stripTrailing() + "\n");
+    ChangeOptions options = session.options();
+    if (!yes && !options.dryRun() && !session.isDraft()) {
+      session.confirm(change, options.force(), "Apply the recipe?");
     }
-    return values;
-  }
-
-  private static List<String> nodes(Reply.State state) {
-    return LiveSession.nodes(state.cib()).stream()
-        .map(node -> node.get("uname", node.id()))
-        .toList();
+    session.apply(change);
   }
 }

@@ -1,14 +1,18 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Version;
-import io.rulemaker.engine.admin.NameValueBlocks;
-import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.control.Recording.SegmentBegun;
 import io.rulemaker.engine.control.Recording.StepTaken;
-import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.value.Durations;
 import io.rulemaker.scenarios.recording.RecordingHeader;
@@ -22,11 +26,12 @@ import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Records the events and decisions of the running cluster for {@code replay}. */
-@picocli.CommandLine.Command(
+@Command(
     name = "record",
     mixinStandardHelpOptions = true,
     sortOptions = false,
@@ -38,13 +43,13 @@ import picocli.CommandLine.Option;
           + " including passwords. Only its owner can read it."
     },
     exitCodeList = {
-      "0:done, or interrupted by the user",
+      "0:success, or interrupted by the user",
       LiveExitCodes.USAGE,
       "74:the file cannot be written",
       LiveExitCodes.DENIED,
       LiveExitCodes.NOT_CONNECTED,
       LiveExitCodes.EXISTS,
-      "124:the time was over before anything could be recorded"
+      "124:the duration ended before recording could start"
     })
 final class RecordCommand implements Callable<Integer> {
   /**
@@ -82,26 +87,32 @@ final class RecordCommand implements Callable<Integer> {
   private int decisions;
   private boolean silent;
 
+  private record Summary(String file, int decisions, int steps, int terms) {}
+
   @Override
-  public Integer call() throws CommandFailure {
+  public Integer call() {
     long limitMs = limit();
-    Reply.State state = session.state();
+    session.output.rejectXml();
+    Reply.State state = session.admin().state();
     Thread ending = new Thread(this::end, "ending");
     try (RecordingWriter writer = RecordingWriter.create(file, header(state))) {
       Runtime.getRuntime().addShutdownHook(ending);
-      session.line("Recording to " + file + "; Ctrl-C ends it.");
-      session.console().flush();
+      session.progress("Recording to " + file + ". Press Ctrl-C to stop.");
       record(writer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs));
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(ExitCodes.EXISTS, "[" + file + "] exists; name a new file", e);
+      throw new AdminException(
+          ALREADY_EXISTS, "File '" + file + "' already exists. Specify a new file.", e);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, "[" + file + "]: " + why(e), e);
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + why(e), e);
     } finally {
       closed.countDown();
     }
-    session.line(
-        "[%s] decisions in [%s] steps under [%s] leaders: %s"
-            .formatted(decisions, steps, segments, file));
+    session.output.show(
+        new Summary(file.toString(), decisions, steps, segments),
+        () ->
+            session.line(
+                "Recorded %s decisions in %s steps and %s leader terms to %s"
+                    .formatted(decisions, steps, segments, file)));
     session.console().flush();
     if (!interrupted) {
       try {
@@ -117,7 +128,7 @@ final class RecordCommand implements Callable<Integer> {
     return new RecordingHeader(
         RecordingHeader.FORMAT,
         RecordingHeader.SCHEMA,
-        cluster(state.cib()),
+        Cibs.properties(state.cib()).getOrDefault("cluster-name", ""),
         Instant.now().toString(),
         String.join(" ", new Version().getVersion()));
   }
@@ -138,30 +149,30 @@ final class RecordCommand implements Callable<Integer> {
     Runtime.getRuntime().halt(ExitCodes.OK);
   }
 
-  private long limit() throws CommandFailure {
+  private long limit() {
     if (duration == null) {
       return TimeUnit.DAYS.toMillis(36_500);
     }
     long ms = Durations.interval(duration).orElse(0);
     if (ms == 0) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "--for [" + duration + "] is no time; write 90s, 10m or PT1H");
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid --for '%s': expected a duration such as 90s, 10m or PT1H.",
+          duration);
     }
     return ms;
   }
 
-  private void record(RecordingWriter writer, long deadlineNanos)
-      throws CommandFailure, IOException {
-    boolean told = false;
+  private void record(RecordingWriter writer, long deadlineNanos) throws IOException {
+    boolean announced = false;
     while (!interrupted && System.nanoTime() - deadlineNanos < 0) {
       Reply.Recorded page = next();
       if (page != null) {
         writer.write(page.leader(), page.lines());
         page.lines().forEach(this::count);
-        if (page.epoch() == 0 && !told) {
-          told = true;
-          session.line("It begins with the next decision: a transition is under way.");
-          session.console().flush();
+        if (page.epoch() == 0 && !announced) {
+          announced = true;
+          session.progress("A transition is in progress; recording starts with the next decision.");
         }
         if (untilIdle && page.settled() && page.lines().isEmpty() && segments > 0) {
           return;
@@ -174,32 +185,24 @@ final class RecordCommand implements Callable<Integer> {
   }
 
   /** Returns the new events, or null if no member can respond at the moment. */
-  private Reply.Recorded next() throws CommandFailure {
-    Reply reply;
+  private Reply.Recorded next() {
     try {
-      reply = session.ask(new Command.Record(epoch, last));
-    } catch (CommandFailure e) {
-      reportProblem(
-          e.getMessage()); // the local service may be back soon, and the cluster keeps running
-      return null;
-    }
-    if (reply instanceof Reply.Recorded page) {
+      Reply.Recorded page = session.admin().history().recording(epoch, last);
       silent = false;
       epoch = page.epoch();
       last = page.last();
       return page;
-    }
-    if (reply instanceof Reply.Refused refused && refused.kind() == Reply.Kind.NO_LEADER) {
-      reportProblem("no leader now; the recording continues with the next one");
+    } catch (AdminException e) {
+      if (e.kind() != UNREACHABLE && e.kind() != TRY_AGAIN) {
+        throw e;
+      }
+      if (!silent) {
+        silent = true;
+        session
+            .console()
+            .error("rulemaker: recording paused until a leader is reachable: " + e.getMessage());
+      }
       return null;
-    }
-    throw LiveSession.refused(reply);
-  }
-
-  private void reportProblem(String text) {
-    if (!silent) {
-      silent = true;
-      session.console().error("rulemaker: " + text);
     }
   }
 
@@ -221,15 +224,10 @@ final class RecordCommand implements Callable<Integer> {
     }
   }
 
-  private static String cluster(Element cib) {
-    Element options = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
-    return NameValueBlocks.all(options, "cluster_property_set").getOrDefault("cluster-name", "");
-  }
-
   private static String why(IOException e) {
     if (e instanceof NoSuchFileException) {
-      return "its folder does not exist";
+      return "the directory does not exist";
     }
-    return e instanceof AccessDeniedException ? "no permission" : "cannot be written: " + e;
+    return e instanceof AccessDeniedException ? "permission denied" : e.toString();
   }
 }

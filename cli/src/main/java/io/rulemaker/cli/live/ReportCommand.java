@@ -1,9 +1,13 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cli.archive.ArchiveWriter;
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.member.Command.Collect;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.value.Durations;
@@ -19,7 +23,6 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -40,10 +43,10 @@ import picocli.CommandLine.Parameters;
       "TIME is a duration before now (2h), or 14:30, 2026-11-21 or '2026-11-21 14:30'."
     },
     exitCodeList = {
-      "0:done, and all hosts that are up are in it",
-      "1:done, but a host did not answer",
+      "0:the archive includes all online hosts",
+      "1:the archive was written, but a host did not respond",
       LiveExitCodes.USAGE,
-      "74:the archive cannot be written, and there is none",
+      "74:the archive cannot be written",
       LiveExitCodes.EXISTS,
       LiveExitCodes.DENIED,
       LiveExitCodes.NOT_CONNECTED
@@ -73,14 +76,17 @@ final class ReportCommand implements Callable<Integer> {
       description = "Archive to write (default: rulemaker-report-TIME.tar.gz).")
   private Path file;
 
+  private record Summary(String file, List<String> hosts, List<String> missing) {}
+
   @Override
-  public Integer call() throws CommandFailure {
+  public Integer call() {
+    session.output.rejectXml();
     LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
     long fromMs = time(from, now);
     long toMs = time(to, now);
     if (fromMs >= toMs) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "--from [" + from + "] has to be before --to [" + to + "]");
+      throw new AdminException(
+          INVALID_ARGUMENT, "Invalid time range: --from '%s' must be before --to '%s'.", from, to);
     }
     String name = "rulemaker-report-" + STAMP.format(now);
     Path archive = file == null ? Path.of(name + ".tar.gz") : file;
@@ -90,13 +96,15 @@ final class ReportCommand implements Callable<Integer> {
     try {
       try (ArchiveWriter out = new ArchiveWriter(archive)) {
         for (String host : hosts) {
-          String problem = fetch(new Collect(host, fromMs, toMs, 0), part);
+          String problem = fetch(host, fromMs, toMs, part);
           if (problem == null) {
             out.addAll(name + "/" + host, part);
           } else {
             missing.add(host);
             out.add(name + "/" + host + "/missing.txt", problem + "\n");
-            session.console().error("rulemaker: " + host + " is not in it: " + problem);
+            session
+                .console()
+                .error("rulemaker: " + host + " is missing from the report: " + problem);
           }
         }
         out.complete();
@@ -104,20 +112,20 @@ final class ReportCommand implements Callable<Integer> {
         Files.deleteIfExists(part);
       }
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(ExitCodes.EXISTS, "[" + archive + "] exists already", e);
+      throw new AdminException(ALREADY_EXISTS, "File '" + archive + "' already exists.", e);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + archive + "] cannot be written: " + e, e);
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + archive + "': " + e, e);
     }
-    session.line("written to " + archive);
+    session.output.show(
+        new Summary(archive.toString(), hosts, missing), () -> session.line("Wrote " + archive));
     return missing.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   /** Returns the hosts that are up. */
-  private List<String> hosts() throws CommandFailure {
-    Reply.State state = session.state();
+  private List<String> hosts() {
+    Reply.State state = session.admin().state();
     List<String> hosts = new ArrayList<>(state.members());
-    for (Node node : LiveSession.observe(state.cib()).nodes) {
+    for (Node node : Cibs.observe(state.cib()).nodes) {
       if (node.online() && !hosts.contains(node.name)) {
         hosts.add(node.name);
       }
@@ -126,26 +134,14 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   /** Fetches a host's archive; returns null on success, or the reason for the failure. */
-  private String fetch(Collect begin, Path part) throws CommandFailure, IOException {
-    long offset = 0;
+  private String fetch(String host, long fromMs, long toMs, Path part) throws IOException {
     try (OutputStream out = Files.newOutputStream(part)) {
-      while (true) {
-        Reply reply = session.ask(new Collect(begin.node(), begin.fromMs(), begin.toMs(), offset));
-        if (!(reply instanceof Reply.Part bytes)) {
-          return reply instanceof Reply.Refused refused ? refused.text() : "it cannot report";
-        }
-        byte[] content = Base64.getDecoder().decode(bytes.base64());
-        out.write(content);
-        offset += content.length;
-        if (bytes.last()) {
-          return null;
-        }
-      }
+      return session.admin().history().diagnostics(host, fromMs, toMs, out).orElse(null);
     }
   }
 
   /** Parses a relative or absolute time to milliseconds since the Unix epoch. */
-  static long time(String text, LocalDateTime now) throws CommandFailure {
+  static long time(String text, LocalDateTime now) {
     OptionalLong ago =
         text.matches("\\d+(ms|s|m|min|h|d)?")
             ? Durations.interval(text.replaceFirst("^(\\d+)d$", "P$1D"))
@@ -162,8 +158,10 @@ final class ReportCommand implements Callable<Integer> {
                       : LocalDateTime.parse(text.replace(' ', 'T'));
       return time.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
     } catch (DateTimeException e) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "[" + text + "] is no time such as 2h, 14:30 or '2026-11-21 14:30'", e);
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid time '" + text + "': expected a value such as 2h, 14:30 or '2026-11-21 14:30'.",
+          e);
     }
   }
 }

@@ -1,12 +1,16 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.status.OperationList;
+import io.rulemaker.admin.status.StatusDocuments;
+import io.rulemaker.admin.status.StatusText;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.report.OutlineWriter;
 import io.rulemaker.engine.report.StatusReport.Section;
-import io.rulemaker.rules.PolicySet;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -25,7 +29,6 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
   @Mixin private LiveSession session;
-  @Mixin private Output output;
 
   @Option(
       names = {"-w", "--watch"},
@@ -66,38 +69,38 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
   private boolean notes;
 
   @Override
-  public Integer call() throws CommandFailure {
+  public Integer call() {
     if (simple) {
-      Reply.State state = session.state();
-      String line = StatusText.simple(state, StatusView.of(state, PolicySet.builtIn()).cluster());
-      session.line(line);
-      return line.startsWith(StatusText.HEALTHY_PREFIX) ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+      StatusView.Summary summary = session.admin().status().summary();
+      session.output.show(summary, () -> session.line(summary.text()));
+      return summary.healthy() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
     if (watchSeconds == null) {
       showOnce();
       return ExitCodes.OK;
     }
     if (watchSeconds < 1) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "--watch [" + watchSeconds + "] is too often; name at least 1 second");
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid --watch interval '%s': expected at least 1 second.",
+          watchSeconds);
     }
     return watch();
   }
 
-  private void showOnce() throws CommandFailure {
-    Reply.State state = session.state();
-    Cluster cluster = StatusView.of(state, PolicySet.builtIn()).cluster();
-    output.show(
-        session.console(),
+  private void showOnce() {
+    StatusView view = session.admin().status();
+    session.output.show(
+        view,
         () -> {
-          new StatusText(state, cluster, sections(), notes, byNode).write(session::line);
-          if (operations && state.cib().child("status") != null) {
-            OperationList.write(
-                state.cib().child("status"), cluster, new OutlineWriter(session::line));
+          new StatusText(view.state(), view.cluster(), sections(), notes, byNode)
+              .write(session::line);
+          Element status = view.state().cib().child("status");
+          if (operations && status != null) {
+            OperationList.write(status, view.cluster(), new OutlineWriter(session::line));
           }
         },
-        () -> StatusDocuments.json(state, cluster),
-        () -> StatusDocuments.xml(state, cluster));
+        () -> StatusDocuments.xml(view.state(), view.cluster()));
   }
 
   private Set<Section> sections() {
@@ -116,15 +119,15 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
    * may respond again later.
    */
   private int watch() {
-    boolean terminal = System.console() != null;
+    boolean terminal = System.console() != null && session.output.isText();
     while (!Thread.currentThread().isInterrupted()) {
       if (terminal) {
         session.line(CLEAR_SCREEN);
       }
       try {
         showOnce();
-      } catch (CommandFailure e) {
-        session.line("rulemaker: " + e.getMessage());
+      } catch (AdminException e) {
+        session.console().error("rulemaker: " + e.getMessage());
       }
       session.console().flush();
       try {

@@ -1,11 +1,11 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.MemberChanges;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.engine.control.Members;
-import io.rulemaker.engine.member.Command.AddMembers;
 import io.rulemaker.engine.member.Command.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,26 +55,25 @@ public final class AddMemberCommand extends InvitationCommand {
   int carryOut() throws CommandFailure {
     NodeConfig config = cluster().config();
     Set<String> before =
-        Members.of(session.state().cib())
+        Members.of(session.admin().state().cib())
             .map(known -> known.names(Members.State.MEMBER))
             .orElse(config.members().keySet());
     List<Place> places = new ArrayList<>();
     List<Invitation.Guest> guests = new ArrayList<>();
-    List<String> done = new ArrayList<>();
+
     for (Map.Entry<String, String> member : new TreeMap<>(members).entrySet()) {
       String name = member.getKey();
       List<String> addresses = AddressArgumentParser.read(name, member.getValue(), port(config));
       places.add(new Place(name, addresses));
-      if (before.contains(name)) {
-        done.add(name + " listens at " + addresses + " from its next start on");
-      } else {
-        done.add(name + " is a member, and votes as soon as its service runs");
+      if (!before.contains(name)) {
         guests.add(new Invitation.Guest(name, NodeRole.MEMBER_NAME, addresses));
       }
     }
-    session.carryOut(new AddMembers(places), String.join("\n", done));
-    return uninvited || guests.isEmpty() || session.isPreview()
-        ? ExitCodes.OK
-        : invite(config, guests);
+    boolean invites = !uninvited && !guests.isEmpty() && !session.options().dryRun();
+    if (invites) {
+      session.output.requireText();
+    }
+    session.apply(MemberChanges.add(places));
+    return invites ? invite(config, guests) : ExitCodes.OK;
   }
 }

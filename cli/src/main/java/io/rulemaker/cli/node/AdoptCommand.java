@@ -1,11 +1,14 @@
 package io.rulemaker.cli.node;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.Adoption;
+import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.adopt.AdoptionPlan;
 import io.rulemaker.cli.adopt.PreviousClusterSettings;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.Adoption;
-import io.rulemaker.cli.live.InstalledAgents;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
 import io.rulemaker.engine.admin.ConfigurationEdit;
@@ -161,7 +164,8 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    if (session.isPreview()) {
+    session.output.requireText();
+    if (session.options().dryRun()) {
       throw new CommandFailure(
           ExitCodes.USAGE, "--dry-run cannot hold back services of this host; use --check");
     }
@@ -189,13 +193,13 @@ public final class AdoptCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  private Element running() throws CommandFailure {
+  private Element running() {
     try {
       return file == null
           ? PacemakerCluster.read().document()
           : ClusterReader.read(file, ClusterReader.Status.NONE);
     } catch (CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
     }
   }
 
@@ -284,7 +288,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   private int finish() throws CommandFailure {
     Path kept = cluster.beside(FORMER);
-    Adoption.finish(session, read(kept), force, TIMEOUT_SECONDS);
+    session.apply(Adoption.finish(read(kept), force, TIMEOUT_SECONDS));
     line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
     return ExitCodes.OK;
   }
@@ -292,8 +296,8 @@ public final class AdoptCommand implements Callable<Integer> {
   private int switchBack() throws CommandFailure {
     Path kept = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(kept)) {
-      Adoption.hold(session);
-      keep(kept, session.state().cib());
+      session.apply(Adoption.freeze());
+      keep(kept, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
     run("sh", "-c", pacemaker.formatted("enable --now"));
@@ -368,10 +372,10 @@ public final class AdoptCommand implements Callable<Integer> {
   }
 
   private void run(String... arguments) throws CommandFailure {
-    HostProgram.run(session::say, arguments);
+    HostProgram.run(session::progress, arguments);
   }
 
   private void line(String text) {
-    session.say(text);
+    session.progress(text);
   }
 }

@@ -1,5 +1,16 @@
 package io.rulemaker.cli.node;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cli.channel.LiveClient;
+import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.node.ToolCall.Result;
 import io.rulemaker.engine.admin.ConfigurationEdit;
@@ -13,6 +24,7 @@ import io.rulemaker.engine.value.Score;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,6 +35,10 @@ import java.util.regex.Pattern;
  * Changes node attributes on behalf of agents (L-26). No-op changes are skipped, because every
  * change triggers a new scheduler run. The leader delays a dampened change so that later ones can
  * replace it. A change is retried while there is no leader. Thread-safe.
+ *
+ * <p>Configuration changes use the admin API, which blocks, on worker threads. Transient attributes
+ * change in every monitor of some agents, so they take a fast path without threads that also keeps
+ * them in order.
  */
 final class AttributeChanges {
   private static final long RETRY_DELAY_MS = 500;
@@ -31,27 +47,36 @@ final class AttributeChanges {
 
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final TaskTimer timers;
-  private final String origin;
-  private final Map<String, Change> dampened = new HashMap<>();
+  private final Executor workers;
+  private final Admin admin;
+  private final Map<String, Update> dampened = new HashMap<>();
 
   /**
    * Creates an instance that submits changes to a member.
    *
-   * @param member submits commands to the member
-   * @param origin the author of the changes, as shown to operators
+   * @param workers runs the configuration changes; may block for as long as the member takes
    */
-  AttributeChanges(BiConsumer<Command, Consumer<Reply>> member, TaskTimer timers, String origin) {
+  AttributeChanges(
+      BiConsumer<Command, Consumer<Reply>> member,
+      TaskTimer timers,
+      Executor workers,
+      Caller caller) {
     this.member = member;
     this.timers = timers;
-    this.origin = origin;
+    this.workers = workers;
+    this.admin = new Admin(this::ask, caller);
   }
 
   /** A change to an attribute; a null {@code value} removes it. */
-  private record Change(String node, String name, String value, Kind kind, long delayMs) {
-    private Change {
+  private record Update(String node, String name, String value, Kind kind, long delayMs) {
+    private Update {
       Require.name(node, "node");
       Require.name(name, "name");
       Require.textOrNull(value, "value");
+    }
+
+    String current(Reply.State state) {
+      return StateView.of(state).attribute(node, name, kind).orElse(null);
     }
 
     String attribute() {
@@ -83,52 +108,95 @@ final class AttributeChanges {
    * @param delayMs the dampening delay in milliseconds after the last change to this attribute
    */
   void set(String node, String name, String value, Kind kind, long delayMs, Consumer<Result> done) {
-    Change change = new Change(node, name, value, kind, delayMs);
+    Update change = new Update(node, name, value, kind, delayMs);
+    if (kind == Kind.PERMANENT) {
+      apply((edit, state) -> editPermanent(change, edit, state), done);
+      return;
+    }
     if (delayMs == 0) {
-      attempt(change, 1, done);
+      retry(1, () -> false, done, (finished, failed) -> sendTransient(change, finished, failed));
       return;
     }
     synchronized (dampened) {
       dampened.put(change.attribute(), change);
     }
-    attempt(change, 1, result -> {});
+    retry(
+        1,
+        () -> isOutdated(change),
+        result -> {},
+        (finished, failed) -> sendTransient(change, finished, failed));
     done.accept(Result.OK);
   }
 
   /** Returns whether a later change has superseded this dampened change. */
-  private boolean isOutdated(Change change) {
+  private boolean isOutdated(Update change) {
     synchronized (dampened) {
-      return change.delayMs() > 0 && dampened.get(change.attribute()) != change;
+      return dampened.get(change.attribute()) != change;
     }
-  }
-
-  private void attempt(Change change, int attempt, Consumer<Result> done) {
-    ask(state -> command(change, state), attempt, () -> isOutdated(change), done);
   }
 
   /**
    * Changes the configuration, unless the change has no effect.
    *
-   * @param what describes the change for operators
+   * @param description describes the change for operators
    */
-  void configure(String what, Edit edit, Consumer<Result> done) {
-    ask(state -> command(what, edit, state), 1, () -> false, done);
+  void configure(String description, Edit change, Consumer<Result> done) {
+    apply(
+        (edit, state) -> {
+          change.apply(edit);
+          return description;
+        },
+        done);
   }
 
-  /** Builds the command to send for the current state; returns null if no change is needed. */
-  private interface Wish {
-    Command in(Reply.State state) throws EditException;
+  private static String editPermanent(Update change, ConfigurationEdit edit, Reply.State state)
+      throws EditException {
+    String before = change.current(state);
+    String value = sum(before, change.value());
+    if (!Objects.equals(before, value)) {
+      edit.nodeAttribute(change.node(), change.name(), value);
+    }
+    return (value == null ? "Unset " + change.name() : "Set " + change.name() + "=" + value)
+        + " on "
+        + change.node();
   }
 
-  private void ask(Wish wish, int attempt, BooleanSupplier outdated, Consumer<Result> done) {
-    Consumer<Result> failed =
-        failure -> {
-          if (attempt >= ATTEMPTS || outdated.getAsBoolean()) {
-            done.accept(failure);
-          } else {
-            timers.after(RETRY_DELAY_MS, () -> ask(wish, attempt + 1, outdated, done));
-          }
-        };
+  /** Validation is skipped: an agent cannot fix errors, and its operation has a timeout. */
+  private void apply(Change.Edit edit, Consumer<Result> done) {
+    retry(
+        1,
+        () -> false,
+        done,
+        (finished, failed) ->
+            workers.execute(
+                () -> {
+                  try {
+                    admin.apply(context -> context.editUnvalidated(edit), ChangeOptions.DEFAULT);
+                    finished.accept(Result.OK);
+                  } catch (AdminException e) {
+                    boolean invalidEdit = e.getCause() instanceof EditException;
+                    boolean permanent =
+                        invalidEdit || e.kind() == INVALID_INPUT || e.kind() == INVALID_ARGUMENT;
+                    int exitCode =
+                        invalidEdit
+                            ? ExitCodes.NO_SUCH_THING
+                            : e.kind() == INVALID_ARGUMENT ? ExitCodes.USAGE : ExitCodes.TEMPORARY;
+                    (permanent ? finished : failed).accept(new Result(exitCode, e.getMessage()));
+                  } catch (RuntimeException e) { // the agent is waiting for a result
+                    finished.accept(new Result(ExitCodes.INTERNAL, "internal error: " + e));
+                  }
+                }));
+  }
+
+  private Reply ask(Command command) {
+    Reply reply = PendingReply.get(answer -> member.accept(command, answer), LiveClient.TIMEOUT_MS);
+    if (reply == null) {
+      throw new AdminException(UNREACHABLE, "Timed out waiting for the member.");
+    }
+    return reply;
+  }
+
+  private void sendTransient(Update change, Consumer<Result> finished, Consumer<Result> failed) {
     member.accept(
         new Command.Query(),
         reply -> {
@@ -136,56 +204,46 @@ final class AttributeChanges {
             failed.accept(ToolCommands.STATE_UNAVAILABLE);
             return;
           }
-          Command command;
-          try {
-            command = wish.in(state);
-          } catch (EditException e) {
-            done.accept(new Result(ExitCodes.NO_SUCH_THING, e.getMessage()));
+          String before = change.current(state);
+          String value = sum(before, change.value());
+          // A dampened change is always sent, because it must replace any pending value.
+          if (Objects.equals(before, value) && change.delayMs() == 0) {
+            finished.accept(Result.OK);
             return;
           }
-          if (command == null) {
-            done.accept(Result.OK);
-            return;
-          }
+          Event.AttributeChanged event =
+              new Event.AttributeChanged(
+                  change.node(), change.name(), value, change.kind() == Kind.PRIVATE);
           member.accept(
-              command,
+              change.delayMs() > 0
+                  ? new Command.Dampen(event, change.delayMs())
+                  : new Command.Happen(event),
               answer -> {
                 boolean again =
-                    answer instanceof Reply.Refused refused && refused.kind() != Reply.Kind.INVALID;
-                (again ? failed : done).accept(ToolCommands.result(answer));
+                    answer instanceof Reply.Refused && !answer.isRefused(Reply.Kind.INVALID);
+                (again ? failed : finished).accept(ToolCommands.result(answer));
               });
         });
   }
 
-  private Command command(Change change, Reply.State state) throws EditException {
-    String before =
-        StateView.of(state).attribute(change.node(), change.name(), change.kind()).orElse(null);
-    String value = sum(before, change.value());
-    // A dampened change is sent even if it has no effect now, because it must replace any pending
-    // value.
-    if (Objects.equals(before, value) && change.delayMs() == 0) {
-      return null;
-    }
-    if (change.kind() == Kind.PERMANENT) {
-      String what =
-          change.name() + " of " + change.node() + (value == null ? " removed" : " is " + value);
-      return command(what, edit -> edit.nodeAttribute(change.node(), change.name(), value), state);
-    }
-    Event.AttributeChanged event =
-        new Event.AttributeChanged(
-            change.node(), change.name(), value, change.kind() == Kind.PRIVATE);
-    return change.delayMs() > 0
-        ? new Command.Dampen(event, change.delayMs())
-        : new Command.Happen(event);
-  }
-
-  private Command command(String what, Edit change, Reply.State state) throws EditException {
-    ConfigurationEdit edit = new ConfigurationEdit(state.cib());
-    change.apply(edit);
-    if (edit.result().contentEquals(state.cib().child("configuration"))) {
-      return null;
-    }
-    return Command.ChangeConfiguration.of(state.cib(), edit.result(), what, origin, 0);
+  /**
+   * Runs an attempt, which calls its first argument with a final result and its second with a
+   * retriable one.
+   */
+  private void retry(
+      int number,
+      BooleanSupplier outdated,
+      Consumer<Result> done,
+      BiConsumer<Consumer<Result>, Consumer<Result>> attempt) {
+    attempt.accept(
+        done,
+        failure -> {
+          if (number >= ATTEMPTS || outdated.getAsBoolean()) {
+            done.accept(failure);
+          } else {
+            timers.after(RETRY_DELAY_MS, () -> retry(number + 1, outdated, done, attempt));
+          }
+        });
   }
 
   private static String sum(String before, String value) {

@@ -1,7 +1,6 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.live.SurvivalWarnings;
+import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.transport.DaemonThread;
@@ -61,11 +60,7 @@ final class ChangeWarningForwarder {
   private static List<String> warnings(Reply.State before, Command.ChangeConfiguration change) {
     try {
       return SurvivalWarnings.after(before, change.configuration());
-    } catch (CommandFailure
-        | RuntimeException
-        | StackOverflowError
-        | LinkageError
-        | AssertionError e) {
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       LOG.error("Cannot analyze failure tolerance after a configuration change", e);
       return List.of();
     }

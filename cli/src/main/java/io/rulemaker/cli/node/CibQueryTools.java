@@ -1,11 +1,11 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.MatchingObjects;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.ToolOptions;
 import io.rulemaker.cli.console.ToolOptions.UsageException;
-import io.rulemaker.cli.live.MatchingObjects;
-import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.cli.node.ToolCall.Result;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
@@ -65,8 +65,8 @@ final class CibQueryTools {
           try {
             StatusView view = StatusView.of(state, PolicySet.builtIn());
             return Result.of(format.equals("xml") ? view.xml() : view.text());
-          } catch (CommandFailure e) {
-            return new Result(e.exitCode(), e.getMessage());
+          } catch (AdminException e) {
+            return new Result(e.kind().exitCode(), e.getMessage());
           }
         },
         done);

@@ -1,7 +1,7 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.cli.archive.ArchiveWriter;
-import io.rulemaker.cli.archive.Secrets;
 import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.console.Version;
 import io.rulemaker.engine.cib.CibException;

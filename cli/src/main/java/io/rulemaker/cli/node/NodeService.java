@@ -1,5 +1,7 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.cli.channel.LocalServer;
@@ -9,7 +11,6 @@ import io.rulemaker.cli.console.Version;
 import io.rulemaker.cli.https.HttpsService;
 import io.rulemaker.cli.integration.Integrations;
 import io.rulemaker.cli.integration.Reasons;
-import io.rulemaker.cli.live.SafetyWarning;
 import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
@@ -37,6 +38,7 @@ import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.transport.CamelClusterLink;
+import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.witness.WitnessLink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -311,7 +313,11 @@ final class NodeService implements ClusterLink.Listener {
 
   private ToolCommands toolCommands() {
     AttributeChanges changes =
-        new AttributeChanges(loop::ask, timers, "an agent on " + config.node());
+        new AttributeChanges(
+            loop::ask,
+            timers,
+            change -> new DaemonThread(change, "agent-change").start(),
+            new Caller("an agent", Caller.Role.OPERATOR));
     return new ToolCommands(config.node(), changes, loop::ask, view -> timers.after(0, view));
   }
 

@@ -80,7 +80,7 @@ final class ResourceTool {
     String name = options.get("set-parameter", options.get("delete-parameter"));
     String value = options.has("set-parameter") ? options.get("parameter-value", "") : null;
     changes.configure(
-        name + " of " + id,
+        "Updated " + name + " of " + id,
         edit -> {
           if (options.has("utilization")) {
             edit.utilization(id, name, value);

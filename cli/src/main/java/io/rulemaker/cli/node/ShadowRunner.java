@@ -1,7 +1,7 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.analysis.ShadowDecision;
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.cli.live.ShadowDecision;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.policy.ConfiguredPolicies;

@@ -2,9 +2,9 @@ package io.rulemaker.cli.node;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.analysis.FailureSimulationProcess;
+import io.rulemaker.admin.analysis.ShadowDecision;
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.cli.live.FailureSimulationProcess;
-import io.rulemaker.cli.live.ShadowDecision;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.Command;

@@ -1,9 +1,11 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.cli.live.LiveConnection;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.engine.member.Command;
@@ -41,7 +43,7 @@ public final class ToolCommand implements Callable<Integer> {
           (command, done) -> done.accept(ask(live, command));
       String node = live.ask(new Command.Query()) instanceof Reply.State state ? state.node() : "";
       AttributeChanges changes =
-          new AttributeChanges(member, ToolCommand::later, call.tool() + " by an operator");
+          new AttributeChanges(member, ToolCommand::later, Runnable::run, Caller.local());
       new ToolCommands(node, changes, member, Runnable::run).perform(call, r -> result[0] = r);
     }
     if (result[0].exitCode() != ExitCodes.OK) {
@@ -56,7 +58,7 @@ public final class ToolCommand implements Callable<Integer> {
   private static Reply ask(LiveConnection live, Command command) {
     try {
       return live.ask(command);
-    } catch (CommandFailure e) {
+    } catch (AdminException e) {
       return new Reply.Refused(Reply.Kind.INVALID, e.getMessage());
     }
   }

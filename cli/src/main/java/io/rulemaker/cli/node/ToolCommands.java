@@ -119,14 +119,16 @@ final class ToolCommands {
       if (changes) {
         String set = options.get("set-name", "cib-bootstrap-options");
         this.changes.configure(
-            "cluster option " + name, edit -> edit.property(set, name, value), done);
+            "Updated the cluster property " + name, edit -> edit.property(set, name, value), done);
       } else {
         read(options, name, state -> StateView.of(state).option(name), "crm_config", done);
       }
     } else if (options.has("utilization")) {
       if (changes) {
         this.changes.configure(
-            "utilization of " + target, edit -> edit.nodeUtilization(target, name, value), done);
+            "Updated the capacities of " + target,
+            edit -> edit.nodeUtilization(target, name, value),
+            done);
       } else {
         read(options, name, state -> StateView.of(state).utilization(target, name), "nodes", done);
       }

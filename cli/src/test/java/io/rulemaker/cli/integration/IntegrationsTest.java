@@ -10,8 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.cli.live.FakeCluster;
-import io.rulemaker.cli.report.ExplainedDecision;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.AttributeChanged;
@@ -154,14 +155,14 @@ class IntegrationsTest {
     answer = 503;
     Integrations member = member("n1");
     happens(member, 7, "n3 was lost");
-    while (Integrations.problems(cluster.cib).isEmpty()) {
+    while (IntegrationStates.problems(cluster.cib).isEmpty()) {
       member.look();
     }
-    String problem = Integrations.problems(cluster.cib).get("hook");
+    String problem = IntegrationStates.problems(cluster.cib).get("hook");
     assertTrue(problem.contains("503") && problem.contains("1 events wait"), problem);
     answer = 204;
     assertEquals("demo/3-7-0 n3 was lost", next());
-    while (!Integrations.problems(cluster.cib).isEmpty()) {
+    while (!IntegrationStates.problems(cluster.cib).isEmpty()) {
       member.look();
     }
   }

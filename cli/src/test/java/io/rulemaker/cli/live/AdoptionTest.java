@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.Adoption;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.engine.cib.CibWriter;
@@ -49,7 +51,7 @@ class AdoptionTest extends LiveConnectionTest {
 
   @Test
   void unfreezesWhenAllResourcesAreInPlace() throws CommandFailure {
-    Adoption.finish(session, former, false, 0);
+    session.apply(Adoption.finish(former, false, 0));
     assertFalse(options().contains("maintenance-mode"), options());
     assertFalse(options().contains("before-adoption"), options());
   }
@@ -59,8 +61,8 @@ class AdoptionTest extends LiveConnectionTest {
     cluster.cib.walk(
         element ->
             element.removeChildren(child -> "vip".equals(child.id()) && child.is("lrm_resource")));
-    assertThrows(CommandFailure.class, () -> Adoption.finish(session, former, false, 0));
-    assertTrue(said.toString().contains("vip was {n1=STARTED}, and is {}"), said.toString());
+    assertThrows(AdminException.class, () -> session.apply(Adoption.finish(former, false, 0)));
+    assertTrue(said.toString().contains("vip was {n1=STARTED} and is now {}"), said.toString());
     assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
   }
 

@@ -40,22 +40,22 @@ class ClusterPoliciesTest extends LiveConnectionTest {
 
   @Test
   void loadsListsShowsAndRemovesPolicy() {
-    assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
-    assertEquals("loaded full.drl\n", ok("policy", "load", folder.toString()));
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+    assertEquals("Loaded full.drl\n", ok("policy", "load", folder.toString()));
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
     assertEquals(NEVER_ON_N1, ok("policy", "show"));
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"), "another change left it there");
-    assertEquals("removed full.drl\n", ok("policy", "remove", "full.drl"));
+    assertEquals("Removed full.drl\n", ok("policy", "remove", "full.drl"));
     String error = refused(105, "policy", "remove", "full.drl");
-    assertTrue(error.contains("there is no policy [full.drl]"), error);
+    assertTrue(error.contains("Policy 'full.drl' not found"), error);
   }
 
   /** The leader keeps using the previous policies for a short time after a change. */
   @Test
   void reloadsPolicyThatWasJustRemoved() {
     cluster.policies = List.of(new PolicySource("full.drl", NEVER_ON_N1));
-    assertEquals("loaded full.drl\n", ok("policy", "load", file.toString()));
+    assertEquals("Loaded full.drl\n", ok("policy", "load", file.toString()));
   }
 
   @Test
@@ -67,7 +67,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertTrue(
         ok("policy", "load", "--dry-run", file.toString()).matches("(?s).*new +\\( +n2 \\).*"),
         output);
-    assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
+    assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 
   @Test
@@ -84,7 +84,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     Files.writeString(file, NEVER_ON_N1.replace("ConfiguredResource(", "ConfiguredResorce("));
     String error = refused(78, "policy", "load", file.toString());
     assertTrue(error.contains("full.drl:6:"), error);
-    assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
+    assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 
   @Test
@@ -106,8 +106,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   void shadowPolicyHasNoEffectUntilPromoted() {
     ok("policy", "load", "--shadow", file.toString());
     assertEquals(
-        "no policies but the built-in ones\nin shadow mode: full.drl: nothing was decided since\n",
-        ok("policy", "list"));
+        "No custom policies.\nIn shadow mode: full.drl: no decisions yet\n", ok("policy", "list"));
     assertEquals("", ok("policy", "show"));
     List<PolicySource> shadows = List.of(new PolicySource("full.drl", NEVER_ON_N1));
     cluster.findings =
@@ -123,15 +122,15 @@ class ClusterPoliciesTest extends LiveConnectionTest {
                         60_000, 7, List.of("- Start new ( n1 )", "+ Start new ( n2 )")))),
             null);
     String sum =
-        "full.drl: 1 of 12 decisions since 1970-01-01T00:00:00Z would have been different; 2 were"
-            + " left out for want of time\n";
+        "full.drl: 1 of 12 decisions since 1970-01-01T00:00:00Z would have been different; 2"
+            + " skipped under load\n";
     assertEquals(
         sum + "1970-01-01T00:01:00Z, decision 7:\n  - Start new ( n1 )\n  + Start new ( n2 )\n",
         ok("policy", "shadow"));
     assertTrue(ok("status").contains("Policies in shadow mode: " + sum), output);
-    assertEquals("in force: full.drl\n", ok("policy", "promote"));
+    assertEquals("Activated full.drl\n", ok("policy", "promote"));
     assertEquals(NEVER_ON_N1, ok("policy", "show"));
-    assertEquals("no policy is in shadow mode\n", ok("policy", "shadow"));
+    assertEquals("No policy is in shadow mode.\n", ok("policy", "shadow"));
     assertTrue(refused(105, "policy", "promote").contains("load --shadow"), errors);
   }
 
@@ -139,7 +138,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   void removingShadowPolicyKeepsActiveOne() {
     ok("policy", "load", file.toString());
     ok("policy", "load", "--shadow", file.toString());
-    assertEquals("removed full.drl from shadow mode\n", ok("policy", "remove", "full.drl"));
+    assertEquals("Removed full.drl from shadow mode\n", ok("policy", "remove", "full.drl"));
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
   }
 
@@ -148,14 +147,14 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     Path other = Files.createDirectory(folder.resolve("other")).resolve("full.drl");
     Files.writeString(other, NEVER_ON_N1.replace("nothing new", "nothing"));
     String error = refused(78, "policy", "load", file.toString(), other.toString());
-    assertTrue(error.contains("called [full.drl]"), error);
-    assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
+    assertTrue(error.contains("Duplicate policy name 'full.drl'"), error);
+    assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 
   @Test
   void loadsPolicyLargerThanAgentParameterLimit() throws IOException {
     Files.writeString(file, "// why\n".repeat(50_000) + NEVER_ON_N1);
-    assertEquals("loaded full.drl\n", ok("policy", "load", file.toString()));
+    assertEquals("Loaded full.drl\n", ok("policy", "load", file.toString()));
   }
 
   @Test
@@ -178,7 +177,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertEquals(NEVER_ON_N1, ok("policy", "show"));
     assertTrue(section("resources").contains("id=\"new\""));
     ok("policy", "rollback", "0.5");
-    assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
+    assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 
   @Test
@@ -187,13 +186,13 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     assertTrue(ok("configure", "history").startsWith("0.6  "), output);
     assertTrue(ok("configure", "diff").contains("+primitive new "), output);
-    assertTrue(ok("configure", "undo", "--dry-run").contains("not sent"), output);
+    assertTrue(ok("configure", "undo", "--dry-run").contains("[dry run] Restored"), output);
     ok("configure", "undo");
     assertEquals(before, section("resources"));
     ok("configure", "undo");
     assertTrue(section("resources").contains("id=\"new\""), "the second takes back the first");
     String error = refused(105, "configure", "undo", "0.99");
-    assertTrue(error.contains("no version [0.99]"), error);
+    assertTrue(error.contains("version '0.99' not found"), error);
   }
 
   @Test
@@ -204,6 +203,6 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     ok("configure", "location", "l", "new", "inf:", "n1");
     ok("policy", "try", "--inputs", inputs.toString(), file.toString());
     assertTrue(output.matches("(?s)now:\\n.*- Start +new .*n1.*1 of 2 decisions differ\n"), output);
-    assertEquals("no policies but the built-in ones\n", ok("policy", "list"));
+    assertEquals("No custom policies.\n", ok("policy", "list"));
   }
 }

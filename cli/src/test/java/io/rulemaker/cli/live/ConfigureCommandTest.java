@@ -25,7 +25,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
   void requiresForceToRemoveAllResources() throws IOException {
     String empty = file("<cib/>");
     String refusal = refused(ExitCodes.BAD_CONFIGURATION, "configure", "replace", empty);
-    assertTrue(refusal.contains("would stop and remove all ["), refusal);
+    assertTrue(refusal.contains("would stop and remove all 3 resources"), refusal);
     ok("configure", "replace", empty, "--force");
   }
 
@@ -54,7 +54,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
     assertTrue(ok("configure", "show", "--output-as=xml").startsWith("<cib "));
     assertFalse(output.contains("<status>"));
     assertTrue(ok("configure", "show", "db", "--output-as=json").contains("\"id\" : \"db\""));
-    assertTrue(refused(105, "configure", "show", "zz").contains("[zz]"));
+    assertTrue(refused(105, "configure", "show", "zz").contains("'zz'"));
   }
 
   @Test
@@ -66,7 +66,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
     String xml = ok("configure", "show", "--output-as=xml");
     cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT);
     assertTrue(
-        ok("configure", "replace", file(FakeCluster.DOCUMENT)).contains("nothing to change"));
+        ok("configure", "replace", file(FakeCluster.DOCUMENT)).contains("Nothing to change"));
     assertEquals(before, CibWriter.write(cluster.cib.child("configuration")));
     assertFalse(xml.isEmpty());
   }
@@ -160,11 +160,11 @@ class ConfigureCommandTest extends LiveConnectionTest {
     assertTrue(section("resources").contains("type=\"Stateful\"/>"));
     assertTrue(
         refused(103, "configure", "patch", file(patch))
-            .contains("made from version [0.5], but [0.6]"));
+            .contains("version 0.5, but the current version is 0.6"));
     assertTrue(
         refused(108, "configure", "patch", "--any-version", file(patch))
             .contains("already exists"));
-    assertTrue(refused(65, "configure", "patch", file("primitive x")).contains("no XML"));
+    assertTrue(refused(65, "configure", "patch", file("primitive x")).contains("requires XML"));
     assertTrue(refused(64, "configure", "patch", file("<cib/>")).contains("invalid patch"));
   }
 
@@ -200,13 +200,13 @@ class ConfigureCommandTest extends LiveConnectionTest {
     ok("configure", "primitive", "new", "ocf:nobody:Nothing");
     assertTrue(
         errors.contains(
-            "warning: agent [ocf:nobody:Nothing] of resource [new] is not installed on this node"),
+            "warning: agent 'ocf:nobody:Nothing' of resource 'new' is not installed on this node"),
         errors);
     assertTrue(section("resources").contains("<primitive id=\"new\""));
     ok("configure", "property", "a=b");
     assertEquals("", errors, "what was there before is not told again");
     ok("configure", "load", file("primitive other ocf:nobody:Thing"), "--dry-run");
-    assertTrue(errors.contains("[ocf:nobody:Thing]"), errors);
+    assertTrue(errors.contains("'ocf:nobody:Thing'"), errors);
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.admin.analysis.SurvivalWarnings;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
@@ -292,7 +294,7 @@ public final class FakeCluster implements LiveConnection {
   private List<String> warnings(Command.ChangeConfiguration change) {
     try {
       return SurvivalWarnings.after((Reply.State) ask(new Command.Query()), change.configuration());
-    } catch (CommandFailure e) {
+    } catch (AdminException e) {
       return List.of(); // an invalid policy, which some tests load with --force
     }
   }

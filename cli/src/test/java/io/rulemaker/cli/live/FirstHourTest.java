@@ -82,7 +82,7 @@ class FirstHourTest extends LiveConnectionTest {
   void statusShowsAwaitedMembers() {
     cluster.links.add(
         new PeerLink("web2", 0, "127.0.1.1:7800", false, 1_795_000_000_000L, "refused"));
-    assertTrue(ok("status").contains("Waits for: web2 (127.0.1.1:7800): refused"));
+    assertTrue(ok("status").contains("Waiting for: web2 (127.0.1.1:7800): refused"));
   }
 
   @Test

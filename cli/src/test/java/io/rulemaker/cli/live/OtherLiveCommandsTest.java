@@ -1,15 +1,15 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.Main;
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.history.Incident;
 import io.rulemaker.engine.history.Timeline;
@@ -41,9 +41,9 @@ WARNING: Fencing is disabled. A network failure can run a resource on two nodes 
 
 Cluster Summary:
   * Cluster name: demo
-  * Current DC: n1 (epoch 65) - partition with quorum
-  * In touch with n1: n1 n2 n3
-  * Transition: none, all is as decided
+  * Current DC: n1 (term 65) - partition with quorum
+  * Members connected to n1: n1 n2 n3
+  * Transition: no pending actions
   * Last change: 2026-11-21T12:00:00Z by test (version 0.5.3)
   * 3 nodes configured
   * 6 resource instances configured
@@ -91,14 +91,14 @@ Fencing History:
   @Test
   void listsAllLinksAndShowsDownLinksInStatus() throws IOException {
     assertFalse(ok("status").contains("Links"));
-    assertEquals("One link only: in touch are n1, n2, n3.\n", ok("cluster", "links"));
+    assertEquals("No redundant links. Connected members: n1, n2, n3\n", ok("cluster", "links"));
     assertEquals("[ ]\n", ok("cluster", "links", "--output-as=json"));
     cluster.links.add(new PeerLink("n2", 0, "10.0.0.2:7800", false, 1_795_000_000_000L));
     cluster.links.add(new PeerLink("n2", 1, "10.1.0.2:7800", true, 1_795_000_000_000L));
-    assertTrue(ok("status").contains("  * Links DOWN, as n1 sees: link 0 to n2 (10.0.0.2:7800)\n"));
+    assertTrue(ok("status").contains("  * Links DOWN from n1: link 0 to n2 (10.0.0.2:7800)\n"));
     assertEquals(
         """
-        Links of n1, as it sees them:
+        Links as seen by n1:
         link 0
           n2 10.0.0.2:7800 DOWN since 2026-11-18T11:06:40Z
         link 1
@@ -118,14 +118,15 @@ Fencing History:
     cluster.links.add(
         new PeerLink("n4", 0, "10.0.0.4:7800", false, 1_795_000_000_000L, "connection refused"));
     String status = ok("status");
-    assertTrue(status.contains("  * Waits for: n4 (10.0.0.4:7800): connection refused\n"), status);
+    assertTrue(
+        status.contains("  * Waiting for: n4 (10.0.0.4:7800): connection refused\n"), status);
     assertFalse(status.contains("Links DOWN"), status);
     assertEquals(
         """
-        One link only: in touch are n1, n2, n3.
-        Links of n1, as it sees them:
+        No redundant links. Connected members: n1, n2, n3
+        Links as seen by n1:
         link 0
-          n4 10.0.0.4:7800 waited for since 2026-11-18T11:06:40Z: connection refused
+          n4 10.0.0.4:7800 not connected since 2026-11-18T11:06:40Z: connection refused
         """,
         ok("cluster", "links"));
   }
@@ -133,7 +134,7 @@ Fencing History:
   @Test
   void showsStatusWithoutLeader() {
     cluster.leader = null;
-    assertTrue(ok("status").contains("Current DC: NONE (epoch 65)"));
+    assertTrue(ok("status").contains("Current DC: NONE (term 65)"));
   }
 
   @Test
@@ -144,8 +145,7 @@ Fencing History:
             new String[] {"status"},
             new Console(new PrintWriter(new StringWriter()), new PrintWriter(err)),
             whom -> {
-              throw new CommandFailure(
-                  ExitCodes.NOT_CONNECTED, "nobody answers at [" + whom.socket() + "]");
+              throw new AdminException(UNREACHABLE, "nobody answers at [" + whom.socket() + "]");
             });
     assertEquals(102, code);
     assertEquals("rulemaker: nobody answers at [null]\n", err.toString());
@@ -199,7 +199,7 @@ Fencing History:
     assertEquals("freeze\n", ok("property", "get", "no-quorum-policy"));
     ok("property", "unset", "no-quorum-policy");
     refused(105, "property", "get", "no-quorum-policy");
-    assertTrue(refused(64, "property", "set", "oops").contains("[oops]"));
+    assertTrue(refused(64, "property", "set", "oops").contains("'oops'"));
   }
 
   @Test
@@ -222,7 +222,7 @@ Fencing History:
               cluster.fencings.add(
                   new Reply.Fencing("n2", "reboot", "n1", 1, outcome, "no power switch", 1));
       if (outcome.equals("done")) {
-        assertEquals("n2 is fenced (reboot)\n", ok("fence", "node", "n2"));
+        assertEquals("Fenced n2 (reboot)\n", ok("fence", "node", "n2"));
       } else {
         assertTrue(refused(75, "fence", "node", "n2").contains("no power switch"));
       }
@@ -231,9 +231,9 @@ Fencing History:
 
   @Test
   void fenceCheckRequiresLocalMember() {
-    assertTrue(refused(64, "fence", "check").contains("run it there"));
+    assertTrue(refused(64, "fence", "check").contains("on a cluster member"));
     cluster.onThisMachine = true;
-    assertTrue(refused(1, "fence", "check").contains("no fence device is configured"));
+    assertTrue(refused(1, "fence", "check").contains("No fence device is configured"));
   }
 
   @Test
@@ -266,7 +266,7 @@ Fencing History:
     ok("ticket", "standby", "T");
     assertEquals(
         new Command.Happen(new Event.TicketChanged("T", null, true)), heard(Command.Happen.class));
-    assertTrue(refused(105, "ticket", "revoke", "U").contains("[U]"));
+    assertTrue(refused(105, "ticket", "revoke", "U").contains("'U'"));
     ok("ticket", "revoke", "U", "--force");
   }
 
@@ -288,7 +288,7 @@ Fencing History:
 
   @Test
   void showsOngoingIncidentAsNotOver() {
-    assertTrue(ok("incident", "show").contains("n3 was lost; over after "), output.toString());
+    assertTrue(ok("incident", "show").contains("n3 was lost; resolved after "), output.toString());
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long atMs = 1_795_000_000_000L;
     builder.runs(atMs, Map.of("vip", Set.of("n3")));
@@ -299,10 +299,10 @@ Fencing History:
     cluster.account = new Reply.Account(timeline, Incident.in(timeline), atMs + 60_000);
     assertEquals(
         """
-        this member was itself away until 2026-11-18T11:07:40Z; another one may know a newer \
-        incident: 'rulemaker incident show' there
+        This member was down until 2026-11-18T11:07:40Z. Run 'rulemaker incident show' on \
+        another member for newer incidents.
         2026-11-18T11:06:45Z  n3 was lost; NOT OVER: vip away since 11:06:44Z (no quorum)
-          away: vip for 5.0 s, n3, and still
+          downtime: vip for 5.0 s, n3, still down
         """,
         ok("incident", "show"));
     assertTrue(ok("incident", "list").contains("n3 was lost: NOT OVER: vip away since "));

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.rulemaker.cli.recipe.Recipe;
+import io.rulemaker.admin.recipe.Recipe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ class RecipesTest extends LiveConnectionTest {
           {"web ip=10.0.0.1 netmask=24", "there is no parameter [netmask]; there are [ip, prefix"},
           {"web ip=10.0.0.300", "ip [10.0.0.300] has to be an IP address such as 10.0.0.100"},
           {"web ip=10.0.0.1 name=a\nb", "has to be a name"},
-          {"web 10.0.0.1", "[10.0.0.1] has to be NAME=VALUE"},
+          {"web 10.0.0.1", "'10.0.0.1': expected NAME=VALUE"},
           {"wbe ip=10.0.0.1", "there is no recipe [wbe]; there are web, nginx"},
         }) {
       List<String> words = new ArrayList<>(List.of("recipe", "apply"));

@@ -84,14 +84,14 @@ class ResourceCommandsTest extends LiveConnectionTest {
   @Test
   void rejectsMoveToCurrentNode() {
     assertEquals(
-        "rulemaker: web runs on [n1] already; to keep it there, give it a location constraint\n",
+        "rulemaker: Resource 'web' is already running on n1. To keep it there, add a location constraint.\n",
         refused(108, "resource", "move", "web", "n1"));
   }
 
   @Test
   void moveWithoutNodeRequiresSingleLocation() {
     assertEquals(
-        "rulemaker: ms runs on [n1, n2]; name the node meant\n",
+        "rulemaker: Resource 'ms' is running on [n1, n2]. Specify a node.\n",
         refused(64, "resource", "move", "ms"));
     ok("resource", "ban", "ms", "--promoted");
     assertTrue(section("constraints").contains("rsc=\"ms\" role=\"Promoted\" node=\"n1\""));
@@ -102,7 +102,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
     ok("resource", "move", "web", "n2", "--lifetime", "P1DT1H");
     assertTrue(section("constraints").contains("cli-prefer-lifetime-end-web"));
     assertTrue(
-        refused(64, "resource", "move", "web", "n2", "--lifetime", "soon").contains("[soon]"));
+        refused(64, "resource", "move", "web", "n2", "--lifetime", "soon").contains("'soon'"));
   }
 
   @Test
@@ -154,7 +154,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
     ok("resource", "param", "vip", "nic=");
     assertEquals("ip=10.0.0.2\n", ok("resource", "param", "vip"));
     assertEquals(
-        "rulemaker: resource [vip] has no [nic]; there are [ip]\n",
+        "rulemaker: 'nic' is not set. The parameters of 'vip' are [ip].\n",
         refused(105, "resource", "param", "vip", "nic"));
     ok("resource", "meta", "db", "priority=5");
     assertEquals("5\n", ok("resource", "meta", "db", "priority"));
@@ -165,7 +165,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
 
   @Test
   void doesNotSendNoOpChange() {
-    assertTrue(ok("resource", "param", "vip", "ip=10.0.0.1").contains("nothing to change"));
+    assertTrue(ok("resource", "param", "vip", "ip=10.0.0.1").contains("Nothing to change"));
     assertTrue(cluster.heard.isEmpty());
   }
 
@@ -225,10 +225,10 @@ class ResourceCommandsTest extends LiveConnectionTest {
     ok("resource", "restart", "vip");
     assertEquals(2, cluster.heard.size());
     Command.ChangeConfiguration stop = (Command.ChangeConfiguration) cluster.heard.get(0);
-    assertEquals("vip is to stop", stop.what());
+    assertEquals("Requested stop of vip", stop.what());
     assertEquals("target-role=Started\n", ok("resource", "meta", "web"));
     assertEquals("", ok("resource", "meta", "vip"));
-    assertTrue(refused(105, "resource", "restart", "nothing").contains("[nothing]"));
+    assertTrue(refused(105, "resource", "restart", "nothing").contains("'nothing'"));
   }
 
   @Test
@@ -243,7 +243,9 @@ class ResourceCommandsTest extends LiveConnectionTest {
   @Test
   void restartRestoresTargetRoleAfterStopTimeout() {
     cluster.settled = false;
-    assertTrue(refused(124, "resource", "restart", "vip", "--timeout=1").contains("still at work"));
+    assertTrue(
+        refused(124, "resource", "restart", "vip", "--timeout=1")
+            .contains("still has pending actions"));
     assertFalse(section("resources").contains("target-role"));
   }
 
@@ -251,7 +253,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   void waitTimesOutIfClusterDoesNotConverge() {
     cluster.settled = false;
     assertTrue(
-        refused(124, "resource", "stop", "web", "--wait", "--timeout=1").contains("after [1] s"));
+        refused(124, "resource", "stop", "web", "--wait", "--timeout=1").contains("after 1 s"));
     cluster.settled = true;
     ok("resource", "start", "web", "--wait");
   }
@@ -275,8 +277,9 @@ class ResourceCommandsTest extends LiveConnectionTest {
   void reportsGroupSettingThatOverridesRequest() {
     ok("configure", "primitive", "ua", "ocf:heartbeat:Dummy", "meta", "is-managed=false");
     ok("configure", "group", "ug", "ua", "meta", "is-managed=false");
-    String said = ok("resource", "manage", "ua");
-    assertTrue(said.contains("its group [ug] has is-managed=false, which holds it"), said);
-    assertFalse(ok("resource", "manage", "ug").contains("holds it"), output);
+    ok("resource", "manage", "ua");
+    assertTrue(errors.contains("ua is still affected by is-managed=false on its group ug"), errors);
+    ok("resource", "manage", "ug");
+    assertFalse(errors.contains("still affected"), errors);
   }
 }

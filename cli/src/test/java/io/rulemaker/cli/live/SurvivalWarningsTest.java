@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Verifies that a change that reduces fault tolerance is applied, with a warning. */
 class SurvivalWarningsTest extends LiveConnectionTest {
   private static final String WORSE =
-      "rulemaker: after this, apache, vip would stop if node n1 loses power\n";
+      "rulemaker: after this change, apache, vip would stop if node n1 loses power\n";
 
   /**
    * Only two of the three nodes are up, so ignore quorum; otherwise no resource would survive a

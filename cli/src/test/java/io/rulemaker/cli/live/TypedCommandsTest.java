@@ -105,7 +105,7 @@ class TypedCommandsTest extends LiveConnectionTest {
     assertEquals("n1\n", ok("crm_resource", "-QWr", "vip"));
     assertEquals("resource web is running on: n1\n", ok("crm_resource", "-W", "-r", "web"));
     assertEquals("", ok("crm_resource", "-W", "-Q", "-r", "db").replace("n2\n", ""));
-    assertTrue(refused(105, "crm_resource", "-W", "-r", "nix").contains("no resource [nix]"));
+    assertTrue(refused(105, "crm_resource", "-W", "-r", "nix").contains("'nix' not found"));
     assertEquals("10.0.0.1\n", ok("crm_resource", "-r", "vip", "-g", "ip"));
     assertEquals("false\n", ok("crm_attribute", "-Gqn", "stonith-enabled"));
     assertEquals(
@@ -228,7 +228,8 @@ class TypedCommandsTest extends LiveConnectionTest {
     ok("cibadmin", "-D", "-A", "//resource_ref[@id='vip']");
     assertFalse(section("constraints").contains("<resource_ref id=\"vip\""));
     assertTrue(section("resources").contains("id=\"vip\""));
-    assertTrue(ok("cibadmin", "-D", "-A", "//resource_ref[@id='nix']").contains("nothing matches"));
+    assertTrue(
+        ok("cibadmin", "-D", "-A", "//resource_ref[@id='nix']").contains("No element matches"));
     refused(64, "cibadmin", "-D", "-A", "//node_state[@uname='n2']");
     refused(64, "cibadmin", "-D", "-o", "status", "-X", "<node_state uname=\"n3\"/>");
     refused(107, "cibadmin", "-d", "-A", "//rsc_order");
@@ -333,7 +334,7 @@ class TypedCommandsTest extends LiveConnectionTest {
             configure show d
             """);
     assertTrue(said.contains("clone ms_d d"), said);
-    assertTrue(said.contains("there is no [d]"), said);
+    assertTrue(said.contains("'d' not found"), said);
     assertTrue(cluster.heard.isEmpty(), said);
     typed("cib new x\nconfigure group g db\ncib commit x\n");
     assertTrue(section("resources").contains("<group id=\"g\">"));

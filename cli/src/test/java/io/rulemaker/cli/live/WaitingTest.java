@@ -41,9 +41,9 @@ class WaitingTest extends LiveConnectionTest {
             "monitor",
             "interval=10s",
             "--wait");
-    assertTrue(said.contains("but new does not run: start on n"), said);
-    assertTrue(said.contains(", n2 ended with 'Not installed'"), said);
-    assertEquals(said.indexOf("ended with"), said.lastIndexOf("ended with"), said);
+    assertTrue(said.contains("but new is not running: start on n"), said);
+    assertTrue(said.contains(", n2 failed with 'Not installed'"), said);
+    assertEquals(said.indexOf("failed with"), said.lastIndexOf("failed with"), said);
     assertEquals(1, said.lines().count());
   }
 
@@ -53,17 +53,17 @@ class WaitingTest extends LiveConnectionTest {
     cluster.failing.add("new_start_0@n2=1");
     cluster.failing.add("new_start_0@n3=1");
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
-    assertTrue(refused(1, "resource", "start", "new", "--wait").contains("new does not run"));
+    assertTrue(refused(1, "resource", "start", "new", "--wait").contains("new is not running"));
   }
 
   @Test
   void reportsWhatBlocksRequest() {
     ok("configure", "location", "never", "web", "-inf:", "n2");
     String said = refused(1, "resource", "move", "web", "n2", "--wait");
-    assertTrue(said.contains("web is not on [n2]: it is banned by [never]"), said);
+    assertTrue(said.contains("web is not on n2: it is banned by [never]"), said);
     ok("property", "set", "maintenance-mode=true");
     said = refused(1, "resource", "stop", "web", "--wait");
-    assertTrue(said.contains("web is to be stopped, and runs on [n1]"), said);
+    assertTrue(said.contains("web should be stopped but is running on [n1]"), said);
   }
 
   @Test
@@ -72,7 +72,7 @@ class WaitingTest extends LiveConnectionTest {
     ok("configure", "primitive", "c", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
     ok("configure", "clone", "cs", "c");
     String said = refused(1, "resource", "start", "cs", "--wait");
-    assertTrue(said.contains("cs runs only in part, on [n"), said);
-    assertTrue(said.contains("start on n2 ended with 'Error occurred'"), said);
+    assertTrue(said.contains("cs is only partially running, on [n"), said);
+    assertTrue(said.contains("start on n2 failed with 'Error occurred'"), said);
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.cli.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.change.Caller;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
@@ -65,7 +66,8 @@ class AgentToolsTest {
   @BeforeEach
   void open() throws Exception {
     cib = CibReader.parse(CIB, "test");
-    AttributeChanges changes = new AttributeChanges(this::ask, timers, "test");
+    AttributeChanges changes =
+        new AttributeChanges(this::ask, timers, Runnable::run, Caller.local());
     tools =
         new AgentTools(
             folder.resolve("tools"),

@@ -16,6 +16,11 @@ import java.util.List;
 /** The replies to clients. */
 public sealed interface Reply extends Message {
 
+  /** Returns whether this is a rejection for the given reason. */
+  default boolean isRefused(Kind kind) {
+    return this instanceof Refused refused && refused.kind() == kind;
+  }
+
   /**
    * The command succeeded.
    *

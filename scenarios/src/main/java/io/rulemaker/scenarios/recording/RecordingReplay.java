@@ -8,6 +8,7 @@ import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.control.Recording.SegmentBegun;
 import io.rulemaker.engine.control.Recording.StepTaken;
+import io.rulemaker.engine.survive.DecisionDifference;
 import io.rulemaker.engine.transition.GraphXml;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.lab.life;
 
-import io.rulemaker.cli.recipe.Recipe;
-import io.rulemaker.cli.recipe.RecipeException;
+import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.rulemaker.harness.lab.trial;
 
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.live.StatusView;
 import io.rulemaker.engine.cib.CibException;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.cib.Element;
@@ -338,7 +338,7 @@ public final class RulemakerStack implements ClusterStack {
         state(lab, host).orElseThrow(() -> new LabException("the service of " + host + " is away"));
     try {
       return StatusView.of(state, PolicySet.builtIn()).xml();
-    } catch (CommandFailure e) {
+    } catch (AdminException e) {
       throw new LabException(host + ": " + e.getMessage(), e);
     }
   }

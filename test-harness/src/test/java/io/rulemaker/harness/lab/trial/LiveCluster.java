@@ -1,16 +1,16 @@
 package io.rulemaker.harness.lab.trial;
 
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.harness.lab.Lab;
@@ -184,11 +184,11 @@ final class LiveCluster implements AutoCloseable {
     return out.toString();
   }
 
-  private static Reply ask(LiveClient client, Command command) throws CommandFailure {
+  private static Reply ask(LiveClient client, Command command) {
     try {
       return client.ask(command);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
+      throw new AdminException(UNREACHABLE, e.getMessage(), e);
     }
   }
 

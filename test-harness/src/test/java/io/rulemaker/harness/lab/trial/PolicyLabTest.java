@@ -114,7 +114,7 @@ class PolicyLabTest {
     for (String host : List.of(one, odd)) {
       cluster.await(
           host + " names the member",
-          () -> cluster.command(host, "status").contains("Policies REFUSED by " + odd));
+          () -> cluster.command(host, "status").contains("Policies REJECTED by " + odd));
     }
     Path file = Files.writeString(folder.resolve("site.drl"), NEVER.formatted(two));
     LabException refused =

@@ -1,0 +1,2 @@
+/** The exception of the admin API, and helpers that read CIBs. */
+package io.rulemaker.admin.common;

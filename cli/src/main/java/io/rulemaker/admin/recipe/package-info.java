@@ -1,0 +1,2 @@
+/** Parameterized configuration templates for common applications. */
+package io.rulemaker.admin.recipe;

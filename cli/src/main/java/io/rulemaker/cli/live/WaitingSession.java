@@ -1,0 +1,29 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.cli.console.Console;
+import picocli.CommandLine.Option;
+
+/** The options of a command that can wait for the effects of its change. */
+class WaitingSession extends MutatingSession {
+  @Option(
+      names = "--wait",
+      description = "Wait until the cluster has completed the resulting actions.")
+  private boolean await;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "600",
+      description = "With --wait, time out after this many seconds (default: ${DEFAULT-VALUE}).")
+  private int timeoutSeconds;
+
+  WaitingSession(Console console, LiveConnector connector) {
+    super(console, connector);
+  }
+
+  @Override
+  public ChangeOptions options() {
+    return new ChangeOptions(super.options().dryRun(), false, await, timeoutSeconds, 0);
+  }
+}

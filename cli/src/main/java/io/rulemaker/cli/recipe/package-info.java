@@ -1,2 +1,0 @@
-/** Parameterized configuration templates for common applications. */
-package io.rulemaker.cli.recipe;
