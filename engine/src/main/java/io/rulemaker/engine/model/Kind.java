@@ -52,7 +52,7 @@ public final class Kind {
   /** {@code first} is runnable only if {@code then} is runnable and migratable. */
   public static final int MIG_GATE = 1 << 14;
 
-  /** If {@code first} is unrunnable, {@code then} changes from a pseudo-action to a real one. */
+  /** An unrunnable {@code first} clears the pseudo and migratable flags of {@code then}. */
   public static final int ELSE_REAL = 1 << 15;
 
   /** Like BLOCK, but ignored if {@code first} is unrunnable and its resource is active. */

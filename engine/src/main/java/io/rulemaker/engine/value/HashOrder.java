@@ -6,9 +6,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Reproduces the iteration order of a GLib hash table with string keys. The C scheduler stores
- * nodes in such tables, so this order decides when nodes are tied or their comparison is cyclic
- * (PL-3).
+ * Reproduces the iteration order of a GLib hash table with string keys ({@code g_str_hash}) into
+ * which keys were only inserted.
+ *
+ * <p>Pacemaker's choice between nodes follows this order of the node IDs in two cases: nodes tie on
+ * spare capacity (PL-49.3), or the comparison of their capacities is cyclic (PL-39, PL-48). The
+ * regression corpus does not distinguish these cases. Three clusters from differential testing
+ * against {@code crm_simulate} do: {@code cyclic-spare-capacity}, {@code no-node-has-room} and
+ * {@code no-node-has-room-for-a-group} in {@code DecisionRunnerTest}.
+ *
+ * <p>The order was checked against the GLib 2.74.6 shared library, called through its public API,
+ * on 1,000 random sets of up to 600 keys. GLib does not guarantee an iteration order, so Pacemaker
+ * may break these ties differently with another GLib version.
  */
 public final class HashOrder {
   private static final int MIN_SHIFT = 3;

@@ -15,6 +15,14 @@ class HashOrderTest {
     assertEquals(List.of("guest1", "1", "2"), HashOrder.of(List.of("1", "2", "guest1")));
   }
 
+  /** The expected order is that of {@code g_hash_table_foreach} in GLib 2.74.6. */
+  @Test
+  void matchesGlibAfterTableHasGrown() {
+    List<String> keys = IntStream.rangeClosed(1, 20).mapToObj(String::valueOf).toList();
+    assertEquals(
+        "9 12 20 15 1 18 4 7 10 13 16 2 19 5 8 11 14 17 3 6", String.join(" ", HashOrder.of(keys)));
+  }
+
   @Test
   void keepsAllKeysWhenTableGrows() {
     List<String> keys = IntStream.range(0, 1000).mapToObj(i -> "node" + i).toList();
