@@ -40,7 +40,7 @@ cp -a %{tree}/. %{buildroot}
 /lib/systemd/system/rulemaker-sbd.service
 /lib/systemd/system/rulemaker-witness.service
 /usr/share/bash-completion/completions/rulemaker
-/usr/share/man/man8/*
+/usr/share/man/man1/*
 %doc /usr/share/doc/rulemaker
 %dir %attr(750,root,root) /etc/rulemaker
 %dir %attr(750,root,root) /var/lib/rulemaker

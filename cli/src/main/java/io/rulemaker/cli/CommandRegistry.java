@@ -29,13 +29,9 @@ final class CommandRegistry {
           "cluster",
           "witness",
           "completion",
-          "man-pages",
           "make-patch",
           "tool",
           "warm-up");
-
-  /** Commands whose output covers all other commands. */
-  private static final List<String> OF_ALL = List.of("completion", "man-pages");
 
   private CommandRegistry() {}
 
@@ -53,7 +49,7 @@ final class CommandRegistry {
     List<String> names = new ArrayList<>(LiveCommands.NAMES);
     names.addAll(OFFLINE);
     names.addAll(more.keySet());
-    boolean one = names.contains(first) && !OF_ALL.contains(first);
+    boolean one = names.contains(first) && !first.equals("completion");
     for (String name : one ? List.of(first) : names) {
       Class<?> further = more.get(name);
       root.addSubcommand(
@@ -89,7 +85,6 @@ final class CommandRegistry {
       case "witness" -> List.of(WitnessCommand.class);
       case "cluster" -> List.of(ClusterCommand.class);
       case "completion" -> List.of(CompletionCommand.class);
-      case "man-pages" -> List.of(ManPagesCommand.class);
       case "make-patch" -> List.of(MakePatchCommand.class);
       case "tool" -> List.of(ToolCommand.class);
       case "warm-up" -> List.of(WarmUpCommand.class);

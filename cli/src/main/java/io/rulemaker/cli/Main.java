@@ -95,9 +95,19 @@ public final class Main {
   static int execute(
       List<String> words, Console console, LiveConnector live, Map<String, Class<?>> more) {
     String[] args = words.toArray(new String[0]);
+    return commandLine(args, console, live, more).execute(args);
+  }
+
+  /** Returns the model of all commands, from which the man pages are generated. */
+  public static CommandLine allCommands(Console console) {
+    return commandLine(new String[0], console, ClusterLocator.standard(), Map.of());
+  }
+
+  private static CommandLine commandLine(
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
     CommandFactory factory = new CommandFactory(console, live);
     CommandLine commandLine = new CommandLine(new Main(), factory);
     CommandRegistry.addTo(commandLine, args, more, factory);
-    return CommandErrorHandling.prepare(commandLine, console).execute(args);
+    return CommandErrorHandling.prepare(commandLine, console);
   }
 }

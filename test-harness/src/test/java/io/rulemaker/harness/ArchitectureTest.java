@@ -75,7 +75,6 @@ class ArchitectureTest {
           "HostReport",
           "HostReports",
           "LocalBroker",
-          "ManPagesCommand",
           "ReportCommand",
           "UploadedFiles",
           "WarmUpCommand");
