@@ -1,4 +1,4 @@
-- name: a rack with two others takes no third
+- name: a rack with two other resources of the tier is banned
   given:
     - ResourceMeta: {resource: w1, name: tier, value: web}
     - ResourceMeta: {resource: w2, name: tier, value: web}
@@ -7,7 +7,7 @@
     - Running: {resource: w1, node: n1}
     - Running: {resource: w2, node: n1}
   expect: [{NodeBan: {resource: w3, node: n1}}]
-- name: a rack with one does
+- name: a rack with one other resource is allowed
   given:
     - ResourceMeta: {resource: w1, name: tier, value: web}
     - ResourceMeta: {resource: w3, name: tier, value: web}

@@ -1,4 +1,4 @@
-- name: the more important one goes first
+- name: the higher priority is ordered first
   given:
     - ConfiguredResource: {id: a, priority: 1}
     - ConfiguredResource: {id: b, priority: 10}

@@ -4,18 +4,18 @@
     - FailCount: {resource: a, node: n1, count: 2}
   expect:
     - OnFailDemand: {resource: a, operation: monitor, onFail: ignore}
-- name: three are not
+- name: three failures are not ignored
   given:
     - ResourceMeta: {resource: a, name: escalate, value: "true"}
     - FailCount: {resource: a, node: n1, count: 3}
   never: [OnFailDemand]
-- name: after five it goes elsewhere
+- name: five failures ban the resource from the node
   given:
     - ResourceMeta: {resource: a, name: escalate, value: "true"}
     - FailCount: {resource: a, node: n1, count: 5}
   expect: [{NodeBan: {resource: a, node: n1}}]
   never: [FencingDemand]
-- name: after ten the node is reset
+- name: ten failures fence the node
   given:
     - ResourceMeta: {resource: a, name: escalate, value: "true"}
     - FailCount: {resource: a, node: n1, count: 10}

@@ -1,4 +1,4 @@
-- name: failures make a node worse
+- name: failures lower the score of a node
   given:
     - ConfiguredResource: {id: a, kind: PRIMITIVE}
     - ClusterNode: {name: n1}
@@ -6,7 +6,7 @@
     - FailCount: {resource: a, node: n1, count: 2}
     - FailCount: {resource: b, node: n1, count: 1}
   expect: [{LocationScore: {resource: a, scores: {n1: -30}}}]
-- name: a node is never forbidden for its failures
+- name: failures never ban a node
   given:
     - ConfiguredResource: {id: a, kind: PRIMITIVE}
     - ClusterNode: {name: n1}

@@ -1,10 +1,10 @@
-- name: a node that just came back waits
+- name: a node that has just rejoined is banned
   given:
     - NodeUptime: {node: n1, seconds: 20}
     - NodeUptime: {node: n2, seconds: 9000}
     - ConfiguredResource: {id: a}
   expect: [{NodeBan: {resource: a, node: n1}}]
-- name: not when all are new
+- name: no node is banned if all have just started
   given:
     - NodeUptime: {node: n1, seconds: 20}
     - NodeUptime: {node: n2, seconds: 30}

@@ -1,4 +1,4 @@
-- name: where two others are, it is worse than where one is
+- name: a node with two other resources scores lower than a node with one
   given:
     - ResourceMeta: {resource: w1, name: tier, value: web}
     - ResourceMeta: {resource: w2, name: tier, value: web}

@@ -1,4 +1,4 @@
-title: A node where much fails is avoided
+title: A node with many failures is avoided
 cluster: cluster.xml
 policies: [../policy.drl]
 steps:
@@ -9,10 +9,10 @@ steps:
   - step: b on n2 fails twice
     service-fails: b
   - service-fails: b
-  - step: with a failure on every node, all go on running
+  - step: all resources keep running although every node has a failure
     service-fails: c
     expect: {done: start c}
-  - step: n3 is lost, c goes where the fewest failures were
+  - step: n3 is lost, and c moves to the node with the fewest failures
     node-lost: n3
-  - step: an hour later all is forgotten
+  - step: the failures expire after an hour
     wait: 2h

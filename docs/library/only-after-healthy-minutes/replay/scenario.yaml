@@ -1,4 +1,4 @@
-title: A service goes back when the node has been well for ten minutes
+title: A service fails back after the node has been healthy for ten minutes
 cluster: cluster.xml
 policies: [../policy.drl]
 steps:

@@ -1,4 +1,4 @@
-title: The backup runs beside one of the replicas, or not at all
+title: The backup runs only on a node with a replica
 cluster: cluster.xml
 policies: [../policy.drl]
 steps:
@@ -9,7 +9,7 @@ steps:
     expect: {running: {r2: n2, backup: n2}}
   - node-joined: n1
     expect: {running: {r2: n2, backup: n2}}
-  - step: no replica, no backup
+  - step: the backup stops when no replica runs
     stop: [r1, r2]
     expect: {stopped: [r1, r2, backup]}
   - start: r1

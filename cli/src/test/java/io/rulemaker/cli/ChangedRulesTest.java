@@ -376,8 +376,8 @@ class ChangedRulesTest {
     String built = run(List.of("policy", "trace"), location);
     assertTrue(
         built.startsWith(
-            "place/location.drl\n  a location constraint for any active role scores its nodes in"
-                + " every role\n    LocationScore[resource=web, scores={n2=100}"),
+            "place/location.drl\n  a location constraint with no role, Started or Unpromoted"
+                + " applies to all roles\n    LocationScore[resource=web, scores={n2=100}"),
         built);
     Path mine = folder.resolve("mine.drl");
     String text = BuiltInTexts.all().get(location.file());

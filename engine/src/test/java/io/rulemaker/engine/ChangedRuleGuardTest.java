@@ -22,7 +22,7 @@ class ChangedRuleGuardTest {
       """
       package io.rulemaker.policies.place;
       rule "a resource active in one place prefers to stay there" enabled false when then end
-      rule "a resource that allows unhealthy nodes does not mind bad health" enabled false
+      rule "a resource with allow-unhealthy-nodes ignores negative health scores" enabled false
       when then end
       """;
 
@@ -66,7 +66,7 @@ class ChangedRuleGuardTest {
         failure(
             """
             package io.rulemaker.policies.act;
-            rule "with quorum, or where its loss is ignored or fences, anything may come up"
+            rule "resources may start with quorum, or if no-quorum-policy is ignore or fence"
             @EndangersData enabled false when then end
             """);
     assertEquals("mine.drl", failure.file());
@@ -81,7 +81,7 @@ class ChangedRuleGuardTest {
             """
             package io.rulemaker.policies.observe;
             import io.rulemaker.rules.observe.*;
-            rule "the configured no-quorum policy is in effect"
+            rule "the configured no-quorum-policy applies"
             when QuorumSetting( $policy : policy )
             then insertLogical( new QuorumPosture( "no " + $policy ) ); end
             """);

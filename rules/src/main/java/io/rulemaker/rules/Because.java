@@ -39,7 +39,7 @@ public record Because(String rule, String file, List<String> facts) {
             parts.add(component.getName() + " " + value);
           }
         } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException("a fact cannot be read: " + component, e);
+          throw new IllegalStateException("Cannot read fact field " + component, e);
         }
       }
     }

@@ -20,7 +20,7 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
   /** Returns a one-line description for the operator. */
   @Override
   public String toString() {
-    String what = !change.on() ? "switched off" : change.replaces() ? "replaced" : "added";
+    String what = !change.on() ? "disabled" : change.replaces() ? "replaced" : "added";
     return what + " by " + file + ":" + change.line();
   }
 
@@ -39,9 +39,9 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
     if (phase.isEmpty()) {
       problems.add(
           policy.file()
-              + ":1: there are no built-in rules in package ["
+              + ":1: package '"
               + policy.packageName()
-              + "]; 'rulemaker policy rules' lists them");
+              + "' has no built-in rules; list them with 'rulemaker policy rules'");
       return problems;
     }
     String text = BuiltInTexts.ofPackage(policy.packageName());
@@ -49,27 +49,27 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
     Set<String> protecting =
         CompiledPolicy.concluded(text, name -> rules.contains(new BuiltInTexts.Rule(name, true)));
     for (CompiledPolicy.Change change : policy.changes()) {
-      String rule = "rule [" + change.rule() + "]";
+      String rule = "rule '" + change.rule() + "'";
       String wrong = null;
       if (phase.get() == Phase.CONTROL) {
-        wrong = rule + " counts votes or failures, and cannot be changed; remove it";
+        wrong = rule + " counts votes or failures and cannot be overridden; remove it";
       } else if (!change.on()
           && rules.stream().noneMatch(each -> each.name().equals(change.rule()))) {
         wrong =
             rule
-                + " is switched off, but there is no built-in rule of that name; see"
-                + " 'rulemaker policy rules'";
+                + " is disabled, but no built-in rule has that name; list them with 'rulemaker"
+                + " policy rules'";
       } else if (!change.endangers()
           && rules.contains(new BuiltInTexts.Rule(change.rule(), true))) {
         wrong =
             rule
-                + " keeps a service from running twice; write @EndangersData after its name if you"
-                + " want to change it all the same";
+                + " prevents a resource from being active on several nodes; add @EndangersData"
+                + " after its name to override it anyway";
       } else if (!change.endangers() && !disjoint(change.concludes(), protecting)) {
         wrong =
             rule
-                + " concludes what keeps a service from running twice; write @EndangersData after"
-                + " its name if you want it all the same";
+                + " inserts a conclusion that affects split-brain protection; add"
+                + " @EndangersData after its name to accept the risk";
       }
       if (wrong != null) {
         problems.add(policy.file() + ":" + change.line() + ": " + wrong);

@@ -34,10 +34,10 @@ public final class BuiltInTexts {
     try (InputStream in = BuiltInTexts.class.getResourceAsStream(FOLDER + file)) {
       if (in == null) {
         throw new IllegalStateException(
-            "the texts of the built-in policies are missing ["
+            "Missing built-in policy source "
                 + FOLDER
                 + file
-                + "]: build rules/ with Maven");
+                + "; build the rules module with Maven");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -78,8 +78,7 @@ public final class Conclusions {
   public <T> Optional<T> only(Class<T> type) {
     List<T> all = of(type);
     if (all.size() > 1) {
-      throw new IllegalStateException(
-          "Rules contradict each other: " + all + " concluded where one is allowed");
+      throw new IllegalStateException("Conflicting rules: expected one conclusion, got " + all);
     }
     return all.stream().findFirst();
   }

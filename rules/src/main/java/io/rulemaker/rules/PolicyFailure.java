@@ -4,7 +4,7 @@ package io.rulemaker.rules;
  * Thrown when a user rule fails during a decision because it cannot handle a value, draws an
  * invalid conclusion, or exceeds its evaluation budget. The decision has no result, and the caller
  * retries with other policies. The message is a single line for the operator: {@code file:line:
- * rule [name], fact [...]: problem; remedy}.
+ * rule 'name', fact '...': problem; remedy}.
  */
 public final class PolicyFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -23,7 +23,7 @@ public final class PolicyFailure extends RuntimeException {
    * @param cause the underlying exception, or null
    */
   public PolicyFailure(String file, int line, String rule, String what, Throwable cause) {
-    super(file + ":" + line + ": rule [" + rule + "]" + what, cause);
+    super(file + ":" + line + ": rule '" + rule + "'" + what, cause);
     this.file = file;
     this.line = line;
     this.rule = rule;

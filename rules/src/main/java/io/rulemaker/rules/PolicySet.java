@@ -161,7 +161,7 @@ public final class PolicySet {
   public PolicySet without(Phase phase, String rule) {
     KieBase base = load(phase);
     if (base.getRule(phase.packageName(), rule) == null) {
-      throw new IllegalArgumentException("no rule [" + rule + "] in phase " + phase);
+      throw new IllegalArgumentException("No rule '" + rule + "' in phase " + phase);
     }
     base.removeRule(phase.packageName(), rule);
     Map<Phase, KieBase> map = new EnumMap<>(Phase.class);
@@ -287,7 +287,7 @@ public final class PolicySet {
 
   private PolicySession openUser() {
     if (user == null) {
-      throw new IllegalStateException("there are no policies of the user's");
+      throw new IllegalStateException("No custom policies are loaded");
     }
     return user.open(over);
   }
@@ -323,7 +323,7 @@ public final class PolicySet {
   public <T> T askOne(Phase phase, Record shape, Class<T> answer) {
     List<T> all = ask(phase, shape, answer);
     if (all.size() > 1) {
-      String what = "rules contradict each other about " + shape + ": " + all;
+      String what = "rules reach conflicting conclusions for " + shape + ": " + all;
       throw failure(phase, what, () -> run(phase, List.of(shape), false).rules());
     }
     return all.isEmpty() ? null : all.get(0);
@@ -444,7 +444,7 @@ public final class PolicySet {
               .getDeclaredConstructor()
               .newInstance();
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("The built-in policies cannot be loaded: " + className, e);
+      throw new IllegalStateException("Cannot load the built-in policies: " + className, e);
     }
   }
 
@@ -452,9 +452,9 @@ public final class PolicySet {
     try (InputStream in = PolicySet.class.getClassLoader().getResourceAsStream(MODEL_INDEX)) {
       if (in == null) {
         throw new IllegalStateException(
-            "The compiled built-in policies are missing ["
+            "Missing compiled built-in policies ("
                 + MODEL_INDEX
-                + "]: build rules/ with Maven");
+                + "); build the rules module with Maven");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).toList();
     } catch (IOException e) {

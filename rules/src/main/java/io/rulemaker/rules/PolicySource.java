@@ -36,7 +36,10 @@ public record PolicySource(String file, String text) {
         problems.add(path + ": not UTF-8 text; save the policy as UTF-8");
       } catch (IOException e) {
         problems.add(
-            path + ": cannot be read [" + e.getMessage() + "]; check path and permissions");
+            path
+                + ": cannot read the file ("
+                + e.getMessage()
+                + "); check the path and permissions");
       }
     }
     if (!problems.isEmpty()) {

@@ -89,7 +89,7 @@ public final class PolicyStore {
         return set;
       }
     }
-    throw new PolicyException(List.of("the policies [" + name + "] are not kept on this node"));
+    throw new PolicyException(List.of("policy set '" + name + "' is not stored on this node"));
   }
 
   /** Reads the policies in a set's directory and labels them with their original paths. */
@@ -147,7 +147,7 @@ public final class PolicyStore {
       }
       return HexFormat.of().formatHex(digest.digest(), 0, NAME_BYTES);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 

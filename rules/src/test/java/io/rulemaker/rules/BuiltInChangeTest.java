@@ -63,11 +63,11 @@ class BuiltInChangeTest {
   @MethodSource("files")
   void validatesCopyOfEachBuiltInFile(String file) throws PolicyException {
     String copy = BuiltInTexts.all().get(file);
-    assertEquals(List.of(), compile(copy).changes(), "what is only copied is no change");
+    assertEquals(List.of(), compile(copy).changes(), "an unmodified copy is not an override");
     String changed = reworded(copy);
     if (file.startsWith("control/")) {
       String refused = assertThrows(PolicyException.class, () -> compile(changed)).getMessage();
-      assertTrue(refused.contains("cannot be changed"), refused);
+      assertTrue(refused.contains("cannot be overridden"), refused);
       return;
     }
     if (copy.contains("@ProtectsData")) {
@@ -102,8 +102,7 @@ class BuiltInChangeTest {
 
   @Test
   void disablesBuiltInRule() throws PolicyException {
-    String rule =
-        "an ordering holds for the inverse actions unless it serializes or says otherwise";
+    String rule = "an ordering is symmetrical unless it has kind=Serialize or symmetrical=false";
     UserPolicies off =
         compile(
             "package io.rulemaker.policies.order; rule \""
@@ -113,7 +112,7 @@ class BuiltInChangeTest {
     PolicySet mine = PolicySet.builtIn().with(off);
     assertEquals(1, PolicySet.builtIn().derive(Phase.ORDER, List.of(setting)).rules().size() - 1);
     assertEquals(1, mine.derive(Phase.ORDER, List.of(setting)).rules().size());
-    assertEquals("switched off by mine.drl:1", mine.changes().get(0).toString());
+    assertEquals("disabled by mine.drl:1", mine.changes().get(0).toString());
   }
 
   @Test
@@ -143,14 +142,14 @@ class BuiltInChangeTest {
                     """
                     package io.rulemaker.policies.observe;
                     import io.rulemaker.rules.observe.*;
-                    rule "without quorum all goes on" when QuorumSetting( !quorate )
+                    rule "ignore quorum loss" when QuorumSetting( !quorate )
                     then insertLogical( new QuorumPosture( "ignore" ) ); end
                     """));
     PolicyFailure failure =
         assertThrows(
             PolicyFailure.class,
             () -> mine.answer(Phase.OBSERVE, WITHOUT_QUORUM, QuorumPosture.class));
-    assertTrue(failure.getMessage().startsWith("mine.drl:3: rule [without quorum all goes on]"));
+    assertTrue(failure.getMessage().startsWith("mine.drl:3: rule 'ignore quorum loss'"));
   }
 
   @Test
@@ -158,14 +157,14 @@ class BuiltInChangeTest {
     String copy = BuiltInTexts.all().get("place/stickiness.drl");
     List<String> copied = compile(copy).warnings();
     assertEquals(1, copied.size());
-    assertTrue(copied.get(0).contains("says what the built-in one says"), copied.get(0));
+    assertTrue(copied.get(0).contains("is identical to the built-in rule"), copied.get(0));
     List<String> mistyped =
         compile(reworded(copy).replace("prefers to stay there", "prefers to stay ther")).warnings();
     assertEquals(1, mistyped.size(), mistyped.toString());
     assertTrue(
         mistyped
             .get(0)
-            .endsWith("did you mean [a resource active in one place prefers to stay there]"),
+            .endsWith("did you mean 'a resource active in one place prefers to stay there'"),
         mistyped.get(0));
   }
 
@@ -176,30 +175,30 @@ class BuiltInChangeTest {
     return Stream.of(
         Arguments.of(
             observe + "rule \"x\" when then insertLogical( new FailureReaction( \"xyz\" ) ); end",
-            "[xyz] is no reaction for [FailureReaction]"),
+            "invalid reaction 'xyz' for 'FailureReaction'"),
         Arguments.of(
             observe + "rule \"x\" when then insertLogical( new QuorumPosture( null ) ); end",
-            "[null] is no policy for [QuorumPosture]"),
+            "the policy of 'QuorumPosture' must not be null"),
         Arguments.of(
             observe + "rule \"x\" when then insertLogical( new NodeJoining() ); end",
-            "write @EndangersData"),
+            "add @EndangersData"),
         Arguments.of(
             "package io.rulemaker.policies.fence; rule \"x\" when then"
                 + " insertLogical( new io.rulemaker.rules.fence.NodeFate("
                 + " io.rulemaker.rules.fence.NodeFate.Fate.SHUT_DOWN ) ); end",
-            "write @EndangersData"),
+            "add @EndangersData"),
         Arguments.of(
             place
                 + "rule \"x\" when Stickiness( $r : resource, $n : node, $s : score )"
                 + " then insertLogical( new Stickiness( $r, $n, $s + 1, \"x\" ) ); end",
-            "feeds itself without end"),
+            "may never terminate"),
         Arguments.of(
             "package io.rulemaker.policies.place; rule \"x\" when RecordedLock()"
                 + " then insertLogical( new HealthTolerated( \"n1\" ) ); end",
-            "write import io.rulemaker.rules.place.RecordedLock;"),
+            "add import io.rulemaker.rules.place.RecordedLock;"),
         Arguments.of(
             "package io.rulemaker.policies; rule \"x\" enabled false when then end",
-            "there are no built-in rules in package"));
+            "has no built-in rules"));
   }
 
   @ParameterizedTest

@@ -66,7 +66,7 @@ class PolicyStoreTest {
     PolicyStore store = open();
     reload(store);
     UserPolicies kept = open().get(store.names().get(0)).user().orElseThrow();
-    assertTrue(kept.warnings().get(0).startsWith(file + ":1: rule [r]"), kept.warnings()::toString);
+    assertTrue(kept.warnings().get(0).startsWith(file + ":1: rule 'r'"), kept.warnings()::toString);
   }
 
   @Test
@@ -79,7 +79,7 @@ class PolicyStoreTest {
     reload(store);
     assertEquals("", store.names().get(0));
     assertEquals(0, rules(store, ""));
-    assertEquals(2, store.names().size(), "the one before is there still, if it is wanted back");
+    assertEquals(2, store.names().size(), "the previous set is kept for rollback");
     assertEquals("", open().names().get(0));
   }
 
@@ -96,7 +96,7 @@ class PolicyStoreTest {
     assertNotEquals(first, second);
     Files.writeString(file, GOOD);
     reload(store);
-    assertEquals(List.of(first, second), store.names(), "the old text is the old set");
+    assertEquals(List.of(first, second), store.names(), "identical sources map to the same set");
   }
 
   @Test

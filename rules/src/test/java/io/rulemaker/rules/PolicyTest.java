@@ -50,7 +50,7 @@ public abstract class PolicyTest {
     public void derives(Object... expected) {
       Set<Class<?>> types = new HashSet<>();
       Arrays.stream(expected).forEach(fact -> types.add(fact.getClass()));
-      assertTrue(types.size() > 0, "name at least one conclusion, or use derivesNo");
+      assertTrue(types.size() > 0, "specify at least one conclusion, or use derivesNo");
       shuffled(
           conclusions -> {
             Set<Object> actual = new HashSet<>();

@@ -63,14 +63,14 @@ class UserPoliciesTest {
   @Test
   void rejectsDisallowedImport() {
     PolicyException e = refused("package my.site;\nimport java.io.File;\n");
-    assertTrue(e.getMessage().startsWith("site.drl:2: import [java.io.File]"), e.getMessage());
+    assertTrue(e.getMessage().startsWith("site.drl:2: import 'java.io.File'"), e.getMessage());
   }
 
   @Test
   void rejectsCallToSystemClass() {
     PolicyException e =
         refused(HEAD + "rule \"r\" when QuorumSetting() then\nSystem.exit( 1 );\nend\n");
-    assertTrue(e.getMessage().startsWith("site.drl:4: [System]"), e.getMessage());
+    assertTrue(e.getMessage().startsWith("site.drl:4: 'System'"), e.getMessage());
   }
 
   @Test
@@ -94,11 +94,11 @@ class UserPoliciesTest {
       textBlock =
           """
 ClusterNode( name == "web1" )                   | "db"  | ``
-ClusterNode( name == "web3" )                   | "db"  | the cluster has no node [web3]; did you mean [web1]
-ClusterNode( name in ( "web1", "x" ) )          | "db"  | the cluster has no node [x]; it has web1, web2
-NodeAttribute( node != "wbe2", value == "any" ) | "db"  | the cluster has no node [wbe2]; did you mean [web2]
-not Running( resource == "dbs" )                | "db"  | the cluster has no resource [dbs]; did you mean [db]
-ClusterNode( online )                           | "cms" | the cluster has no resource [cms]; it has db
+ClusterNode( name == "web3" )                   | "db"  | the cluster has no node 'web3'; did you mean 'web1'
+ClusterNode( name in ( "web1", "x" ) )          | "db"  | the cluster has no node 'x'; configured: web1, web2
+NodeAttribute( node != "wbe2", value == "any" ) | "db"  | the cluster has no node 'wbe2'; did you mean 'web2'
+not Running( resource == "dbs" )                | "db"  | the cluster has no resource 'dbs'; did you mean 'db'
+ClusterNode( online )                           | "cms" | the cluster has no resource 'cms'; configured: db
 """)
   void reportsUnknownNodeAndResourceNames(String condition, String resource, String expected)
       throws PolicyException {
@@ -147,6 +147,6 @@ ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == 
             () ->
                 UserPolicies.compile(
                     List.of(new PolicySource("a.drl", drl), new PolicySource("b.drl", drl))));
-    assertTrue(e.getMessage().contains("stands in a.drl:3 too"), e.getMessage());
+    assertTrue(e.getMessage().contains("is already defined at a.drl:3"), e.getMessage());
   }
 }

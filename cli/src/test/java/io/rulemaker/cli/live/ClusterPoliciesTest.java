@@ -95,7 +95,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
         "package io.rulemaker.policies.fence;\nrule \"%s\" @EndangersData enabled false when then end"
             .formatted(rule));
     ok("policy", "load", file.toString());
-    String change = "rule \"" + rule + "\" is switched off by full.drl:2\n";
+    String change = "rule \"" + rule + "\" is disabled by full.drl:2\n";
     assertTrue(ok("policy", "list").endsWith("  built-in " + change), output);
     assertTrue(ok("status").contains("DATA AT RISK"), output);
     ok("policy", "remove", "full.drl");

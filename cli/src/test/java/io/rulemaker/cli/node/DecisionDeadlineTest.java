@@ -82,7 +82,7 @@ class DecisionDeadlineTest {
             default -> throw new IllegalStateException("odd");
           }
         });
-    assertEquals("site.drl:7: rule [r]: 7.5G", refused(1, "rule"));
+    assertEquals("site.drl:7: rule 'r': 7.5G", refused(1, "rule"));
     assertTrue(refused(2, "recursion").contains("StackOverflowError"));
     assertTrue(refused(3, "class").contains("site/Gone"));
     assertTrue(refused(4, "other").contains("odd"));

@@ -74,7 +74,7 @@ class FailingPolicyTest {
     PolicyRecord failed = await("they are set aside", known -> !known.setAside().isEmpty());
     String why = failed.setAside(good).why();
     String file = node.config().resolveSibling("policies").resolve("memory.drl").toString();
-    assertTrue(why.startsWith(file + ":7: rule [prefer free memory]"), why);
+    assertTrue(why.startsWith(file + ":7: rule 'prefer free memory'"), why);
     assertTrue(why.contains("p1 free-memory=7.5G"), why);
     assertTrue(node.logged().contains(why), node::logged);
 

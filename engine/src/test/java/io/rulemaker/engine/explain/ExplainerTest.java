@@ -107,7 +107,7 @@ class ExplainerTest {
     assertSays(why, "is restarted there");
     assertSays(why, "n1 was chosen: its score [100] is higher than that of n2 [");
     assertSays(why, "], most by [likes-n1]");
-    assertSays(why, "+100  likes-n1: a location constraint for any active role");
+    assertSays(why, "+100  likes-n1: a location constraint with no role");
     assertSays(why, "stop on n1 [A_stop_0]: done, it failed and is recovered");
   }
 

@@ -127,7 +127,7 @@ class OscillationDetectorTest {
         failure
             .getMessage()
             .startsWith(
-                "mine.drl:4: rule [moves it]: [web] would move at every decision, from n2 to n1"),
+                "mine.drl:4: rule 'moves it': [web] would move at every decision, from n2 to n1"),
         failure.getMessage());
   }
 
@@ -169,7 +169,7 @@ class OscillationDetectorTest {
       String message = assertThrows(PolicyFailure.class, check).getMessage();
       assertTrue(
           message.startsWith(
-              "mine.drl:4: rule [forgot a condition]: 8 of 8 services would stop, and run nowhere"),
+              "mine.drl:4: rule 'forgot a condition': 8 of 8 services would stop, and run nowhere"),
           message);
     } else {
       assertDoesNotThrow(check);

@@ -21,24 +21,24 @@ final class ArithmeticCompiler {
     if (code.type().is(Type.TEXT)) {
       throw new Refusal(
           expression.line(),
-          "["
+          "operator '"
               + operator
-              + "] needs numbers, and ["
+              + "' requires numbers, but '"
               + ExpressionFormatter.shown(expression)
-              + "] is a text; write number( "
+              + "' is a string; convert it with number( "
               + ExpressionFormatter.shown(expression)
               + ", 0 )");
     }
     if (!code.type().fits(Type.NUMBER)) {
       throw new Refusal(
           expression.line(),
-          "["
+          "operator '"
               + operator
-              + "] needs numbers, and ["
+              + "' requires numbers, but '"
               + ExpressionFormatter.shown(expression)
-              + "] is "
+              + "' is "
               + code.type()
-              + "; change it");
+              + "; use a numeric value");
     }
     return code;
   }
@@ -72,13 +72,13 @@ final class ArithmeticCompiler {
       String text = ExpressionFormatter.shown(binary.left());
       warnings.accept(
           binary.line(),
-          "writes "
+          "appends "
               + literal.value()
-              + " behind the text ["
+              + " to the string '"
               + text
-              + "]; write number( "
+              + "'; to add numbers, write number( "
               + text
-              + " ) to add it");
+              + " )");
     }
   }
 
@@ -91,7 +91,7 @@ final class ArithmeticCompiler {
   private static Number applyOperator(Number a, String operator, Number b) {
     boolean whole = Numbers.whole(a) && Numbers.whole(b);
     if (whole && b.longValue() == 0 && (operator.equals("/") || operator.equals("%"))) {
-      throw new Fault("division by 0; ask for another value first");
+      throw new Fault("division by zero; check the divisor in an earlier condition");
     }
     return switch (operator) {
       case "+" -> Numbers.add(a, b);

@@ -34,7 +34,7 @@ final class BranchExpander {
       }
       if (longer.size() > MAX) {
         throw new Refusal(
-            condition.line(), "more than " + MAX + " combinations of [or]; write several rules");
+            condition.line(), "'or' expands to more than " + MAX + " branches; split the rule");
       }
       branches = longer;
     }
@@ -46,7 +46,7 @@ final class BranchExpander {
       return List.of(List.of(condition));
     }
     if (group.conditions().isEmpty()) {
-      throw new Refusal(group.line(), "empty parentheses; write a condition in them");
+      throw new Refusal(group.line(), "empty parentheses; add a condition or remove them");
     }
     switch (group.word()) {
       case AND:
@@ -77,7 +77,8 @@ final class BranchExpander {
       return new Group(Word.NOT, List.of(first, without), all.line());
     }
     if (!(first instanceof Pattern pattern) || pattern.constraints().isEmpty()) {
-      throw new Refusal(all.line(), "[forall] needs a fact with constraints; write some");
+      throw new Refusal(
+          all.line(), "'forall' requires a pattern with constraints; add at least one");
     }
     List<Constraint> changed = new ArrayList<>();
     Expression holds = null;

@@ -71,48 +71,48 @@ final class CallCompiler {
     if (shown.endsWith("andom")) {
       return new Refusal(
           call.line(),
-          "["
+          "'"
               + shown
-              + "] gives another value each time, and services would move for no reason; use a"
-              + " value that stays, such as $resource.hashCode()");
+              + "' is not deterministic and would move resources needlessly; use a stable"
+              + " value, such as $resource.hashCode()");
     }
     if (!of.isEmpty() && of.get(0).type().raw().isRecord()) {
       Class<?> record = of.get(0).type().raw();
       List<String> components = TypeResolver.components(record);
       throw new Refusal(
           call.line(),
-          "["
+          "'"
               + record.getSimpleName()
-              + "] has no ["
+              + "' has no method '"
               + shown
-              + "]; "
+              + "'; "
               + WordSuggester.proposal(
                   shown.replaceFirst("^(get|is)(?=[A-Z])", ""),
                   components,
-                  "it has " + String.join(", ", components)));
+                  "available fields: " + String.join(", ", components)));
     }
     if (of.isEmpty() && shown.matches("(get|is)[A-Z]\\w*")) {
       String component = shown.replaceFirst("^(get|is)", "");
       return new Refusal(
           call.line(),
-          "["
+          "unknown function '"
               + shown
-              + "] is no function here; write "
+              + "'; use the field "
               + Character.toLowerCase(component.charAt(0))
               + component.substring(1));
     }
     String begin = of.isEmpty() ? "" : MemberAccessCompiler.kind(of.get(0).type()) + ".";
     return new Refusal(
         call.line(),
-        "["
+        "function '"
             + shown
-            + "] is not among the functions that a policy may call; "
+            + "' is not available in policies; "
             + WordSuggester.proposal(
                 shown,
                 Functions.names(begin).stream()
                     .filter(name -> !begin.isEmpty() || !name.matches("[a-z]+\\..*"))
                     .toList(),
-                "docs/reference/policies.md lists them"));
+                "see docs/reference/policies.md"));
   }
 
   CompiledExpression apply(
@@ -125,25 +125,27 @@ final class CallCompiler {
                 () ->
                     new Refusal(
                         call.line(),
-                        "["
-                            + shown
-                            + "] does not take "
+                        "wrong number of arguments ("
                             + call.arguments().size()
-                            + " values; docs/reference/policies.md says what it takes"));
+                            + ") for '"
+                            + shown
+                            + "'; see docs/reference/policies.md"));
     int own = arguments.size() - call.arguments().size();
     for (int i = own; i < arguments.size(); i++) {
       if (!arguments.get(i).type().fits(function.parameter(i))) {
         throw new Refusal(
             call.line(),
-            "["
+            "'"
                 + shown
-                + "] takes "
+                + "' expects "
                 + function.parameter(i)
-                + ", but ["
+                + ", but '"
                 + ExpressionFormatter.shown(call.arguments().get(i - own))
-                + "] is "
+                + "' is "
                 + arguments.get(i).type()
-                + (function.parameter(i).is(Type.NUMBER) ? "; write number( … )" : "; change it"));
+                + (function.parameter(i).is(Type.NUMBER)
+                    ? "; convert it with number( … )"
+                    : "; pass a value of that type"));
       }
     }
     if (shown.equals("matches") && call.arguments().get(0) instanceof Literal literal) {
@@ -152,14 +154,16 @@ final class CallCompiler {
     if (shown.contains(".parse") && !guarded && arguments.get(0).type().is(Type.TEXT)) {
       warnings.accept(
           call.line(),
-          "fails as a whole when ["
+          "fails if '"
               + ExpressionFormatter.shown(call.arguments().get(0))
-              + "] is a text such as 7.5G or n/a; write number( … ) or number( …, 0 ) instead of ["
+              + "' is not numeric, such as 7.5G or n/a; use number( … ) or number( …, 0 )"
+              + " instead of '"
               + shown
-              + "]");
+              + "'");
     }
     if (shown.equals("number") && arguments.get(0).type().is(Type.BOOLEAN)) {
-      throw new Refusal(call.line(), "[number] takes a text, not true or false; compare that");
+      throw new Refusal(
+          call.line(), "'number' expects a string, not a boolean; use the boolean as a condition");
     }
     CompiledExpression[] all = arguments.toArray(new CompiledExpression[0]);
     return new CompiledExpression(
@@ -181,13 +185,13 @@ final class CallCompiler {
         && value != null
         && !ExpressionCompiler.typeOf(value).fits(wanted)) {
       throw new Fault(
-          "["
+          "'"
               + function
-              + "] takes "
+              + "' expects "
               + wanted
-              + ", not ["
+              + ", but got '"
               + PolicyStrings.shortened(value.toString())
-              + "]; ask for another value");
+              + "'; check the value in an earlier condition");
     }
     return value;
   }

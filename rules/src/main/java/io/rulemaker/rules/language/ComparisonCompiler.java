@@ -50,11 +50,11 @@ final class ComparisonCompiler {
     if (!code.type().fits(Type.TEXT)) {
       throw new Refusal(
           expression.line(),
-          "["
+          "operator '"
               + operator
-              + "] looks at texts, and ["
+              + "' requires strings, but '"
               + ExpressionFormatter.shown(expression)
-              + "] is "
+              + "' is "
               + code.type()
               + "; compare it with ==");
     }
@@ -103,7 +103,7 @@ final class ComparisonCompiler {
     String operator = binary.operator();
     if (left.type().is(Type.NULL) || right.type().is(Type.NULL)) {
       if (RELATIONAL_OPERATORS.contains(operator)) {
-        throw new Refusal(binary.line(), "[null] is not larger or smaller; write == or !=");
+        throw new Refusal(binary.line(), "'null' cannot be compared with < or >; use == or !=");
       }
       boolean equal = operator.equals("==");
       return new CompiledExpression(
@@ -153,11 +153,11 @@ final class ComparisonCompiler {
       if (text instanceof Literal literal) {
         throw new Refusal(
             binary.line(),
-            "["
+            "'"
                 + ExpressionFormatter.shown(text == first ? second : first)
-                + "] is a number, and "
+                + "' is a number, but "
                 + ExpressionFormatter.shown(literal)
-                + " is a text; "
+                + " is a string; "
                 + ForeignSyntax.number(literal.value()));
       }
       return Type.NUMBER;
@@ -168,17 +168,17 @@ final class ComparisonCompiler {
     if (a.is(Type.BOOLEAN)) {
       throw new Refusal(
           binary.line(),
-          "["
+          "'"
               + ExpressionFormatter.shown(first)
-              + "] is true or false, and ["
+              + "' is a boolean, but '"
               + ExpressionFormatter.shown(second)
-              + "] is "
+              + "' is "
               + b
-              + "; write ["
+              + "; write '"
               + ExpressionFormatter.shown(first)
-              + "] or [!"
+              + "' or '!"
               + ExpressionFormatter.shown(first)
-              + "]");
+              + "'");
     }
     if (a.raw().isEnum() && second instanceof Literal literal && b.is(Type.TEXT)) {
       ExpressionCompiler.constant(a.raw(), (String) literal.value(), binary.line());
@@ -186,30 +186,30 @@ final class ComparisonCompiler {
     }
     throw new Refusal(
         binary.line(),
-        "["
+        "cannot compare '"
             + ExpressionFormatter.shown(first)
-            + "] is "
+            + "' ("
             + a
-            + ", and ["
+            + ") with '"
             + ExpressionFormatter.shown(second)
-            + "] is "
+            + "' ("
             + b
-            + ": they are never equal; compare what is alike");
+            + "); compare values of the same type");
   }
 
   private void compareNames(Binary binary, Type a, Type b, Expression first, Expression second) {
     if (a.meaning() != null && b.meaning() != null && !a.meaning().equals(b.meaning())) {
       warnings.accept(
           binary.line(),
-          "compares ["
-              + ExpressionFormatter.shown(first)
-              + "], the name of a "
+          "compares the "
               + a.meaning()
-              + ", with ["
-              + ExpressionFormatter.shown(second)
-              + "], the name of a "
+              + " name '"
+              + ExpressionFormatter.shown(first)
+              + "' with the "
               + b.meaning()
-              + "; compare names of the same kind");
+              + " name '"
+              + ExpressionFormatter.shown(second)
+              + "'; compare names of the same kind");
     }
     if (a.is(Type.TEXT)
         && RELATIONAL_OPERATORS.contains(binary.operator())
@@ -217,9 +217,9 @@ final class ComparisonCompiler {
         && String.valueOf(literal.value()).matches("[+-]?[\\d.]*\\d\\s*[A-Za-z%]*")) {
       warnings.accept(
           binary.line(),
-          "compares texts, of which \"9\" is larger than \"10\"; write "
+          "compares strings alphabetically, so \"9\" is greater than \"10\"; write "
               + (Numbers.of(literal.value()) == null
-                  ? "a number, without unit and quotes"
+                  ? "a number without a unit or quotes"
                   : literal.value() + " without quotes to compare numbers"));
     }
   }

@@ -58,7 +58,9 @@ public final class CompiledPolicy {
             .filter(rule -> !rule.on() || !rule.body().equals(builtIn.get(rule.name())))
             .toList();
     if (changed.isEmpty() && !written.isEmpty()) {
-      String what = "says what the built-in one says, as does all of the file; change something";
+      String what =
+          "is identical to the built-in rule, and the file overrides nothing; edit a"
+              + " rule or remove the file";
       warnings.add(warning(written.get(0).line(), written.get(0), what));
     }
     for (RuleText rule : changed) {
@@ -67,7 +69,11 @@ public final class CompiledPolicy {
           .filter(name -> WordSuggester.distance(name, rule.name()) <= MAX_TYPO_DISTANCE)
           .sorted()
           .findFirst()
-          .map(name -> "is added, and replaces none; did you mean [" + name + "]")
+          .map(
+              name ->
+                  "is added as a new rule because no built-in rule has that name; did you mean '"
+                      + name
+                      + "'")
           .ifPresent(what -> warnings.add(warning(rule.line(), rule, what)));
     }
     return changed;
@@ -118,7 +124,7 @@ public final class CompiledPolicy {
         }
         RuleText earlier = byBody.putIfAbsent(rule.body(), rule);
         if (earlier != null) {
-          String what = "says the same as rule [" + earlier.name() + "]; remove one of them";
+          String what = "duplicates rule '" + earlier.name() + "'; remove one of them";
           said.add(warning(rule.line(), rule, what));
         }
       } catch (Refusal refusal) {
@@ -135,7 +141,7 @@ public final class CompiledPolicy {
   }
 
   static Refusal warning(int line, RuleText rule, String what) {
-    return new Refusal(line, "rule [" + rule.name() + "] " + what);
+    return new Refusal(line, "rule '" + rule.name() + "' " + what);
   }
 
   /** Returns the errors that make the file unusable, as {@code file:line: problem; remedy}. */
@@ -265,11 +271,11 @@ public final class CompiledPolicy {
             file
                 + ":"
                 + rule.line()
-                + ": rule ["
+                + ": rule '"
                 + rule.name()
-                + "] stands in "
+                + "' is already defined at "
                 + earlier
-                + " too; give it another name or package");
+                + "; rename it or use another package");
       }
     }
     return problems;

@@ -53,23 +53,23 @@ final class ConclusionCompiler {
     Class<?> type =
         owner != null && owner.isRecord()
             ? owner
-            : vocabulary.record(made.type(), "demand", made.line());
+            : vocabulary.record(made.type(), "conclusion", made.line());
     if (Vocabulary.FACTS.contains(type)) {
       throw new Refusal(
           made.line(),
-          "["
+          "'"
               + made.type()
-              + "] is what the cluster observes, and no demand; conclude one of "
+              + "' is a fact and cannot be inserted; insert one of "
               + String.join(
                   ", ", Vocabulary.CONCLUSION_TYPES.stream().map(Class::getSimpleName).toList()));
     }
     if (!builtIn && !Vocabulary.CONCLUSION_TYPES.contains(type)) {
       warnings.accept(
           made.line(),
-          "concludes ["
+          "inserts '"
               + made.type()
-              + "], which is not taken from rules of yours;"
-              + " docs/reference/vocabulary.md lists what is");
+              + "', which is ignored in custom rules; see docs/reference/vocabulary.md for"
+              + " the supported conclusions");
     }
     Executable constructor =
         builtIn || owner != null ? ofBuiltInRules(type, made) : constructor(type, made);
@@ -128,11 +128,11 @@ final class ConclusionCompiler {
             () ->
                 new Refusal(
                     made.line(),
-                    "["
-                        + made.type()
-                        + "] does not take "
+                    "wrong number of arguments ("
                         + made.arguments().size()
-                        + " values; write "
+                        + ") for '"
+                        + made.type()
+                        + "'; write "
                         + String.join(
                             " or ",
                             all.stream()
@@ -157,13 +157,13 @@ final class ConclusionCompiler {
       String given = values.get(i).type().meaning();
       if (wanted != null && given != null && !wanted.equals(given)) {
         exchanged.add(
-            "["
-                + ExpressionFormatter.shown(made.arguments().get(i))
-                + "] is the name of a "
+            "passes the "
                 + given
-                + ", where ["
+                + " name '"
+                + ExpressionFormatter.shown(made.arguments().get(i))
+                + "' where '"
                 + made.type()
-                + "] wants a "
+                + "' expects a "
                 + wanted);
       }
     }
@@ -178,11 +178,11 @@ final class ConclusionCompiler {
       if (ExpressionFormatter.shown(first).equals(ExpressionFormatter.shown(other))) {
         throw new Refusal(
             made.line(),
-            "["
+            "'"
                 + made.type()
-                + "] relates ["
+                + "' relates '"
                 + ExpressionFormatter.shown(first)
-                + "] to itself; name two resources");
+                + "' to itself; specify two different resources");
       }
     }
   }
@@ -199,20 +199,25 @@ final class ConclusionCompiler {
     if (code.type().is(Type.NULL)) {
       throw new Refusal(
           expression.line(),
-          "[null] is no " + name + " for [" + type.getSimpleName() + "]; write its " + name);
+          "the "
+              + name
+              + " of '"
+              + type.getSimpleName()
+              + "' must not be null; specify the "
+              + name);
     }
     if (!code.type().fits(wanted)) {
       throw new Refusal(
           expression.line(),
           "the "
               + name
-              + " of ["
+              + " of '"
               + type.getSimpleName()
-              + "] is "
+              + "' must be "
               + wanted
-              + ", and ["
+              + ", but '"
               + ExpressionFormatter.shown(expression)
-              + "] is "
+              + "' is "
               + code.type()
               + "; "
               + remedy(type, constructor, name, wanted, expression, code));
@@ -266,7 +271,7 @@ final class ConclusionCompiler {
       String word = WordSuggester.of(given, words).orElse(words.get(0));
       return "write " + wanted.raw().getSimpleName() + "." + word;
     }
-    return wanted.is(Type.MAP) ? "write Map.of( $node, 100 )" : "give " + wanted;
+    return wanted.is(Type.MAP) ? "write Map.of( $node, 100 )" : "pass " + wanted;
   }
 
   /**
@@ -277,13 +282,13 @@ final class ConclusionCompiler {
     String word = AllowedValues.word(type, name);
     List<String> words = AllowedValues.of(word, written);
     if (words != null && words.stream().noneMatch(value.toString()::equalsIgnoreCase)) {
-      return "["
-          + PolicyStrings.shortened(value.toString())
-          + "] is no "
+      return "invalid "
           + (name.equals("onFail") ? "on-fail" : name)
-          + " for ["
+          + " '"
+          + PolicyStrings.shortened(value.toString())
+          + "' for '"
           + type.getSimpleName()
-          + "]; "
+          + "'; "
           + WordSuggester.proposal(
               value.toString(), words, "use one of " + String.join(" ", words));
     }
@@ -291,26 +296,26 @@ final class ConclusionCompiler {
       if (NON_NEGATIVE_PARAMETERS.contains(word) && number.doubleValue() < 0) {
         return "the "
             + name
-            + " of ["
+            + " of '"
             + type.getSimpleName()
-            + "] is ["
+            + "' must not be negative, but is "
             + number
-            + "], and must not be negative; write 0 or more";
+            + "; use 0 or more";
       }
       if (written && !Numbers.whole(number)) {
         return "the "
             + name
-            + " of ["
+            + " of '"
             + type.getSimpleName()
-            + "] is a whole number, not ["
+            + "' must be an integer, but is "
             + number
-            + "]; write "
+            + "; write "
             + number.longValue();
       }
       if (written && name.equals("score") && Math.abs(number.doubleValue()) > INFINITY) {
-        return "score ["
+        return "score '"
             + number
-            + "] is beyond 1000000, which stands for infinity; write -1000000 to 1000000";
+            + "' is out of range; use -1000000 (-INFINITY) to 1000000 (INFINITY)";
       }
     }
     return null;
@@ -333,7 +338,12 @@ final class ConclusionCompiler {
       map.forEach(
           (key, score) -> {
             if (!(key instanceof String) || !(score instanceof Number)) {
-              throw new Fault("[" + key + " = " + score + "] is no node with a score");
+              throw new Fault(
+                  "invalid map entry '"
+                      + key
+                      + " = "
+                      + score
+                      + "'; expected a node name and a score");
             }
             scores.put((String) key, whole((Number) score, INFINITY));
           });
@@ -341,11 +351,11 @@ final class ConclusionCompiler {
     }
     if (!Type.of(value.getClass(), null).fits(Type.of(type, null))) {
       throw new Fault(
-          "["
-              + PolicyStrings.shortened(value.toString())
-              + "] is no "
+          "invalid "
               + name
-              + "; give another value");
+              + " '"
+              + PolicyStrings.shortened(value.toString())
+              + "'; pass a value of the declared type");
     }
     return value instanceof String text
         ? PolicyStrings.printable(text)
@@ -381,7 +391,7 @@ final class ConclusionCompiler {
     } catch (InvocationTargetException e) {
       throw new Fault(e.getCause().getMessage());
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a demand cannot be made: " + constructor, e);
+      throw new IllegalStateException("Cannot create a conclusion with " + constructor, e);
     }
   }
 }

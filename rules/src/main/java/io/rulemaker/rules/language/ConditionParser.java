@@ -105,19 +105,18 @@ final class ConditionParser {
       throw new Refusal(
           first.line(),
           first.is("insertLogical")
-              ? "[then] is missing before [insertLogical]; write it after the conditions"
-              : "["
+              ? "missing 'then' before 'insertLogical'; add it after the conditions"
+              : "unexpected '"
                   + first
-                  + "] stands where a fact is expected; write one, such as Running( $r : resource"
-                  + " ), or [then]");
+                  + "'; expected a pattern, such as Running( $r : resource ), or 'then'");
     }
     String binding = null;
     if (in.peek(1).is(":")) {
       binding = in.next().text();
       in.next();
     }
-    String type = in.parseDottedName("the name of a fact");
-    in.expect("(", "after [" + type + "]");
+    String type = in.parseDottedName("a fact type");
+    in.expect("(", "after '" + type + "'");
     List<Constraint> constraints = constraints();
     Expression source = null;
     if (in.take("from")) {
@@ -128,7 +127,7 @@ final class ConditionParser {
       if (in.take("collect")) {
         in.expect("(", "after [collect]");
         Condition collected = or();
-        in.expect(")", "after what is collected");
+        in.expect(")", "after the pattern of 'collect'");
         Reduction list = new Reduction(binding, "collectList", null, what.line());
         return new Accumulate(collected, List.of(list), constraints, first.line());
       }
@@ -144,34 +143,35 @@ final class ConditionParser {
   private void checkWord(Token first) {
     String word = first.text().toLowerCase(java.util.Locale.ROOT);
     if (first.kind() == Kind.NAME && !first.is(word) && WORDS.contains(word)) {
-      throw new Refusal(first.line(), "[" + first + "] is no fact; did you mean [" + word + "]");
+      throw new Refusal(
+          first.line(), "unknown keyword '" + first + "'; did you mean '" + word + "'");
     }
     if (first.is(",")) {
-      throw new Refusal(first.line(), "[,] does not join facts; remove it");
+      throw new Refusal(first.line(), "unexpected ',' between patterns; remove it");
     }
     if (first.is("!")) {
-      throw new Refusal(first.line(), "[!] does not negate facts; write not");
+      throw new Refusal(first.line(), "'!' cannot negate a pattern; use not");
     }
     if (first.is("do") || first.is("if")) {
       throw new Refusal(
           first.line(),
-          "["
+          "'"
               + first
-              + "] is not known here; write "
-              + (first.is("do") ? "then" : "conditions without it"));
+              + "' is not supported; write "
+              + (first.is("do") ? "then" : "the conditions without it"));
     }
     if (first.kind() == Kind.NAME
         && in.peek(1).text().codePoints().limit(1).anyMatch(Character::isUpperCase)) {
       throw new Refusal(
           first.line(),
-          "[" + first + "] does not join or negate facts; write and, or, not, exists or forall");
+          "unexpected '" + first + "' before a pattern; use and, or, not, exists or forall");
     }
     if (Functions.AGGREGATE_FUNCTIONS.contains(first.text()) && in.peek(1).is("(")) {
       throw new Refusal(
           first.line(),
-          "["
+          "'"
               + first
-              + "] stands within accumulate; write accumulate( Running( … ); $x : "
+              + "' is only valid inside accumulate; write accumulate( Running( … ); $x : "
               + first
               + "( … ); $x > 1 )");
     }
@@ -202,7 +202,7 @@ final class ConditionParser {
     in.expect("(", "after [accumulate]");
     Condition source = or();
     if (!in.take(",")) {
-      in.expect(";", "after what is accumulated");
+      in.expect(";", "after the pattern of 'accumulate'");
     }
     List<Reduction> functions = new ArrayList<>();
     do {
@@ -216,9 +216,9 @@ final class ConditionParser {
       if (ExpressionParser.compares(next.text())) {
         throw new Refusal(
             next.line(),
-            "["
+            "the result must be bound to a variable before '"
                 + next
-                + "] needs a name for the result; write $x : "
+                + "'; write $x : "
                 + functions.get(functions.size() - 1).function()
                 + "( … ); $x "
                 + next
@@ -238,12 +238,11 @@ final class ConditionParser {
       function = in.next();
     } else if (ExpressionParser.compares(in.peek().text())) {
       throw new Refusal(
-          first.line(),
-          "a semicolon is missing before [" + first + "]; write it after the functions");
+          first.line(), "missing ';' before '" + first + "'; add it after the functions");
     }
-    in.expect("(", "after [" + function + "]");
+    in.expect("(", "after '" + function + "'");
     Expression argument = in.peek().is(")") ? null : new ExpressionParser(in).expression();
-    in.expect(")", "after the value of [" + function + "]");
+    in.expect(")", "after the argument of '" + function + "'");
     return new Reduction(binding, function.text(), argument, first.line());
   }
 
@@ -261,7 +260,7 @@ final class ConditionParser {
     ForeignSyntax.checkJoin(next);
     if (next.kind() != Kind.SIGN && next.kind() != Kind.END_OF_FILE && !next.is("then")) {
       throw new Refusal(
-          next.line(), "a comma is missing before [" + next + "]; write one between constraints");
+          next.line(), "missing ',' before '" + next + "'; separate constraints with commas");
     }
     in.expect(")", "after the constraints");
     return all;
@@ -273,16 +272,20 @@ final class ConditionParser {
     if (first.text().startsWith("$") && in.peek(1).is("=")) {
       throw new Refusal(
           first.line(),
-          "[=] gives no name; write " + first + " : " + in.peek(2) + ", or == to compare");
+          "'=' does not bind a variable; write "
+              + first
+              + " : "
+              + in.peek(2)
+              + ", or use == to compare");
     }
     if (in.peek(1).is(":") && in.peek(2).text().startsWith("$") && !first.text().startsWith("$")) {
       throw new Refusal(
           first.line(),
-          "["
+          "the binding '"
               + first
               + " : "
               + in.peek(2)
-              + "] is the wrong way round; write "
+              + "' is reversed; write "
               + in.peek(2)
               + " : "
               + first);
@@ -290,7 +293,7 @@ final class ConditionParser {
     if (first.kind() == Kind.NAME && (in.peek(1).is(":") || in.peek(1).is(":="))) {
       binding = in.next().text();
       if (in.next().is(":=")) {
-        throw new Refusal(first.line(), "[:=] is not allowed in a policy; write : or ==");
+        throw new Refusal(first.line(), "':=' is not supported; use : to bind or == to compare");
       }
     }
     Expression expression = new ExpressionParser(in).expression();

@@ -58,11 +58,11 @@ final class ExpressionCompiler {
     if (!code.type().fits(Type.BOOLEAN)) {
       throw new Refusal(
           expression.line(),
-          "["
+          "expected a boolean condition, but '"
               + ExpressionFormatter.shown(expression)
-              + "] is "
+              + "' is "
               + code.type()
-              + " and no condition; "
+              + "; "
               + comparison(expression, code.type(), scope));
     }
     return code;
@@ -76,7 +76,7 @@ final class ExpressionCompiler {
     Class<?> subject =
         scope.subject() == null ? Object.class : scope.subject().in(new Frame()).type().raw();
     if (type.is(Type.NUMBER)) {
-      return "compare it, such as " + ExpressionFormatter.shown(expression) + " > 0";
+      return "add a comparison, such as " + ExpressionFormatter.shown(expression) + " > 0";
     }
     if (type.meaning() != null && subject.isRecord()) {
       for (String component : TypeResolver.components(subject)) {
@@ -86,7 +86,7 @@ final class ExpressionCompiler {
         }
       }
     }
-    return "compare it";
+    return "add a comparison";
   }
 
   /**
@@ -99,9 +99,9 @@ final class ExpressionCompiler {
     if (parts > MAX_PARTS || depth > MAX_DEPTH) {
       throw new Refusal(
           expression.line(),
-          "an expression has more than ["
+          "expression is too complex: more than "
               + (parts > MAX_PARTS ? MAX_PARTS : MAX_DEPTH)
-              + "] parts, with what its names stand for; say it in several conditions or rules");
+              + " terms after expanding its variables; split it into several conditions or rules");
     }
     depth++;
     try {
@@ -143,7 +143,8 @@ final class ExpressionCompiler {
     }
     New made = (New) expression;
     throw new Refusal(
-        made.line(), "[new " + made.type() + "] can only be concluded; write it after [then]");
+        made.line(),
+        "'new " + made.type() + "' is not allowed in a condition; move it after 'then'");
   }
 
   private CompiledExpression element(Element element, Scope scope, Frame frame) {
@@ -153,13 +154,13 @@ final class ExpressionCompiler {
     if (!list && !of.type().fits(Type.MAP)) {
       throw new Refusal(
           element.line(),
-          "["
+          "cannot index '"
               + ExpressionFormatter.shown(element.of())
-              + "] is "
+              + "' ("
               + of.type()
-              + ", and has no ["
+              + ") with '"
               + ExpressionFormatter.shown(element.key())
-              + "]; write the name of a part after a dot");
+              + "'; use a dot to access a field");
     }
     return new CompiledExpression(
         Type.ANY, facts -> Functions.element(of.value(facts), key.value(facts)));
@@ -197,11 +198,11 @@ final class ExpressionCompiler {
     if (part == null) {
       throw new Refusal(
           member.line(),
-          "["
+          "'"
               + ExpressionFormatter.shown(member.of())
-              + "] has no ["
+              + "' has no field '"
               + member.name()
-              + "]; "
+              + "'; "
               + WordSuggester.proposal(
                   member.name(),
                   of.type().raw().isRecord()
@@ -250,7 +251,7 @@ final class ExpressionCompiler {
             Object value = field.get(null);
             return CompiledExpression.constant(typeOf(value), value);
           } catch (IllegalAccessException e) {
-            throw new IllegalStateException("a constant of the vocabulary is hidden", e);
+            throw new IllegalStateException("Cannot access a vocabulary constant", e);
           }
         }
       }
@@ -258,13 +259,13 @@ final class ExpressionCompiler {
     String word = path + "." + member.name();
     if (type == null && Character.isLowerCase(path.charAt(0)) && !path.contains(".")) {
       throw new Refusal(
-          member.line(), "nothing is called [" + path + "]; bind it in a condition before");
+          member.line(), "undefined variable '" + path + "'; bind it in an earlier condition");
     }
     throw new Refusal(
         member.line(),
-        "["
+        "unknown type or constant '"
             + word
-            + "] is not part of the vocabulary; "
+            + "'; "
             + (type == null
                 ? vocabulary.suggestCorrection(path)
                 : "see docs/reference/vocabulary.md"));
@@ -284,12 +285,13 @@ final class ExpressionCompiler {
             : name.equalsIgnoreCase("SLAVE") ? "UNPROMOTED" : name;
     throw new Refusal(
         line,
-        "["
+        "'"
             + type.getSimpleName()
-            + "] has no ["
+            + "' has no constant '"
             + name
-            + "]; "
-            + WordSuggester.proposal(meant, names, "it has " + String.join(", ", names)));
+            + "'; "
+            + WordSuggester.proposal(
+                meant, names, "available constants: " + String.join(", ", names)));
   }
 
   private CompiledExpression cast(Cast cast, Scope scope, Frame frame) {
@@ -297,13 +299,13 @@ final class ExpressionCompiler {
     if (cast.type().equals("String") != of.type().is(Type.TEXT) && !of.type().is(Type.ANY)) {
       throw new Refusal(
           cast.line(),
-          "["
+          "cannot cast '"
               + ExpressionFormatter.shown(cast.of())
-              + "] is "
+              + "' ("
               + of.type()
-              + " and no "
+              + ") to "
               + cast.type()
-              + "; write number( … ) for a number");
+              + "; use number( … ) to convert a string to a number");
     }
     return cast.type().matches("int|long|short")
         ? new CompiledExpression(

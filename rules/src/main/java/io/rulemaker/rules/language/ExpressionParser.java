@@ -62,7 +62,7 @@ final class ExpressionParser {
     if (in.peek().is("?")) {
       int line = in.next().line();
       Expression yes = expression();
-      in.expect(":", "after the first value of [?]");
+      in.expect(":", "after the first branch of '?'");
       condition = new Choice(condition, yes, expression(), line);
     }
     in.leave();
@@ -126,7 +126,7 @@ final class ExpressionParser {
             || in.peek().kind() == Kind.NUMBER)) {
       throw new Refusal(
           operator.line(),
-          "[in] takes values in parentheses, not [" + in.peek() + "]; write in ( \"a\", \"b\" )");
+          "expected '(' after 'in', but found '" + in.peek() + "'; write in ( \"a\", \"b\" )");
     }
     if (operator.is("in") && in.take("(")) {
       return new Binary("in", left, new Values(arguments(), operator.line()), operator.line());
@@ -138,7 +138,7 @@ final class ExpressionParser {
   private Expression parseStringTest(Expression left) {
     in.expect("[", "after [str]");
     Token test = in.next();
-    in.expect("]", "after [str[" + test + "]");
+    in.expect("]", "after [str'" + test + "'");
     return new Call(left, test.text(), List.of(sum()), test.line());
   }
 
@@ -190,12 +190,16 @@ final class ExpressionParser {
       Token sign = in.peek();
       if (parts > MAX_MEMBERS) {
         throw new Refusal(
-            sign.line(), "a value has more than [" + MAX_MEMBERS + "] dots; bind a part of it");
+            sign.line(),
+            "more than "
+                + MAX_MEMBERS
+                + " chained field accesses; bind an intermediate value to a variable");
       }
       if (in.take(".")) {
         Token name = in.next();
         if (name.kind() != Kind.NAME) {
-          throw new Refusal(name.line(), "[" + name + "] is no name; write one after the dot");
+          throw new Refusal(
+              name.line(), "unexpected '" + name + "' after '.'; expected a field or method name");
         }
         of =
             in.peek().is("(") && !isComparisonAhead(1)
@@ -203,7 +207,7 @@ final class ExpressionParser {
                 : new Member(of, name.text(), name.line());
       } else if (in.take("[")) {
         of = new Element(of, expression(), sign.line());
-        in.expect("]", "after the element");
+        in.expect("]", "after the index");
       } else {
         return of;
       }
@@ -228,8 +232,8 @@ final class ExpressionParser {
         throw new Refusal(
             token.line(),
             token.is("[")
-                ? "a list does not stand in [ ]; write in ( \"a\", \"b\" )"
-                : "[" + token + "] stands where a value is expected; write one before it");
+                ? "unexpected '['; lists use parentheses: in ( \"a\", \"b\" )"
+                : "missing value before '" + token + "'; add one");
     }
   }
 
@@ -240,10 +244,10 @@ final class ExpressionParser {
       case "null":
         return new Literal(null, token.line());
       case "new":
-        String demand = in.parseDottedName("the name of a demand");
+        String demand = in.parseDottedName("a conclusion type");
         return new New(demand, parseArgumentList(demand), token.line());
       case "not":
-        throw new Refusal(token.line(), "[not] negates facts; write ! before a value");
+        throw new Refusal(token.line(), "'not' applies only to patterns; use ! to negate a value");
       default:
         return in.peek().is("(") && !isComparisonAhead(1)
             ? new Call(null, token.text(), parseArgumentList(token.text()), token.line())
@@ -252,7 +256,7 @@ final class ExpressionParser {
   }
 
   private List<Expression> parseArgumentList(String of) {
-    in.expect("(", "after [" + of + "]");
+    in.expect("(", "after '" + of + "'");
     return arguments();
   }
 
@@ -267,9 +271,9 @@ final class ExpressionParser {
     Token next = in.peek();
     if (next.kind() != Kind.SIGN && next.kind() != Kind.END_OF_FILE) {
       throw new Refusal(
-          next.line(), "a comma is missing before [" + next + "]; write one between values");
+          next.line(), "missing ',' before '" + next + "'; separate arguments with commas");
     }
-    in.expect(")", "after the last value");
+    in.expect(")", "after the last argument");
     return arguments;
   }
 }

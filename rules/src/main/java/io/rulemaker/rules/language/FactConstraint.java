@@ -66,12 +66,12 @@ final class FactConstraint extends AbstractSingleConstraint {
 
   @Override
   public Constraint negate() {
-    throw new UnsupportedOperationException("negation is part of the expression");
+    throw new UnsupportedOperationException("Negation must be part of the expression");
   }
 
   @Override
   public Constraint replaceVariable(Variable oldVariable, Variable newVariable) {
-    throw new UnsupportedOperationException("variables are those of the expression");
+    throw new UnsupportedOperationException("The variables of an expression cannot be replaced");
   }
 
   @Override

@@ -44,7 +44,7 @@ final class ForeignSyntax {
   static void checkOperator(Token token) {
     String here = OPERATORS.get(token.text());
     if (here != null && token.kind() != Token.Kind.TEXT) {
-      throw new Refusal(token.line(), "[" + token + "] does not compare; write " + here);
+      throw new Refusal(token.line(), "'" + token + "' is not a comparison operator; use " + here);
     }
   }
 
@@ -52,7 +52,7 @@ final class ForeignSyntax {
   static void checkJoin(Token token) {
     String here = CONSTRAINT_SEPARATORS.get(token.text());
     if (here != null && token.kind() != Token.Kind.TEXT) {
-      throw new Refusal(token.line(), "[" + token + "] does not join constraints; write " + here);
+      throw new Refusal(token.line(), "'" + token + "' cannot combine constraints; use " + here);
     }
   }
 

@@ -202,7 +202,7 @@ final class Functions {
 
   private static long divisor(Object[] arguments) {
     if (whole(arguments, 1) == 0) {
-      throw new Fault("division by 0; ask for another value first");
+      throw new Fault("division by zero; check the divisor in an earlier condition");
     }
     return whole(arguments, 1);
   }
@@ -211,11 +211,11 @@ final class Functions {
     Number number = Numbers.of(value);
     if (value != null && (number == null || whole && !Numbers.whole(number))) {
       throw new Fault(
-          "["
+          "'"
               + PolicyStrings.shortened(String.valueOf(value))
-              + "] is no "
+              + "' is not a valid "
               + (whole ? "whole " : "")
-              + "number; write number( … ), which cannot fail");
+              + "number; use number( … ), which never fails");
     }
     return number;
   }
@@ -223,13 +223,13 @@ final class Functions {
   private static String part(String text, long begin, long end) {
     if (begin < 0 || end > text.length() || begin > end) {
       throw new Fault(
-          "["
-              + PolicyStrings.shortened(text)
-              + "] has no characters "
+          "range "
               + begin
               + " to "
               + end
-              + "; ask for its length first");
+              + " is out of bounds for '"
+              + PolicyStrings.shortened(text)
+              + "'; check the length in an earlier condition");
     }
     return text.substring((int) begin, (int) end);
   }
@@ -252,7 +252,7 @@ final class Functions {
     String format = t(arguments, 0);
     if (!format.matches("(?:[^%]|%%|%[-+ 0,]?\\d{0,2}(?:\\.\\d{1,2})?[sdfn])*+")) {
       throw new Fault(
-          "format [" + PolicyStrings.shortened(format) + "] is not known; use %s, %d and %.1f");
+          "unsupported format '" + PolicyStrings.shortened(format) + "'; use %s, %d or %.1f");
     }
     try {
       Object[] values =
@@ -263,7 +263,7 @@ final class Functions {
       return String.format(Locale.ROOT, format, values);
     } catch (java.util.IllegalFormatException e) {
       throw new Fault(
-          "format [" + PolicyStrings.shortened(format) + "] does not fit its values; use %s");
+          "format '" + PolicyStrings.shortened(format) + "' does not match its arguments; use %s");
     }
   }
 

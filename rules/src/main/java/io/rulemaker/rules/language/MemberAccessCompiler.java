@@ -51,7 +51,7 @@ final class MemberAccessCompiler {
     try {
       return record == null ? null : accessor.invoke(record);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a record of the vocabulary cannot be read: " + accessor, e);
+      throw new IllegalStateException("Cannot read record field " + accessor, e);
     }
   }
 

@@ -89,11 +89,13 @@ final class NameReferenceCheck {
               value.line(),
               "the cluster has no "
                   + meaning
-                  + " ["
+                  + " '"
                   + name
-                  + "]; "
+                  + "'; "
                   + WordSuggester.proposal(
-                      name, names, others.isEmpty() ? "configure it first" : "it has " + others)));
+                      name,
+                      names,
+                      others.isEmpty() ? "configure it first" : "configured: " + others)));
     }
   }
 

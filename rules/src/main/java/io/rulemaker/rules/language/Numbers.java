@@ -18,7 +18,7 @@ final class Numbers {
           ? (Number) Long.valueOf(digits)
           : (Number) Double.valueOf(digits);
     } catch (NumberFormatException e) {
-      throw new Refusal(token.line(), "[" + token + "] is too large; use at most 1000000");
+      throw new Refusal(token.line(), "number '" + token + "' is too large; use at most 1000000");
     }
   }
 

@@ -83,12 +83,12 @@ final class Parser {
 
   private String packageName() {
     Token first = in.peek();
-    String name = first.kind() == Kind.NAME ? in.parseDottedName("the name of the package") : "";
+    String name = first.kind() == Kind.NAME ? in.parseDottedName("a package name") : "";
     Token next = in.peek();
     if (name.isEmpty() || next.kind() == Kind.SIGN && !next.is(";")) {
       throw new Refusal(
           next.line(),
-          "[" + next + "] is no part of the name of a package; write letters, digits and dots");
+          "unexpected '" + next + "' in the package name; use letters, digits and dots");
     }
     return name;
   }
@@ -97,21 +97,21 @@ final class Parser {
     return new Refusal(
         token.line(),
         token.kind() == Kind.NAME
-            ? "["
+            ? "'"
                 + token
-                + "] is not allowed in a policy; "
+                + "' is not allowed in a policy; "
                 + WordSuggester.proposal(
                     token.text(),
                     List.of("rule", "import", "package"),
-                    "say it as a rule with when and then, and end each rule with [end]")
-            : "[" + token + "] begins no rule; a policy holds package, imports, and rules");
+                    "write rules in the form rule \"name\" when … then … end")
+            : "unexpected '" + token + "'; expected package, import or rule");
   }
 
   private Import parseImport(int line) {
-    String name = in.parseDottedName("the name of a fact or demand");
+    String name = in.parseDottedName("a fact or conclusion type");
     if (name.equals("static") || name.equals("function") || name.equals("accumulate")) {
       throw new Refusal(
-          line, "[import " + name + "] is not allowed; a policy imports facts and demands only");
+          line, "'import " + name + "' is not allowed; import only fact and conclusion types");
     }
     return new Import(name, line);
   }
@@ -119,11 +119,11 @@ final class Parser {
   private RuleText rule(int line) {
     Token name = in.next();
     if (name.kind() != Kind.TEXT && name.kind() != Kind.NAME || name.is("when")) {
-      throw new Refusal(line, "a rule has no name; write rule \"what it is for\"");
+      throw new Refusal(line, "missing rule name; write rule \"its purpose\"");
     }
     if (name.text().isBlank() || !PolicyStrings.printable(name.text()).equals(name.text())) {
       throw new Refusal(
-          line, "[" + name.text() + "] is no name of a rule; write words in one line");
+          line, "invalid rule name '" + name.text() + "'; use a single line of printable text");
     }
     List<Token> ignored = new ArrayList<>();
     boolean on = true;
@@ -142,7 +142,7 @@ final class Parser {
     int begin = in.position();
     in.next();
     List<Syntax.Condition> conditions = new ConditionParser(in).conditions();
-    in.expect("then", "after the conditions of rule [" + name.text() + "]");
+    in.expect("then", "after the conditions of rule '" + name.text() + "'");
     List<Conclusion> conclusions = new ArrayList<>();
     while (!in.peek().is("end")) {
       if (!in.take(";")) {
@@ -160,11 +160,11 @@ final class Parser {
     if (!word.is(PROTECTS_ANNOTATION) && !word.is(ENDANGERS_ANNOTATION)) {
       throw new Refusal(
           word.line(),
-          "[@"
+          "unknown annotation '@"
               + word
-              + "] says nothing about rule ["
+              + "' on rule "
               + rule
-              + "]; remove it, or write @"
+              + "; remove it or use @"
               + ENDANGERS_ANNOTATION);
     }
     return word.is(ENDANGERS_ANNOTATION);
@@ -173,11 +173,12 @@ final class Parser {
   private void attribute(Token rule, List<Token> ignored) {
     Token first = in.next();
     if (first.text().equalsIgnoreCase("when") || first.is("if")) {
-      throw new Refusal(first.line(), "[" + first + "] begins no conditions; write when");
+      throw new Refusal(
+          first.line(), "unexpected '" + first + "' before the conditions; write when");
     }
     if (in.peek().is("(") && !first.is("salience") || in.peek().is(":")) {
       throw new Refusal(
-          first.line(), "[when] is missing before [" + first + "]; write it before the conditions");
+          first.line(), "missing 'when' before '" + first + "'; add it before the conditions");
     }
     StringBuilder name = new StringBuilder(first.text());
     while (first.kind() == Kind.NAME && in.take("-")) {
@@ -186,14 +187,12 @@ final class Parser {
     if (!FIRING_ORDER_ATTRIBUTES.contains(name.toString())) {
       throw new Refusal(
           first.line(),
-          "["
+          "unexpected '"
               + (first.kind() == Kind.NAME ? name : first)
-              + "] is not allowed between the name of rule ["
+              + "' between the name of rule '"
               + rule.text()
-              + "] and [when]; "
-              + (rule.kind() == Kind.NAME
-                  ? "write names of several words in quotes"
-                  : "remove it"));
+              + "' and 'when'; "
+              + (rule.kind() == Kind.NAME ? "quote a name that contains spaces" : "remove it"));
     }
     ignored.add(new Token(Kind.NAME, name.toString(), first.line()));
     in.take("-");
@@ -211,12 +210,12 @@ final class Parser {
       return "write insertLogical( new " + verb + "( … ) );";
     }
     return verb.is("if")
-        ? "write its condition before [then]"
+        ? "move its condition before 'then'"
         : WordSuggester.proposal(
             verb.text(),
             List.of("insertLogical", "end"),
-            "a rule only concludes: write insertLogical( new LocationScore( … ) ); or another"
-                + " demand");
+            "a rule can only insert conclusions, such as insertLogical( new"
+                + " LocationScore( … ) );");
   }
 
   private Conclusion conclusion(String rule, int ruleLine) {
@@ -224,18 +223,22 @@ final class Parser {
     if (verb.kind() == Kind.END_OF_FILE || verb.is("rule")) {
       throw new Refusal(
           verb.is("rule") ? verb.line() : ruleLine,
-          "rule [" + rule + "] does not end; write [end] after its last line");
+          "missing 'end' of rule '" + rule + "'; add it after the rule's last line");
     }
     if (!verb.is("insertLogical") && !verb.is("insert")) {
       throw new Refusal(
-          verb.line(), "[" + verb + "] is not allowed after [then]; " + conclusionFor(verb));
+          verb.line(), "'" + verb + "' is not allowed after 'then'; " + conclusionFor(verb));
     }
-    in.expect("(", "after [" + verb + "]");
+    in.expect("(", "after '" + verb + "'");
     boolean ofConstraint = isDemand(in.peek()) && in.peek(1).is(".");
     if (!in.peek().is("new") && !builtIn && !ofConstraint) {
       throw new Refusal(
           in.peek().line(),
-          "[" + in.peek() + "] is no new demand; write " + verb + "( new LocationScore( … ) );");
+          "expected a new conclusion, but found '"
+              + in.peek()
+              + "'; write "
+              + verb
+              + "( new LocationScore( … ) );");
     }
     Syntax.Expression demand = new ExpressionParser(in).expression();
     if (demand instanceof Call call
@@ -247,13 +250,13 @@ final class Parser {
     if (!(demand instanceof New made)) {
       throw new Refusal(
           verb.line(),
-          "["
+          "'"
               + ExpressionFormatter.shown(demand)
-              + "] is more than a demand; write "
+              + "' is not a single conclusion; write "
               + verb
               + "( new LocationScore( … ) );");
     }
-    in.expect(")", "after the demand");
+    in.expect(")", "after the conclusion");
     return new Conclusion(made, verb.is("insertLogical"), verb.line());
   }
 }

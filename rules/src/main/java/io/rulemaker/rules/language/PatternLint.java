@@ -129,15 +129,14 @@ final class PatternLint {
     } else if (range.isEmpty()) {
       warnings.accept(
           test.line(),
-          "compares ["
+          "compares '"
               + component
-              + "] with ["
+              + "' with "
               + value
-              + "], and it is "
+              + ", which is out of range; use "
               + all.get(0)
               + " to "
-              + all.get(1)
-              + "; correct it");
+              + all.get(1));
     }
   }
 
@@ -149,9 +148,9 @@ final class PatternLint {
       }
       warnings.accept(
           test.line(),
-          "can never match: ["
+          "can never match: '"
               + component
-              + "] always has a value; for a fact that is missing write not "
+              + "' is never null; to test for a missing fact, write not "
               + type.getSimpleName()
               + "( … )");
       return;
@@ -167,9 +166,9 @@ final class PatternLint {
         && !agent.contains(":")) {
       warnings.accept(
           test.line(),
-          "can never match: agents are named with their class, such as [ocf:heartbeat:"
+          "can never match: agent names include their class; write \"ocf:heartbeat:"
               + agent
-              + "]; write that, or agent.endsWith( \":"
+              + "\" or agent.endsWith( \":"
               + agent
               + "\" )");
     }
@@ -191,10 +190,10 @@ final class PatternLint {
   private void reportContradiction(Binary test, String one, String other) {
     warnings.accept(
         test.line(),
-        "can never match: ["
+        "can never match: '"
             + one
-            + "] and ["
+            + "' and '"
             + other
-            + "] exclude each other; join them by ||, or correct one");
+            + "' are mutually exclusive; combine them with || or correct one");
   }
 }

@@ -52,9 +52,9 @@ final class PolicyLexer {
     if (text.length() > MAX_FILE_LENGTH) {
       throw new Refusal(
           1,
-          "["
+          "file is too large ("
               + text.length()
-              + "] characters are too many for one file; write several of at most "
+              + " characters); split it into files of at most "
               + MAX_FILE_LENGTH);
     }
     Matcher misleading = MISLEADING_CHARACTERS.matcher(text);
@@ -62,7 +62,8 @@ final class PolicyLexer {
       throw new Refusal(
           1 + (int) text.substring(0, misleading.start()).chars().filter(c -> c == '\n').count(),
           String.format(
-              "character [U+%04X] makes people read something else than is run; remove it",
+              "character 'U+%04X' can make the displayed text differ from the executed code;"
+                  + " remove it",
               (int) text.charAt(misleading.start())));
     }
     PolicyLexer reader = new PolicyLexer(text.startsWith("\uFEFF") ? text.substring(1) : text);
@@ -81,7 +82,7 @@ final class PolicyLexer {
       skip(lengthUntil("\n"));
     } else if (text.startsWith("/*", at)) {
       if (text.indexOf("*/", at + 2) < 0) {
-        throw new Refusal(line, "[/*] begins a comment that does not end; write */ after it");
+        throw new Refusal(line, "unterminated comment; close it with */");
       }
       skip(2);
       skip(lengthUntil("*/") + 2);
@@ -111,14 +112,14 @@ final class PolicyLexer {
       String shown = c > ' ' && c < 127 ? String.valueOf(c) : String.format("U+%04X", (int) c);
       throw new Refusal(
           line,
-          "character ["
+          "unexpected character '"
               + shown
-              + "] has no meaning here; "
+              + "'; "
               + (c == '#'
-                  ? "write // before a comment"
+                  ? "start comments with //"
                   : TYPOGRAPHIC_QUOTES.indexOf(c) >= 0
-                      ? "write \" around texts"
-                      : "put texts in quotes"));
+                      ? "use plain double quotes (\") around strings"
+                      : "strings must be quoted"));
     }
     add(Kind.SIGN, 1);
   }
@@ -127,11 +128,11 @@ final class PolicyLexer {
     if (length > MAX_WORD_LENGTH) {
       throw new Refusal(
           line,
-          "["
+          "token '"
               + text.substring(at, at + 20)
-              + "…] has "
+              + "…' is too long ("
               + length
-              + " characters; write a shorter word, or put texts in quotes");
+              + " characters); shorten it, or quote it if it is a string");
     }
     tokens.add(new Token(kind, text.substring(at, at + length), line));
     at += length;
@@ -169,9 +170,9 @@ final class PolicyLexer {
       String written = text.substring(at, rest);
       throw new Refusal(
           line,
-          "["
+          "invalid number '"
               + PolicyStrings.shortened(written)
-              + "] is no number; write "
+              + "'; write "
               + written.replace(".", ""));
     }
     int digits = end;
@@ -181,7 +182,10 @@ final class PolicyLexer {
     String suffix = text.substring(digits, end);
     if (!suffix.matches("[lLdDfF]?")) {
       throw new Refusal(
-          line, "[" + text.substring(at, end) + "] is no number; put texts in quotes");
+          line,
+          "invalid number '"
+              + text.substring(at, end)
+              + "'; remove the suffix, or quote it if it is a string");
     }
     return end - at;
   }
@@ -203,7 +207,9 @@ final class PolicyLexer {
         case '\\', '"', '\'' -> out.append(escaped);
         case 'u' -> {
           if (!text.substring(i, Math.min(i + 4, text.length())).matches("[0-9a-fA-F]{4}")) {
-            throw new Refusal(line, "\\u needs four hexadecimal digits; write \\\\u for the text");
+            throw new Refusal(
+                line,
+                "\\u requires four hexadecimal digits; write \\\\u for a literal backslash and u");
           }
           out.append((char) Integer.parseInt(text.substring(i, i + 4), 16));
           i += 4;
@@ -215,11 +221,11 @@ final class PolicyLexer {
     if (i >= text.length() || text.charAt(i) != quote) {
       throw new Refusal(
           line,
-          "["
+          "unterminated string "
               + PolicyStrings.shortened(text.substring(at, i))
-              + "] begins a text that does not end in its line; write "
+              + "; close it with "
               + quote
-              + " after it");
+              + " on the same line");
     }
     tokens.add(new Token(Kind.TEXT, out.toString(), line));
     at = i + 1;

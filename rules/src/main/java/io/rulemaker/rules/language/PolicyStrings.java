@@ -59,7 +59,7 @@ final class PolicyStrings {
   }
 
   static Fault tooLong() {
-    return new Fault("a text of more than " + MAX_LENGTH + " characters; keep it shorter");
+    return new Fault("string exceeds " + MAX_LENGTH + " characters; shorten it");
   }
 
   /** Returns a string truncated and sanitized for use in a one-line message. */
@@ -84,16 +84,16 @@ final class PolicyStrings {
       }
     } catch (PatternSyntaxException e) {
       throw new Fault(
-          "["
+          "invalid regular expression '"
               + shortened(expression)
-              + "] is no regular expression: "
+              + "': "
               + e.getDescription().toLowerCase(Locale.ROOT)
               + "; correct it");
     }
     throw new Fault(
-        "["
+        "regular expression '"
             + shortened(expression)
-            + "] is too long a regular expression; write several conditions");
+            + "' is too long; split it into several conditions");
   }
 
   /** Returns whether a regular expression matches the entire string. */
@@ -116,9 +116,7 @@ final class PolicyStrings {
 
   private static Fault tooSlow(String text) {
     return new Fault(
-        "a regular expression takes too long on ["
-            + shortened(text)
-            + "]; avoid a repetition within a repetition");
+        "regular expression is too slow on '" + shortened(text) + "'; avoid nested repetition");
   }
 
   /**

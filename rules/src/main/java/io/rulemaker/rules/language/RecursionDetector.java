@@ -63,14 +63,13 @@ public final class RecursionDetector {
               files.get(rule)
                   + ":"
                   + conclusion.line()
-                  + ": rule ["
+                  + ": rule '"
                   + rule.name()
-                  + "] feeds itself without end: it concludes ["
+                  + "' may never terminate: its conclusion '"
                   + type
-                  + "], and from that follows what it asks for; match what is configured or"
-                  + " observed instead of ["
+                  + "' affects its own conditions; match configured or observed facts instead of '"
                   + (grows ? back : denied).stream().sorted().collect(Collectors.joining(", "))
-                  + "]");
+                  + "'");
         }
       }
     }

@@ -27,7 +27,7 @@ public final class RowAccumulator implements AccumulateFunction<ArrayList<Object
 
   @Override
   public void reverse(ArrayList<Object[]> rows, Object row) {
-    throw new UnsupportedOperationException("matches are collected anew");
+    throw new UnsupportedOperationException("Accumulated rows cannot be retracted");
   }
 
   @Override

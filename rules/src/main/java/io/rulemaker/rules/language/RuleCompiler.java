@@ -148,7 +148,9 @@ final class RuleCompiler {
     if (frame.variables().length == 0) {
       throw new Refusal(
           test.line(),
-          "[" + ExpressionFormatter.shown(test) + "] speaks of no fact; name one, or remove it");
+          "condition '"
+              + ExpressionFormatter.shown(test)
+              + "' does not depend on any fact; reference a fact or remove it");
     }
     matches.conditions().add(new EvalImpl(test(code, test.line(), frame)));
   }
@@ -214,9 +216,9 @@ final class RuleCompiler {
       default ->
           throw new Refusal(
               pattern.line(),
-              "[from] gives texts or numbers, not ["
+              "'from' yields strings or numbers, not '"
                   + pattern.type()
-                  + "]; write String() or Number()");
+                  + "'; use String() or Number()");
     };
   }
 
@@ -227,16 +229,16 @@ final class RuleCompiler {
     if (!list.type().fits(io.rulemaker.rules.language.Type.LIST)) {
       throw new Refusal(
           pattern.line(),
-          "["
+          "'from' requires a list, but '"
               + ExpressionFormatter.shown(pattern.source())
-              + "] is "
+              + "' is "
               + list.type()
-              + " and no list; write one after [from], such as List.of( \"a\", \"b\" )");
+              + "; use a list such as List.of( \"a\", \"b\" )");
     }
     Variable<?>[] facts = frame.variables();
     if (facts.length > 1) {
       throw new Refusal(
-          pattern.line(), "[from] looks at more than one fact; name parts of one only");
+          pattern.line(), "'from' references more than one fact; use the fields of a single fact");
     }
     fact.setSource(
         facts.length == 0
@@ -317,14 +319,15 @@ final class RuleCompiler {
     if (ways.size() > 1 || ways.get(0).stream().anyMatch(Accumulate.class::isInstance)) {
       throw new Refusal(
           accumulate.line(),
-          "[accumulate] takes facts joined by [and]; write another condition for the rest");
+          "'accumulate' supports only patterns joined by 'and'; move the rest to a"
+              + " separate condition");
     }
     Scope own = scope.inner();
     Matches inner = matches.inner();
     ways.get(0).forEach(condition -> add(condition, own, inner));
     List<Variable<?>> facts = inner.facts().subList(matches.facts().size(), inner.facts().size());
     if (facts.isEmpty()) {
-      throw new Refusal(accumulate.line(), "[accumulate] has no fact to work on; write one");
+      throw new Refusal(accumulate.line(), "'accumulate' has no source pattern; add one");
     }
     Variable<Object[]> row = new DeclarationImpl<>(Object[].class, name("row"));
     Variable<?>[] matched = facts.toArray(new Variable<?>[0]);
@@ -369,9 +372,9 @@ final class RuleCompiler {
     if (!Functions.AGGREGATE_FUNCTIONS.contains(function.function())) {
       throw new Refusal(
           function.line(),
-          "["
+          "unknown accumulate function '"
               + function.function()
-              + "] is no function of [accumulate]; "
+              + "'; "
               + WordSuggester.proposal(
                   function.function(),
                   Functions.AGGREGATE_FUNCTIONS,

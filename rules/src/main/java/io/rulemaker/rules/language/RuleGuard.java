@@ -39,13 +39,16 @@ final class RuleGuard {
     } catch (RuntimeException | StackOverflowError e) {
       Object[] causes = e instanceof Fault fault ? fault.causes(facts) : facts;
       String seen = Arrays.stream(causes).map(RuleGuard::shown).collect(Collectors.joining(", "));
-      String what = e instanceof Fault ? e.getMessage() : "it fails with " + e + "; change it";
+      String what =
+          e instanceof Fault
+              ? e.getMessage()
+              : "evaluation failed with " + e + "; correct the rule";
       throw Work.failed(
           new RuleFailure(
               file,
               line,
               rule,
-              (causes.length == 0 ? "" : ", fact [" + seen + "]") + ": " + what,
+              (causes.length == 0 ? "" : ", fact '" + seen + "'") + ": " + what,
               e instanceof Fault ? null : e));
     }
   }

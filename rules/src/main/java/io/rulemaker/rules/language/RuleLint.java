@@ -75,18 +75,17 @@ final class RuleLint {
             word ->
                 warn(
                     word.line(),
-                    "has ["
+                    "uses '"
                         + word
-                        + "], which has no effect: nothing depends on which rule fires first;"
-                        + " remove it"));
+                        + "', which has no effect because results do not depend on firing order; remove it"));
     if (rule.conclusions().isEmpty()) {
-      warn(rule.line(), "concludes nothing; insert a fact of the vocabulary, or remove it");
+      warn(rule.line(), "has no conclusion; add one with insertLogical, or remove the rule");
     }
     for (Conclusion conclusion : rule.conclusions()) {
       if (!conclusion.logical()) {
         warn(
             conclusion.line(),
-            "inserts a fact that outlives its reason; use insertLogical instead of insert");
+            "inserts a conclusion that is never retracted; use insertLogical instead of insert");
       }
       Class<?> demand = vocabulary.find(conclusion.demand().type());
       checkConclusionScope(demand, conclusion);
@@ -108,16 +107,16 @@ final class RuleLint {
     if (ban && isAny(values.get(0)) && isAny(values.get(1))) {
       warn(
           conclusion.line(),
-          "bans every resource from every node, and nothing can run; say which resources or nodes"
-              + " it means");
+          "bans every resource from every node, so nothing can run; restrict the"
+              + " resources or nodes");
     }
     if (demand == FencingDemand.class && isAny(values.get(0))) {
       String node = ExpressionFormatter.shown(values.get(0));
       warn(
           conclusion.line(),
-          "fences every node as soon as its other conditions hold; compare ["
+          "fences every node whenever its other conditions match; add a constraint on '"
               + node
-              + "] in them, such as NodeAttribute( node == "
+              + "', such as NodeAttribute( node == "
               + node
               + ", … )");
     }
@@ -142,15 +141,15 @@ final class RuleLint {
         && where.constraints().stream().noneMatch(RuleLint::namesResource)) {
       warn(
           where.line(),
-          "takes ["
+          "matches '"
               + where.type()
-              + "] of any resource, not of "
+              + "' for any resource, not only "
               + resource.name()
               + "; write "
               + where.type()
               + "( resource == "
               + resource.name()
-              + ", … ), or bind $other : resource if any is meant");
+              + ", … ), or bind $other : resource if that is intended");
     }
   }
 
@@ -228,12 +227,12 @@ final class RuleLint {
     if (own.equals(asked)) {
       throw new Refusal(
           conclusion.line(),
-          "rule ["
+          "rule '"
               + rule.name()
-              + "] orders each two both ways, and neither could start; say which comes first, such"
-              + " as [id > "
+              + "' orders each pair of resources in both directions, so neither can start;"
+              + " break the tie, for example with 'id > "
               + (later == other ? first : then).name()
-              + "]");
+              + "'");
     }
   }
 
@@ -261,10 +260,9 @@ final class RuleLint {
         && !Vocabulary.CONCLUSION_TYPES.contains(type)) {
       warn(
           pattern.line(),
-          "can never match: ["
+          "can never match: '"
               + pattern.type()
-              + "] is not among the facts that rules of yours see;"
-              + " docs/reference/vocabulary.md lists them");
+              + "' is not available to custom rules; see docs/reference/vocabulary.md");
     }
     new PatternLint(type, this::warn).check(pattern);
   }

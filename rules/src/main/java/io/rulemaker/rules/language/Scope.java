@@ -45,7 +45,7 @@ final class Scope {
 
   void define(String name, Definition definition, int line) {
     if (names.put(name, definition) != null) {
-      throw new Refusal(line, "[" + name + "] has a value already; take another name");
+      throw new Refusal(line, "variable '" + name + "' is already bound; use another name");
     }
     hidden.add(name);
   }

@@ -57,8 +57,7 @@ final class TokenCursor {
     if (!take(word)) {
       Token found = peek();
       throw new Refusal(
-          found.line(),
-          "[" + word + "] is missing " + where + ", before [" + found + "]; write it there");
+          found.line(), "missing '" + word + "' " + where + "; add it before '" + found + "'");
     }
   }
 
@@ -68,7 +67,7 @@ final class TokenCursor {
     do {
       Token part = next();
       if (part.kind() != Kind.NAME && !(part.is("*") && name.length() > 0)) {
-        throw new Refusal(part.line(), "[" + part + "] stands where " + what + " is expected");
+        throw new Refusal(part.line(), "unexpected '" + part + "'; expected " + what);
       }
       name.append(name.length() > 0 ? "." : "").append(part.text());
     } while (take("."));
@@ -87,7 +86,8 @@ final class TokenCursor {
 
   void enter() {
     if (++depth > MAX_DEPTH) {
-      throw new Refusal(peek().line(), "too many parentheses within each other; say it simpler");
+      throw new Refusal(
+          peek().line(), "parentheses are nested too deeply; simplify the expression");
     }
   }
 

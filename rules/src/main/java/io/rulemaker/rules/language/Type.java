@@ -47,13 +47,13 @@ record Type(Class<?> raw, String meaning) {
   @Override
   public String toString() {
     if (is(TEXT)) {
-      return "a text";
+      return "a string";
     }
     if (is(NUMBER)) {
       return "a number";
     }
     if (is(BOOLEAN)) {
-      return "true or false";
+      return "a boolean";
     }
     if (is(LIST)) {
       return "a list";

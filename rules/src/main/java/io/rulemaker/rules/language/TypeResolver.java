@@ -108,19 +108,19 @@ final class TypeResolver {
       String near = WordSuggester.of(simple, all().map(Class::getSimpleName).toList()).orElse("");
       for (Class<?> type : all().filter(each -> each.getSimpleName().equals(near)).toList()) {
         types.add(type);
-        meant = "did you mean [" + type.getName() + "]";
+        meant = "did you mean '" + type.getName() + "'";
       }
     }
     return new Refusal(
         wanted.line(),
-        "import ["
+        "import '"
             + name
-            + "] is not allowed; "
+            + "' is not allowed; "
             + (meant != null
                 ? meant
                 : builtIn
-                    ? "the built-in rules of this version match other facts: copy them again ("
-                        + "rulemaker policy rules prints them)"
+                    ? "the built-in rules of this version use different facts: copy them again"
+                        + " from 'rulemaker policy rules'"
                     : "a policy may import "
                         + ROOT
                         + "fact.*, place.* and demand.*, and java.util.List, Set and Map"));
@@ -182,7 +182,7 @@ final class TypeResolver {
     Class<?> hidden = type == null ? findIgnoringImports(name) : null;
     if (hidden != null) {
       throw new Refusal(
-          line, "[" + name + "] is not imported; write import " + hidden.getName() + ";");
+          line, "'" + name + "' is not imported; add import " + hidden.getName() + ";");
     }
     List<String> names =
         (what.equals("fact")
@@ -192,12 +192,12 @@ final class TypeResolver {
             .toList();
     throw new Refusal(
         line,
-        "there is no "
+        "unknown "
             + what
-            + " ["
+            + " type '"
             + name
-            + "]; "
-            + WordSuggester.proposal(name, names, "docs/reference/vocabulary.md lists them"));
+            + "'; "
+            + WordSuggester.proposal(name, names, "see docs/reference/vocabulary.md"));
   }
 
   /** Looks up a type by simple name regardless of the imports. Returns null if there is none. */
@@ -216,11 +216,9 @@ final class TypeResolver {
   String suggestCorrection(String word) {
     Class<?> hidden = find(word) == null ? findIgnoringImports(word) : null;
     return hidden != null
-        ? "write import " + hidden.getName() + ";"
+        ? "add import " + hidden.getName() + ";"
         : WordSuggester.proposal(
-            word,
-            all().map(Class::getSimpleName).toList(),
-            "docs/reference/vocabulary.md lists what is");
+            word, all().map(Class::getSimpleName).toList(), "see docs/reference/vocabulary.md");
   }
 
   /** Returns the names of a record's components. */

@@ -14,15 +14,16 @@ final class UnknownNames {
   static Refusal refused(Name name, Scope scope) {
     String word = name.name();
     if (word.equals("INFINITY")) {
-      return new Refusal(name.line(), "[INFINITY] is no word here; write 1000000, or -1000000");
+      return new Refusal(
+          name.line(), "'INFINITY' is not defined in policies; write 1000000 or -1000000");
     }
     if (scope.isOutOfScope(word)) {
       return new Refusal(
           name.line(),
-          "["
+          "variable '"
               + word
-              + "] is known only within the [not], [exists] or [accumulate] that names it; bind it"
-              + " outside");
+              + "' is only visible inside the 'not', 'exists' or 'accumulate' that binds it;"
+              + " bind it outside");
     }
     List<String> names = new ArrayList<>(scope.names());
     if (scope.subject() != null && !word.startsWith("$")) {
@@ -32,33 +33,33 @@ final class UnknownNames {
         names.addAll(components);
         return new Refusal(
             name.line(),
-            "["
+            "'"
                 + subject.raw().getSimpleName()
-                + "] has no ["
+                + "' has no field '"
                 + word
-                + "]; "
+                + "'; "
                 + suggestEnumConstant(subject.raw(), word)
                     .orElseGet(
                         () ->
                             WordSuggester.proposal(
                                 ForeignSyntax.name(word),
                                 names,
-                                "it has "
+                                "available fields: "
                                     + String.join(", ", components)
-                                    + "; texts stand in quotes")));
+                                    + "; strings must be quoted")));
       }
     }
     return new Refusal(
         name.line(),
-        "nothing is called ["
+        "undefined variable '"
             + word
-            + "]; "
+            + "'; "
             + WordSuggester.proposal(
                 word,
                 names,
                 word.startsWith("$")
                     ? "bind it in a condition, such as ConfiguredResource( " + word + " : id )"
-                    : "put texts in quotes"));
+                    : "strings must be quoted"));
   }
 
   /**
@@ -70,7 +71,7 @@ final class UnknownNames {
         .filter(Class::isEnum)
         .filter(
             type -> Arrays.stream(type.getEnumConstants()).anyMatch(c -> c.toString().equals(word)))
-        .map(type -> "did you mean [" + type.getSimpleName() + "." + word + "]")
+        .map(type -> "did you mean '" + type.getSimpleName() + "." + word + "'")
         .findFirst();
   }
 }

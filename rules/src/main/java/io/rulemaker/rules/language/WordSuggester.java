@@ -9,9 +9,9 @@ import java.util.Optional;
 public final class WordSuggester {
   private WordSuggester() {}
 
-  /** Returns {@code did you mean [x]} if a known word is close enough, otherwise the given hint. */
+  /** Returns {@code did you mean 'x'} if a known word is close enough, otherwise the given hint. */
   static String proposal(String word, Collection<String> known, String otherwise) {
-    return of(word, known).map(other -> "did you mean [" + other + "]").orElse(otherwise);
+    return of(word, known).map(other -> "did you mean '" + other + "'").orElse(otherwise);
   }
 
   /** Returns the closest known word, if any is close enough. */

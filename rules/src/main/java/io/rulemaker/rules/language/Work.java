@@ -91,15 +91,15 @@ public final class Work {
     work.looks += steps;
     if (work.looks > MAX_EVALUATION_STEPS) {
       throw new Fault(
-          "looks at more than " + MAX_EVALUATION_STEPS + " combinations of facts" + REMEDY);
+          "evaluates more than " + MAX_EVALUATION_STEPS + " combinations of facts" + REMEDY);
     }
     boolean ask = before / STEPS_BETWEEN_CHECKS < work.looks / STEPS_BETWEEN_CHECKS;
     if (ask && work.over.getAsBoolean()) {
-      throw new Fault("was still busy when the time for a decision was over" + REMEDY);
+      throw new Fault("exceeded the time limit for a decision" + REMEDY);
     }
   }
 
-  private static final String REMEDY = "; say in its conditions which facts belong together";
+  private static final String REMEDY = "; add constraints that join its patterns";
 
   /** Counts one matching fact combination. */
   static void match() {
@@ -115,7 +115,7 @@ public final class Work {
     look();
     Work work = CURRENT.get();
     if (work != null && ++work.conclusions > MAX_CONCLUSIONS) {
-      throw new Fault("concludes more than " + MAX_CONCLUSIONS + " demands" + REMEDY);
+      throw new Fault("inserts more than " + MAX_CONCLUSIONS + " conclusions" + REMEDY);
     }
   }
 }

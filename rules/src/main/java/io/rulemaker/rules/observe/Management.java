@@ -1,7 +1,7 @@
 package io.rulemaker.rules.observe;
 
 /**
- * Whether the cluster manages a resource (specification CF-40).
+ * Whether a resource is managed by default (specification CF-40).
  *
  * @param managed the cluster may start and stop it
  * @param maintenance the resource is in maintenance

@@ -1,7 +1,7 @@
 package io.rulemaker.rules.observe;
 
 /**
- * The settings that determine whether the cluster manages a resource.
+ * The settings that determine whether a resource is managed by default.
  *
  * @param releasedByUser the meta-attribute {@code is-managed} is set and not true
  * @param maintenance the meta-attribute {@code maintenance} is true

@@ -61,7 +61,7 @@ class HostilePoliciesTest {
             PolicyException.class,
             () -> UserPolicies.compile(List.of(new PolicySource("x.drl", text))));
     for (String problem : refused.problems()) {
-      assertTrue(problem.matches("x\\.drl:\\d+: [^\\n]*\\[[^\\n]*; [^\\n]+"), problem);
+      assertTrue(problem.matches("x\\.drl:\\d+: [^\\n]*['\"][^\\n]*; [^\\n]+"), problem);
     }
     try (Stream<Path> written = Files.list(proofs)) {
       assertEquals(List.of(), written.toList());

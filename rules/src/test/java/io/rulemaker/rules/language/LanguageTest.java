@@ -153,8 +153,8 @@ $n : String( this != "n2" ) from List.of( "n1", "n2" )                     ~ n1
   void reportsFileLineRuleFactAndRemedyOnFailure() throws PolicyException {
     String conditions = "ConfiguredResource( $r : id ) NodeAttribute( $n : node, $free : value )";
     assertEquals(
-        "site.drl:3: rule [r], fact [NodeAttribute n2 free=7.5G]: [7.5G] is no whole number; write"
-            + " number( … ), which cannot fail",
+        "site.drl:3: rule 'r', fact 'NodeAttribute n2 free=7.5G': '7.5G' is not a valid whole"
+            + " number; use number( … ), which never fails",
         failure(ban(conditions, "$n", "\"\" + Integer.parseInt( $free )"), cluster()));
   }
 
@@ -164,13 +164,13 @@ $n : String( this != "n2" ) from List.of( "n1", "n2" )                     ~ n1
       quoteCharacter = '`',
       textBlock =
           """
-ClusterNode( $n : name, 1 / ( name.length() - 2 ) > 0 )              | division by 0
-ClusterNode( $n : name, name.substring( 5 ) == "x" )                 | no characters 5 to 2
-ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regular expression
+ClusterNode( $n : name, 1 / ( name.length() - 2 ) > 0 )              | division by zero
+ClusterNode( $n : name, name.substring( 5 ) == "x" )                 | range 5 to 2 is out of bounds
+ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | invalid regular expression
 """)
   void reportsConditionErrorAsRuleFailure(String conditions, String what) throws PolicyException {
     String message = failure(ban(conditions, "$n", "\"x\""), cluster());
-    assertTrue(message.startsWith("site.drl:2: rule [r], fact ["), message);
+    assertTrue(message.startsWith("site.drl:2: rule 'r', fact '"), message);
     assertTrue(message.contains(what), message);
   }
 
@@ -184,7 +184,7 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regula
         failure(
             ban("NodeAttribute( $n : node, value matches \"(x+x+)+y\" )", "$n", "\"x\""),
             List.of(new NodeAttribute("n1", "a", "x".repeat(2000))));
-    assertTrue(message.contains("a regular expression takes too long on [xxx"), message);
+    assertTrue(message.contains("regular expression is too slow on 'xxx"), message);
   }
 
   @Test
@@ -201,7 +201,7 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | no regula
     String all = "ResourceMeta( $a : resource ) ResourceMeta( $b : resource ) ResourceMeta()";
     PolicySet stopped = policies(ban(all, "$a", "$b")).stoppedWhen(() -> true);
     PolicyFailure failure = assertThrows(PolicyFailure.class, () -> stopped.deriveUser(many(1100)));
-    assertTrue(failure.getMessage().contains("the time for a decision was over"));
+    assertTrue(failure.getMessage().contains("exceeded the time limit for a decision"));
   }
 
   static Stream<Path> examples() throws IOException {

@@ -26,7 +26,7 @@ class PolicyAgreementTest {
       then insertLogical( new NodeBan( $r, "a", "full" ) ); end
       """;
 
-  private static final String UNKNOWN = "site.drl:2: there is no fact [ConfiguredResource]";
+  private static final String UNKNOWN = "site.drl:2: unknown fact type 'ConfiguredResource'";
 
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
 

@@ -78,8 +78,8 @@ class PolicyEffectTest {
       value = {
         "a resource active in one place prefers to stay there | stickiness",
         "a clone of which an instance failed too often on a node is banned from it | threshold",
-        "a colocation that states no influence has it if the dependent is critical | colocation",
-        "a location constraint for any active role scores its nodes in every role | location"
+        "colocation influence defaults to whether the dependent resource is critical | colocation",
+        "a location constraint with no role, Started or Unpromoted applies to all roles | location"
       })
   void omittingPolicyAffectsOnlyClustersThatUseItsFeature(String rule, String subject)
       throws CibException {
