@@ -1,4 +1,4 @@
-title: The same without a group, by colocation and order
+title: Colocation and ordering constraints fail over like a group
 cluster: cluster-colocation.xml
 quorum: {two-node: true}
 

@@ -1,4 +1,4 @@
-title: Apache with a virtual address moves when web1 loses power, and stays when it returns
+title: Apache and its virtual IP address fail over when web1 loses power, and do not fail back
 cluster: cluster.xml
 quorum: {two-node: true}
 
@@ -19,7 +19,7 @@ steps:
       quorum: true
       because: {WebServer: web1 is offline}
 
-  - step: web1 returns; nothing prefers it, so the service stays
+  - step: web1 rejoins; without a preference, the service does not fail back
     node-joined: web1
     expect:
       running: {WebGroup: web2}

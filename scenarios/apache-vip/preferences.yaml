@@ -1,4 +1,4 @@
-title: With preferences 50 for web1 and 45 for web2 the service goes back when web1 returns
+title: With location scores of 50 for web1 and 45 for web2, the service fails back to web1
 cluster: cluster-preferences.xml
 quorum: {two-node: true}
 
@@ -21,4 +21,4 @@ steps:
         - stop Cluster_VIP on web2
         - start Cluster_VIP on web1
         - start WebServer on web1
-      because: {Cluster_VIP: "its score [50] is higher than that of web2 [45]"}
+      because: {Cluster_VIP: "its score 50 is higher than 45 on web2"}

@@ -1,4 +1,4 @@
-title: A node that is shut down hands its resources over first
+title: A node moves its resources away before it shuts down
 cluster: cluster.xml
 quorum: {two-node: true}
 

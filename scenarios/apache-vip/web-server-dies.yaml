@@ -1,9 +1,9 @@
-title: A web server that dies is started again where it was
+title: A failed web server is restarted on the same node
 cluster: cluster.xml
 quorum: {two-node: true}
 
 steps:
-  - step: the monitor notices within 20 s
+  - step: the monitor detects the failure within 20 s
     service-fails: WebServer
     expect:
       running: {WebGroup: web1}
@@ -11,7 +11,7 @@ steps:
       done: ["start WebServer on web1"]
       not-done: ["stop Cluster_VIP"]
 
-  - step: the address vanishes, and what stands on it is restarted with it
+  - step: the IP address fails, and its dependent resources restart with it
     service-fails: Cluster_VIP
     expect:
       running: {WebGroup: web1}

@@ -10,7 +10,7 @@ steps:
     expect: {nothing-moved: true}
   - wait: 12s
     expect: {running: {db: n3}, fenced: []}
-  - step: a step does not delay a failover
+  - step: a clock step does not delay a failover
     clock-step: {node: [n1, n2], forward: 1h}
     node-lost: n3
     wait: 25s

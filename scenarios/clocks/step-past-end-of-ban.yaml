@@ -1,4 +1,4 @@
-title: A ban ends as soon as the clock is set past its end
+title: A ban expires as soon as the clock is set past its end time
 cluster: three.crm
 steps:
   - ban: {resource: db, node: n3, lifetime: 30min}

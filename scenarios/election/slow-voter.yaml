@@ -1,4 +1,4 @@
-title: A candidate waits for the slow vote that it needs, and stops nothing meanwhile
+title: A candidate waits for a slow vote that it needs, without stopping resources
 cluster: |
   node 1: n1
   node 2: n2

@@ -1,12 +1,12 @@
-title: After a power cut of the whole room the service is back without a person
+title: The service recovers without an operator after all nodes lose power
 cluster: shop.crm
 steps:
-  - step: dark
+  - step: both nodes lose power
     node-lost: [web1, web2]
   - step: one node boots
     node-joined: web2
     expect: {running: {shop: web2}}
-  - step: then the other
+  - step: the other node boots
     node-joined: web1
     expect:
       nothing-moved: true

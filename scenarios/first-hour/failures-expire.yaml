@@ -1,11 +1,11 @@
-title: A start fails on every node; repaired, the service starts when its failures expire
+title: A service that failed to start on every node starts when its failures expire
 cluster: cluster.xml
 steps:
-  - step: the service dies, and no start succeeds
+  - step: the service fails, and every start fails
     operation-fails: {resource: web, operation: start, times: 4}
     service-fails: web
     expect: {stopped: web}
-  - step: repaired; the failures expire after a minute
+  - step: the cause is fixed, and the failures expire after a minute
     repair: web
     wait: 20m
     expect:

@@ -1,7 +1,7 @@
 title: A forgotten ban keeps the service down when the other node is lost
 cluster: shop.crm
 steps:
-  - step: moved away from web1 by a ban
+  - step: a ban moves the service away from web1
     ban: {resource: shop, node: web1}
     expect: {running: {shop: web2}}
   - step: the other node loses power

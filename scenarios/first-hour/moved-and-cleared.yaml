@@ -1,11 +1,11 @@
-title: A service that was moved stays where it is when the move is cleared
+title: A moved service stays on its node when the move is cleared
 cluster: shop.crm
 steps:
   - expect: {running: {shop: web1}}
-  - step: moved by hand
+  - step: the service is moved manually
     move: {resource: shop, to: web2}
     expect: {running: {shop: web2}}
-  - step: cleared
+  - step: the move is cleared
     clear: shop
     expect:
       nothing-moved: true

@@ -1,7 +1,7 @@
-title: A changed parameter restarts the service in place, and nothing that comes before it
+title: A parameter change restarts the resource in place, but not its dependencies
 cluster: shop.crm
 steps:
-  - step: another configuration file
+  - step: the configuration file parameter changes
     parameters: {resource: web, set: {configfile: /etc/apache2/shop.conf}}
     expect:
       running: {shop: web1}

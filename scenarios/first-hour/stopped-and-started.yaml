@@ -1,17 +1,17 @@
-title: A member of a group that is stopped takes those behind it along, and no other
+title: Stopping a group member also stops the later members, but not the earlier ones
 cluster: shop.crm
 steps:
-  - step: the last one
+  - step: the last member is stopped
     stop: web
     expect:
       running: {vip: web1}
       stopped: web
-  - step: both again
+  - step: the last member is started
     start: web
     expect: {running: {shop: web1}}
-  - step: the first one
+  - step: the first member is stopped
     stop: vip
     expect: {stopped: [vip, web]}
-  - step: and again
+  - step: the first member is started
     start: vip
     expect: {running: {shop: web1}}

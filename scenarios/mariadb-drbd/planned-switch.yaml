@@ -1,4 +1,4 @@
-title: "A planned switch: the database is stopped, unmounted and demoted before the other is promoted"
+title: A planned switchover stops, unmounts and demotes the primary before it promotes the standby
 cluster: cluster.xml
 quorum: {two-node: true}
 
@@ -20,7 +20,7 @@ steps:
       promoted: {ms_drbd_ha: lqi1ecmy02}
       unpromoted: {ms_drbd_ha: lqi1ecmy01}
 
-  - step: the database dies on the new primary, and is started again there
+  - step: the database fails on the new primary and is restarted there
     service-fails: mysql_svc
     expect:
       running: {mysql_svc: lqi1ecmy02}

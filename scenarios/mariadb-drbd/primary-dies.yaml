@@ -1,4 +1,4 @@
-title: "The primary dies: promote, mount, start on the other; it returns as standby"
+title: The standby takes over from a failed primary, which rejoins as the standby
 cluster: cluster.xml
 quorum: {two-node: true}
 
@@ -12,7 +12,7 @@ steps:
         - start drbd_fs on lqi1ecmy02
         - start mysql_svc on lqi1ecmy02
 
-  - step: the failed one returns
+  - step: the failed node rejoins
     node-joined: lqi1ecmy01
     expect:
       promoted: {ms_drbd_ha: lqi1ecmy02}

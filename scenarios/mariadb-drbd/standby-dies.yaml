@@ -1,9 +1,9 @@
-title: "The standby of a promotable MariaDB on DRBD dies: nothing moves"
+title: Nothing moves when the standby node of MariaDB on DRBD fails
 cluster: cluster.xml
 quorum: {two-node: true}
 
 steps:
-  - step: DRBD on both, promoted on one, file system and database there
+  - step: DRBD runs on both nodes; the file system and the database run on the promoted one
     expect:
       promoted: {ms_drbd_ha: lqi1ecmy01}
       unpromoted: {ms_drbd_ha: lqi1ecmy02}
@@ -20,7 +20,7 @@ steps:
       running: {mysql_svc: lqi1ecmy01}
       nothing-moved: true
 
-  - step: it returns as standby
+  - step: the node rejoins as the standby
     node-joined: lqi1ecmy02
     expect:
       promoted: {ms_drbd_ha: lqi1ecmy01}

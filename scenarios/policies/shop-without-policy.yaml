@@ -2,7 +2,7 @@ title: The shop without a policy, for comparison with shop.yaml
 cluster: shop.xml
 
 steps:
-  - step: nothing is known of disks or stages, so equal scores are spread by number
+  - step: without the policy, resources with equal scores are spread evenly
     expect:
       running: {nightly: n1, db: n1, shop: n2}
 

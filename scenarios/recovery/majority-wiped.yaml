@@ -1,4 +1,4 @@
-title: Two wiped members do not found a new cluster while the third is down
+title: Two wiped members do not form a new cluster while the third is down
 cluster: |
   node 1: n1
   node 2: n2

@@ -1,4 +1,4 @@
-title: A grant survives a rolling restart, but not a restart of the whole cluster
+title: A ticket grant survives a rolling restart, but not a restart of the whole cluster
 cluster: |
   node 1: n1
   node 2: n2

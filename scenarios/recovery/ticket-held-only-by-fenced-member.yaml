@@ -1,4 +1,4 @@
-title: A fenced member does not keep a ticket granted while the quorum is down
+title: A fenced member does not keep a ticket granted while the cluster has no quorum
 
 cluster: |
   node 1: n1

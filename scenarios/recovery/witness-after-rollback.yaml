@@ -1,4 +1,4 @@
-title: Failover with a witness works after both members returned to disk images
+title: Failover with a witness works after both members were rolled back to disk images
 cluster: |
   node 1: n1
   node 2: n2

@@ -1,28 +1,28 @@
-title: Of two nodes with fencing that lose sight of each other one survives, whichever end is cut
+title: With fencing, exactly one of two partitioned nodes survives, whichever is isolated
 cluster: with-fencing.crm
 
 
 steps:
-  - step: both would fence the other; the one that runs less has to wait
+  - step: the nodes race to fence each other; the one with the lower priority waits
     cut: node1
     expect:
       running: {shop: node1}
       fenced: [node2]
 
-  - step: the cable is in again, and node2 has power again
+  - step: the network is restored, and node2 is powered on
     heal: all
     node-joined: node2
     expect:
       running: {shop: node1}
       nodes: {node2: online}
 
-  - step: the same at the other end of the cable
+  - step: the other node is isolated
     cut: node2
     expect:
       running: {shop: node1}
       fenced: [node2]
 
-  - step: and back
+  - step: the network is restored again
     heal: all
     node-joined: node2
     expect:

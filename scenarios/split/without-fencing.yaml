@@ -1,25 +1,25 @@
-title: Two nodes without fencing that lose sight of each other both run everything
+title: Without fencing, a partition between two nodes causes split brain
 cluster: without-fencing.crm
 
 
 steps:
-  - step: neither knows whether the other one lives
+  - step: each node assumes that the other is down
     cut: node1
     expect:
       running: {shop: [node1, node2]}
       quorum: true
 
-  - step: they meet again, and one of the two has to go
+  - step: the network is restored, and the duplicate instances are stopped
     heal: all
     expect:
       running: {shop: node1}
 
-  - step: the same at the other end of the cable
+  - step: the other node is isolated
     cut: node2
     expect:
       running: {shop: [node1, node2]}
 
-  - step: and back
+  - step: the network is restored again
     heal: all
     expect:
       running: {shop: node1}

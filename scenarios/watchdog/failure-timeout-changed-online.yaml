@@ -12,7 +12,7 @@ steps:
   - heal: all
     wait: 30s
     expect: {nothing-moved: true, fenced: [], running: {db: n3}}
-  - step: reduce it
+  - step: reduce the timeout
     property: {loss-detection: 1s}
     wait: 30s
     expect: {nothing-moved: true, fenced: []}

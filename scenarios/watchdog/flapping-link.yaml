@@ -1,4 +1,4 @@
-title: The watchdog wait for an earlier loss does not count for a later one
+title: The watchdog wait restarts when a node is lost again
 cluster: |
   node 1: n1
   node 2: n2

@@ -1,4 +1,4 @@
-title: "The state of a link is a node attribute (s1-eth2: up), and rules read it"
+title: "Location rules read the state of a link from a node attribute (s1-eth2: up)"
 cluster: cluster-link.xml
 quorum: {two-node: true}
 
@@ -13,8 +13,8 @@ steps:
     expect:
       running: {samba: s1}
 
-  - step: the link goes down, and the rule is stronger than the wish
+  - step: the link goes down, and the rule overrides the move
     attribute: {node: s1, name: s1-eth2, value: down}
     expect:
       running: {samba: s2}
-      because: {vip_samba: "higher than that of s1 [-INFINITY]"}
+      because: {vip_samba: "higher than -INFINITY on s1"}

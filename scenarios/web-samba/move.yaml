@@ -1,5 +1,5 @@
-# Without resource-stickiness the cluster spreads its groups whenever something changes: what a user
-# moves makes the other group change places. cluster-sticky.xml shows how that is avoided.
+# Without resource-stickiness, the cluster rebalances its groups after every change: moving one
+# group also moves the other. cluster-sticky.xml shows how to avoid this.
 title: crm resource move, unmove, stop and start
 cluster: cluster.xml
 quorum: {two-node: true}
@@ -11,7 +11,7 @@ steps:
       running: {web: s2, samba: s1}
       order: [stop httpd on s1, stop vip_httpd on s1, start vip_httpd on s2, start httpd on s2]
 
-  - step: crm resource unmove web; nothing is better than what is
+  - step: crm resource unmove web; the placement is already balanced
     clear: web
     expect:
       running: {web: s2, samba: s1}

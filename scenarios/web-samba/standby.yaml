@@ -1,4 +1,4 @@
-title: crm node standby s1, and online again
+title: Groups move when s1 enters and leaves standby
 cluster: cluster.xml
 quorum: {two-node: true}
 
@@ -15,7 +15,7 @@ steps:
       nodes: {s1: standby, s2: online}
       not-done: ["stop smb"]
 
-  - step: s1 is online again; without stickiness one group goes back, so that each node has one
+  - step: s1 is online again; without stickiness, one group moves back to balance the nodes
     online: s1
     expect:
       running: {web: s2, samba: s1}
@@ -23,7 +23,7 @@ steps:
       because: {vip_samba: fewer resources}
       nodes: {s1: online}
 
-  - step: with stickiness nothing moves for balance
+  - step: with stickiness, the groups are not rebalanced
     configure: cluster-sticky.xml
     expect:
       nothing-moved: true

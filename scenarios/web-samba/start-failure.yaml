@@ -1,4 +1,4 @@
-title: A failed start leaves fail-count=1000000, and cleanup takes it back
+title: A failed start sets fail-count=1000000, and cleanup resets it
 cluster: cluster.xml
 quorum: {two-node: true}
 
@@ -15,7 +15,7 @@ steps:
       fail-count: {httpd: {s1: INFINITY}}
       done: ["start httpd on s1", "start httpd on s2"]
 
-  - step: the cause is mended, but the failure still bans the group from s1
+  - step: the cause is fixed, but the fail count still bans the group from s1
     repair: httpd
     standby: s2
     expect:

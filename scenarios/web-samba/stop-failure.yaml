@@ -1,9 +1,9 @@
-title: "A stop that fails with on-fail=block: the cluster leaves the resource alone until it is cleaned up"
+title: "Stop failure with on-fail=block: the resource is blocked until it is cleaned up"
 cluster: cluster.xml
 quorum: {two-node: true}
 
 steps:
-  - step: the stop hangs for 300 s when web is to move
+  - step: the stop hangs for 300 s when web moves
     operation-hangs: {resource: httpd, operation: stop, node: s1}
     move: {resource: web, to: s2}
     expect:
@@ -12,7 +12,7 @@ steps:
       fail-count: {httpd: {s1: INFINITY}}
       not-done: ["start httpd on s2", "start vip_httpd on s2"]
 
-  - step: the operator mends and cleans up, and the move goes on
+  - step: the operator fixes the cause and cleans up, and the move completes
     repair: httpd
     cleanup: httpd
     expect:

@@ -1,4 +1,4 @@
-title: With a monitor the failure of nginx is noticed and mended
+title: With a monitor, a failure of nginx is detected and recovered
 cluster: cluster-monitored.xml
 quorum: {two-node: true}
 

@@ -1,4 +1,4 @@
-title: webip and nginx follow standby, online, and the stop of the cluster service
+title: webip and nginx move on standby and on node shutdown
 cluster: cluster.xml
 quorum: {two-node: true}
 

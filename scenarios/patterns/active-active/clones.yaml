@@ -1,4 +1,4 @@
-title: "Active/active: every node works; the addresses of a lost node move to the others"
+title: "Active/active: all nodes serve requests, and the addresses of a lost node move to the others"
 cluster: cluster.xml
 
 steps:
@@ -13,7 +13,7 @@ steps:
       done: ["start address"]
       not-done: ["stop haproxy"]
 
-  - step: n3 returns and works again
+  - step: n3 rejoins and serves requests again
     node-joined: n3
     expect:
       running: {front: [n1, n2, n3]}

@@ -1,12 +1,12 @@
-title: "Active/passive: the service runs on one node, others wait; the failed node comes back empty"
+title: "Active/passive: the service runs on one node, and does not fail back"
 cluster: cluster.xml
 
 steps:
-  - step: the preferred node has it
+  - step: the service runs on the preferred node
     expect:
       running: {shop: n1}
 
-  - step: n1 vanishes; it is fenced first, because it may still run the service
+  - step: n1 is lost; it is fenced first, because it may still run the service
     node-lost: n1
     expect:
       fenced: [n1]
@@ -14,7 +14,7 @@ steps:
       order: [fence n1, start shop_ip on n2, start shop_srv on n2]
       nodes: {n1: offline}
 
-  - step: n1 returns; the service sticks where it is
+  - step: n1 rejoins; stickiness keeps the service on its node
     node-joined: n1
     expect:
       running: {shop: n2}

@@ -1,8 +1,8 @@
-title: Nothing is started elsewhere while the fencing of a lost node is not confirmed
+title: No resources fail over until the fencing of a lost node is confirmed
 cluster: cluster.xml
 
 steps:
-  - step: n1 is cut off and stops by itself, but n2 cannot know that; its fence device is dead
+  - step: n1 is isolated and stops its resources, but n2 cannot confirm this because fencing fails
     fencing-fails: n1
     node-isolated: n1
     expect:
@@ -12,7 +12,7 @@ steps:
       nodes: {n1: unclean}
       not-done: ["start shop_ip", "start shop_srv"]
 
-  - step: the device works again, and the next event makes the cluster try
+  - step: the fence device works again, and the next event triggers a retry
     fencing-works: n1
     attribute: {node: n2, name: rack, value: 2}
     expect:

@@ -8,7 +8,7 @@ steps:
       stopped: [shop]
       fenced: []
 
-  - step: one returns, and with it the quorum
+  - step: one node rejoins and restores quorum
     node-joined: n2
     expect:
       quorum: true

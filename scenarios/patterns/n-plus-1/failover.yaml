@@ -1,4 +1,4 @@
-title: "N+1: one spare takes over for any of three; what it took over stays there"
+title: "N+1: one spare takes over for any of three nodes, and services do not fail back"
 cluster: cluster.xml
 
 steps:
@@ -12,7 +12,7 @@ steps:
       running: {sales: a1, stock: spare, mail: a3}
       not-done: ["stop sales_srv", "stop mail_srv"]
 
-  - step: a second one fails, and the spare carries both; half the votes are no quorum, so votes matter
+  - step: a2 rejoins; its service stays on the spare
     node-joined: a2
     expect:
       running: {stock: spare}

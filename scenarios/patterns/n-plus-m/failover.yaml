@@ -1,4 +1,4 @@
-title: "N+M: two spares share what three workers lose"
+title: "N+M: two spares share the services of failed workers"
 cluster: cluster.xml
 
 steps:
@@ -6,7 +6,7 @@ steps:
     expect:
       running: {sales: a1, stock: a2, mail: a3}
 
-  - step: two workers are lost, one after the other
+  - step: two workers fail in turn
     node-lost: a1
     expect:
       fenced: [a1]
@@ -18,7 +18,7 @@ steps:
       running: {sales: s1, stock: s2, mail: a3}
       not-done: ["stop sales_srv"]
 
-  - step: both return; nothing is moved back
+  - step: both workers rejoin; services do not fail back
     node-joined: [a1, a2]
     expect:
       running: {sales: s1, stock: s2, mail: a3}

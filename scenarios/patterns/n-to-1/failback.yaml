@@ -1,4 +1,4 @@
-title: "N-to-1: one standby stands in only until the owner returns"
+title: "N-to-1: the standby runs a service only until its home node rejoins"
 cluster: cluster.xml
 
 steps:
@@ -11,7 +11,7 @@ steps:
       fenced: [a2]
       running: {stock: spare}
 
-  - step: the owner returns, and gets its service back
+  - step: the home node rejoins, and its service fails back
     node-joined: a2
     expect:
       running: {sales: a1, stock: a2, mail: a3}

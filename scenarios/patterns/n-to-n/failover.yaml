@@ -1,4 +1,4 @@
-title: "N-to-N: the services of a lost node are spread over all that are left"
+title: "N-to-N: the services of a lost node are spread over the remaining nodes"
 cluster: cluster.xml
 
 steps:
@@ -13,7 +13,7 @@ steps:
       done: ["start s1"]
       not-done: ["stop *"]
 
-  - step: n1 returns and takes nothing back
+  - step: n1 rejoins; services do not fail back
     node-joined: n1
     expect:
       not-done: ["stop *"]

@@ -1,4 +1,4 @@
-title: "Split site: the site that holds the ticket runs the service, and stops when it loses it"
+title: "Split site: a site runs the service only while it holds the ticket"
 cluster: paris.xml
 quorum: {two-node: true}
 
@@ -18,7 +18,7 @@ steps:
       fenced: [paris1]
       running: {shop: paris2}
 
-  - step: the ticket is revoked, because Rome is to take over
+  - step: the ticket is revoked so that Rome can take over
     revoke: shop-ticket
     expect:
       stopped: [shop]

@@ -3,7 +3,7 @@ cluster: rome.xml
 quorum: {two-node: true}
 
 steps:
-  - step: Paris burns down; Rome knows nothing of it and has no ticket
+  - step: Paris fails; Rome does not detect this and has no ticket
     expect:
       stopped: [shop]
 

@@ -1,4 +1,4 @@
-title: "Monitor with on-fail=block: nothing is done to the resource any more"
+title: "Monitor with on-fail=block: the cluster takes no further action on the resource"
 cluster: block.xml
 quorum: {two-node: true}
 
@@ -10,7 +10,7 @@ steps:
       blocked: [httpd]
       nothing-moved: true
 
-  - step: cleanup looks at the truth, and starts it again
+  - step: cleanup probes the resource and starts it again
     cleanup: httpd
     expect:
       running: {web: s1}

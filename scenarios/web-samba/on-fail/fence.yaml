@@ -1,4 +1,4 @@
-title: "Monitor with on-fail=fence: the node is fenced, and nothing starts elsewhere before"
+title: "Monitor with on-fail=fence: the node is fenced before its resources fail over"
 cluster: fence.xml
 quorum: {two-node: true}
 
@@ -11,7 +11,7 @@ steps:
       nodes: {s1: offline}
       because: {s1: httpd failed there}
 
-  - step: s1 booted again
+  - step: s1 reboots
     node-joined: s1
     expect:
       nodes: {s1: online}

@@ -1,4 +1,4 @@
-title: "Monitor with on-fail=ignore: the failure is noted, and nothing is done"
+title: "Monitor with on-fail=ignore: the failure is recorded but not recovered"
 cluster: ignore.xml
 quorum: {two-node: true}
 

@@ -1,4 +1,4 @@
-title: "Monitor with on-fail=restart: httpd is started again where it was"
+title: "Monitor with on-fail=restart: httpd is restarted on the same node"
 cluster: restart.xml
 quorum: {two-node: true}
 

@@ -1,4 +1,4 @@
-title: "Monitor with on-fail=standby: the whole node hands its resources over"
+title: "Monitor with on-fail=standby: all resources move off the node"
 cluster: standby.xml
 quorum: {two-node: true}
 
@@ -8,7 +8,7 @@ steps:
     expect:
       running: {web: s1, samba: s1}
 
-  - step: the preference is taken back, then httpd fails
+  - step: the preference is removed, then httpd fails
     clear: samba
     move: {resource: web, to: s1}
     expect:

@@ -1,4 +1,4 @@
-title: "Monitor with on-fail=stop: the resource is stopped and stays so"
+title: "Monitor with on-fail=stop: the resource stays stopped"
 cluster: stop.xml
 quorum: {two-node: true}
 

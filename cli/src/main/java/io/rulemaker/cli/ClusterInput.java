@@ -45,7 +45,7 @@ final class ClusterInput {
 
   @Option(
       names = {"--policy"},
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIRECTORY",
       description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
   private List<Path> policyFiles = new ArrayList<>();
 
@@ -54,7 +54,7 @@ final class ClusterInput {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
 
-  private List<PolicySource> inForce = List.of();
+  private List<PolicySource> activePolicies = List.of();
   private RuntimeFacts surroundings = RuntimeFacts.UNKNOWN;
 
   /** Called by the CLI's command factory. */
@@ -70,19 +70,21 @@ final class ClusterInput {
   /**
    * Reads the cluster's CIB and upgrades it to the latest schema.
    *
-   * @param unsaid the status to assume if the input has no status section
+   * @param defaultStatus the status to assume if the input has no status section
    */
-  Element read(Console console, Status unsaid) throws CommandFailure {
+  Element read(Console console, Status defaultStatus) throws CommandFailure {
     Element cib;
     try {
       if (live && file != null) {
-        throw new CommandFailure(ExitCodes.USAGE, "both --live and a file: name one cluster");
+        throw new CommandFailure(ExitCodes.USAGE, "Specify either --live or --xml-file, not both");
       }
       cib =
           live
               ? running()
-              : file != null ? ClusterReader.read(file, unsaid) : standardInput(unsaid);
-      inForce = live ? inForce : ConfiguredPolicies.of(cib);
+              : file != null
+                  ? ClusterReader.read(file, defaultStatus)
+                  : standardInput(defaultStatus);
+      activePolicies = live ? activePolicies : ConfiguredPolicies.of(cib);
     } catch (CibException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     }
@@ -94,23 +96,22 @@ final class ClusterInput {
     return cib;
   }
 
-  private Element standardInput(Status unsaid) throws CibException, CommandFailure {
+  private Element standardInput(Status defaultStatus) throws CibException, CommandFailure {
     BufferedInputStream in = new BufferedInputStream(System.in);
     try {
       in.mark(1);
       if (in.read() < 0) {
         throw new CommandFailure(
             ExitCodes.BAD_INPUT,
-            "Cannot read [standard input]: it is empty: name a file with a CIB, or a configuration"
-                + " as text; for the running cluster: '"
+            "Standard input is empty: provide a CIB or a crmsh configuration, or run '"
                 + command.qualifiedName()
-                + " --live'");
+                + " --live' to use the running cluster");
       }
       in.reset();
     } catch (IOException e) {
       throw CibReader.unreadable("standard input", e);
     }
-    return ClusterReader.read(in, "standard input", unsaid);
+    return ClusterReader.read(in, "standard input", defaultStatus);
   }
 
   Output output() {
@@ -124,7 +125,7 @@ final class ClusterInput {
 
   private Element running() throws CommandFailure {
     Reply.State state = session.admin().state();
-    inForce = state.policies();
+    activePolicies = state.policies();
     surroundings = state.surroundings();
     return state.cib();
   }
@@ -144,7 +145,7 @@ final class ClusterInput {
    * line.
    */
   PolicySet policies() throws CommandFailure {
-    return EffectivePolicies.of(inForce, policyFiles);
+    return EffectivePolicies.of(activePolicies, policyFiles);
   }
 
   /**

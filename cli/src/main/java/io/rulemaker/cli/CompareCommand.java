@@ -36,10 +36,10 @@ import picocli.CommandLine.Parameters;
       "Lines with - are actions of Pacemaker only; lines with + are actions of" + " Rulemaker only."
     },
     exitCodeList = {
-      "0:no decision differs",
-      "1:some differ",
+      "0:all decisions match",
+      "1:some decisions differ",
       "65:an input cannot be read",
-      "105:there is no input, or crm_simulate is not installed"
+      "105:no input was found, or crm_simulate is not installed"
     })
 final class CompareCommand implements Callable<Integer> {
   private static final long PAUSE_MS = 1_000;
@@ -51,7 +51,7 @@ final class CompareCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..*",
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIRECTORY",
       description = "Scheduler input files or directories (default: /var/lib/pacemaker/pengine).")
   private List<Path> inputs = List.of(Path.of("/var/lib/pacemaker/pengine"));
 
@@ -73,7 +73,7 @@ final class CompareCommand implements Callable<Integer> {
       console.flush();
     } while (follow && pause());
     if (decisions == 0) {
-      throw new CommandFailure(ExitCodes.NO_SUCH_THING, "there is no input in " + inputs);
+      throw new CommandFailure(ExitCodes.NO_SUCH_THING, "No scheduler input found in " + inputs);
     }
     console.line(different + " of " + decisions + " decisions differ");
     return different == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
@@ -96,7 +96,7 @@ final class CompareCommand implements Callable<Integer> {
       try {
         files.addAll(Files.isDirectory(input) ? PolicyComparison.inputs(input) : List.of(input));
       } catch (IOException e) {
-        throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + input + "]: " + e, e);
+        throw new CommandFailure(ExitCodes.BAD_INPUT, "Cannot read '" + input + "': " + e, e);
       }
     }
     files.removeIf(file -> Long.valueOf(file.toFile().lastModified()).equals(seen.get(file)));
@@ -107,7 +107,7 @@ final class CompareCommand implements Callable<Integer> {
   private void compare(Path file) throws CommandFailure, CibException {
     List<String> theirs = theirs(file);
     if (theirs == null) {
-      console.error("rulemaker: [" + file + "] is refused by crm_simulate");
+      console.error("rulemaker: skipped '" + file + "': crm_simulate rejected it");
       return;
     }
     DecisionDifference difference = DecisionDifference.of(theirs, ours(file));
@@ -118,7 +118,7 @@ final class CompareCommand implements Callable<Integer> {
       difference.onlyThen().forEach(line -> console.line("  - " + line));
       difference.onlyNow().forEach(line -> console.line("  + " + line));
     } else if (follow) {
-      console.line(file.getFileName() + ": the same, " + theirs.size() + " actions");
+      console.line(file.getFileName() + ": identical, " + theirs.size() + " actions");
     }
   }
 
@@ -154,7 +154,7 @@ final class CompareCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
-          "crm_simulate is missing: install the package pacemaker-cli-utils",
+          "Cannot run crm_simulate: install the package pacemaker-cli-utils",
           e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

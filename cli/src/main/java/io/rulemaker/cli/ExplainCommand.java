@@ -33,10 +33,10 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:done",
-      "64:wrong option",
+      "64:invalid usage",
       "65:the input cannot be read",
-      "78:the configuration has an unknown schema, or a policy is refused",
-      "105:there is no such resource, action or node"
+      "78:unknown configuration schema or invalid policy",
+      "105:unknown resource, action or node"
     })
 final class ExplainCommand implements Callable<Integer> {
   private final Console console;
@@ -84,7 +84,7 @@ final class ExplainCommand implements Callable<Integer> {
     if (actions.isEmpty()) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
-          "there is no resource and no action [%s] in this cluster; '%s' lists the resources"
+          "Unknown resource or action '%s'; list the resources with '%s'"
               .formatted(subject, input.listing()));
     }
     input
@@ -98,7 +98,7 @@ final class ExplainCommand implements Callable<Integer> {
     if (node == null) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
-          "there is no node [" + nodeName + "]; the nodes are " + decision.cluster().nodes);
+          "Unknown node '" + nodeName + "': expected one of " + decision.cluster().nodes);
     }
     Standing standing = explainer.on(resource, node);
     ResourceExplanation explanation = explainer.resource(resource);

@@ -50,14 +50,16 @@ record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements Sim
     try {
       OutputFile.write(file, text);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write [" + file + "]: " + why(e), e);
+      throw new UncheckedIOException("Cannot write '" + file + "': " + why(e), e);
     }
   }
 
   private static String why(IOException exception) {
     if (exception instanceof NoSuchFileException) {
-      return "its folder does not exist";
+      return "its directory does not exist";
     }
-    return exception instanceof AccessDeniedException ? "no permission" : exception.getMessage();
+    return exception instanceof AccessDeniedException
+        ? "permission denied"
+        : exception.getMessage();
   }
 }

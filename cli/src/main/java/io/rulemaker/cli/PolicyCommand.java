@@ -54,14 +54,14 @@ final class PolicyCommand {
             + " error or warning."
       },
       exitCodeList = {
-        "0:all can be used",
+        "0:all policies are valid",
         "65:the cluster cannot be read",
-        "78:something is refused"
+        "78:a policy is invalid"
       })
   void check(
       @Parameters(
               arity = "1..*",
-              paramLabel = "FILE|FOLDER",
+              paramLabel = "FILE|DIRECTORY",
               description = "Policy files or directories to check.")
           List<Path> files,
       @Option(
@@ -79,7 +79,7 @@ final class PolicyCommand {
       new PolicyAdvice(console).tell(configured(cluster, policies));
     }
     int rules = policies.user().orElseThrow().size();
-    console.line(rules + (rules == 1 ? " rule" : " rules") + " can be used");
+    console.line(rules + (rules == 1 ? " rule is" : " rules are") + " valid");
   }
 
   /** Reads the configuration of a cluster using the given policies. */
@@ -99,7 +99,7 @@ final class PolicyCommand {
         "To override a rule, load a file with the same package and a rule of the same"
             + " name. To disable a rule: rule \"NAME\" enabled false when then end"
       },
-      exitCodeList = {"0:done", "105:no file and no rule has that name"})
+      exitCodeList = {"0:done", "105:no file or rule matches the name"})
   void rules(
       @Parameters(
               arity = "0..*",
@@ -119,9 +119,9 @@ final class PolicyCommand {
       if (found.isEmpty()) {
         throw new CommandFailure(
             ExitCodes.NO_SUCH_THING,
-            "no built-in rule and no file of them is called ["
+            "No built-in rule or file matches '"
                 + name
-                + "]; 'rulemaker policy rules' lists them");
+                + "'; list them with 'rulemaker policy rules'");
       }
       files.addAll(found);
     }
@@ -149,7 +149,7 @@ final class PolicyCommand {
             + " word, such as a resource or node name, show only conclusions that mention it.",
         "With --time, show the run time of each custom rule instead."
       },
-      exitCodeList = {"0:done", "65:the cluster cannot be read", "78:a policy is refused"})
+      exitCodeList = {"0:done", "65:the cluster cannot be read", "78:a policy is invalid"})
   void trace(
       @Mixin ClusterInput input,
       @Option(
@@ -179,23 +179,23 @@ final class PolicyCommand {
             + " policies (.drl) in the directory and lists the rules that no test covers."
       },
       exitCodeList = {
-        "0:all passed",
+        "0:all tests passed",
         "1:a test failed",
-        "65:a test file cannot be used",
-        "78:a policy is refused",
-        "105:the folder has no tests"
+        "65:a test file is invalid",
+        "78:a policy is invalid",
+        "105:the directory has no tests"
       })
   int test(
       @Parameters(
-              paramLabel = "FOLDER",
+              paramLabel = "DIRECTORY",
               description = "Directory that contains the policies and tests.")
-          Path folder)
+          Path directory)
       throws CommandFailure {
-    PolicySet policies = EffectivePolicies.of(List.of(), List.of(folder));
+    PolicySet policies = EffectivePolicies.of(List.of(), List.of(directory));
     int passed = 0;
     int failed = 0;
     Set<Derivation> idle = policies.user().orElseThrow().rules();
-    for (Path file : testFiles(folder)) {
+    for (Path file : testFiles(directory)) {
       try {
         for (PolicyTestFile.Outcome outcome : PolicyTestFile.read(file).run(policies)) {
           idle.removeAll(outcome.concluding());
@@ -212,26 +212,26 @@ final class PolicyCommand {
       }
     }
     idle.stream()
-        .map(rule -> rule + " concluded nothing in any test; write one in which it does")
+        .map(rule -> rule + " is not covered by any test; add a test in which it fires")
         .sorted()
         .forEach(console::error);
     console.line(passed + " passed, " + failed + " failed");
     return failed == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private static List<Path> testFiles(Path folder) throws CommandFailure {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<Path> testFiles(Path directory) throws CommandFailure {
+    try (Stream<Path> files = Files.list(directory)) {
       List<Path> tests =
           files.filter(file -> file.toString().matches(".*\\.ya?ml")).sorted().toList();
       if (tests.isEmpty()) {
         throw new CommandFailure(
             ExitCodes.NO_SUCH_THING,
-            "no test in folder [" + folder + "]: write a .yaml file beside the policies");
+            "No tests found in '" + directory + "': add a .yaml file next to the policies");
       }
       return tests;
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "folder [" + folder + "] cannot be read: " + e.getMessage(), e);
+          ExitCodes.BAD_INPUT, "Cannot read directory '" + directory + "': " + e.getMessage(), e);
     }
   }
 }

@@ -59,7 +59,8 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     }
     if (result.segments() == 0) {
       throw new CommandFailure(
-          ExitCodes.BAD_INPUT, file + ": nothing is recorded in it: no transition ended meanwhile");
+          ExitCodes.BAD_INPUT,
+          file + ": the recording is empty: no transition completed while it was recorded");
     }
     verdict(file, result);
     return result.same();
@@ -70,7 +71,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     if (json != null) {
       json.put("cluster", cluster).put("begun", reader.header().begun());
     } else if (!quiet) {
-      line("Recording " + file + " of cluster " + cluster + ", begun " + reader.header().begun());
+      line("Recording " + file + " of cluster " + cluster + ", started " + reader.header().begun());
     }
   }
 
@@ -95,14 +96,13 @@ final class RecordingPrinter implements RecordingReplay.Listener {
           .put("epoch", beginning.controller().epoch())
           .put("ownPolicies", beginning.ownPolicies());
     } else if (!quiet) {
-      line(time(beginning.atMs()) + "  " + leader + " leads in epoch " + epoch(beginning));
+      line(time(beginning.atMs()) + "  " + leader + " is the leader in term " + epoch(beginning));
     }
   }
 
   private static String epoch(SegmentBegun beginning) {
     int own = beginning.ownPolicies();
-    return beginning.controller().epoch()
-        + (own == 0 ? "" : ", with [" + own + "] own policy rules in force");
+    return beginning.controller().epoch() + (own == 0 ? "" : ", with " + own + " custom rules");
   }
 
   @Override
@@ -135,10 +135,10 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     if (difference.none()) {
       then.summary().forEach(text -> line("      " + text.strip()));
     } else {
-      difference.onlyThen().forEach(text -> line("    then: " + text));
-      difference.onlyNow().forEach(text -> line("    now:  " + text));
+      difference.onlyThen().forEach(text -> line("    recorded: " + text));
+      difference.onlyNow().forEach(text -> line("    replayed: " + text));
       if (difference.onlyInDetail()) {
-        line("    the same actions, but with other parameters or in another order");
+        line("    the same actions with different parameters or ordering");
       }
     }
   }
@@ -149,8 +149,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
       json.withArray("lost").addObject().put("at", time(atMs)).put("why", why);
     } else {
       line(
-          "%s  DIFFERENT  %s; what follows under this leader cannot be compared"
-              .formatted(time(atMs), why));
+          "%s  DIFFERENT  %s; the rest of this term cannot be compared".formatted(time(atMs), why));
     }
   }
 
@@ -161,13 +160,13 @@ final class RecordingPrinter implements RecordingReplay.Listener {
           .put("differences", result.differences());
       return;
     }
-    String counts = "[" + result.decisions() + "] decisions in [" + result.steps() + "] steps";
+    String counts = result.decisions() + " decisions in " + result.steps() + " steps";
     if (result.same()) {
-      line("SAME  " + file + ": " + counts + ", all as they were");
+      line("SAME  " + file + ": " + counts + " match the recording");
     } else {
-      line("DIFFERENT  " + file + ": [" + result.differences() + "] of " + counts);
+      line("DIFFERENT  " + file + ": " + result.differences() + " of " + counts);
       if (recordedWithUserPolicies && !otherPolicies) {
-        line("      The cluster had policies of its own: give them by --policies to compare.");
+        line("      The cluster used custom policies; pass them with --policies.");
       }
     }
   }

@@ -67,7 +67,7 @@ final class ReplayCommand implements Callable<Integer> {
 
   @Option(
       names = {"--policies", "--policy"},
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIRECTORY",
       description =
           "Replay recordings with these custom policies (.drl) in addition to the"
               + " built-in ones. May be repeated. Scenarios specify their own policies.")
@@ -85,7 +85,8 @@ final class ReplayCommand implements Callable<Integer> {
     }
     if (html != null && files.size() > 1) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "--html shows one replay, and [" + files.size() + "] are named");
+          ExitCodes.USAGE,
+          "--html requires exactly one scenario or recording, but " + files.size() + " were given");
     }
     ReplayJson document = json ? new ReplayJson() : null;
     int passed = 0;
@@ -116,7 +117,10 @@ final class ReplayCommand implements Callable<Integer> {
     }
     if (!policies.isEmpty()) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "--policies is for recordings; scenario [" + file + "] names its own");
+          ExitCodes.USAGE,
+          "--policies applies only to recordings; add 'policies:' to scenario '"
+              + file
+              + "' instead");
     }
     ReplayTimeline timeline = html == null ? null : new ReplayTimeline();
     ReplayListener listener =
@@ -152,9 +156,9 @@ final class ReplayCommand implements Callable<Integer> {
       TimelinePage.write(html, title, timeline);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + html + "] cannot be written: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "Cannot write '" + html + "': " + e.getMessage(), e);
     }
-    console.line("Written to " + html);
+    console.line("Wrote " + html);
   }
 
   /** Prints and flushes a line immediately, because a replay can take a long time. */
@@ -176,12 +180,11 @@ final class ReplayCommand implements Callable<Integer> {
               .toList();
       if (found.isEmpty()) {
         throw new CommandFailure(
-            ExitCodes.BAD_INPUT, path + ": there is no scenario (.yaml) in this folder");
+            ExitCodes.BAD_INPUT, path + ": no scenario (.yaml) found in this directory");
       }
       return found;
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT, path + ": cannot be read: " + e.getMessage(), e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, path + ": cannot read: " + e.getMessage(), e);
     }
   }
 

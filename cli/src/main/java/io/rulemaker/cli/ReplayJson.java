@@ -85,7 +85,7 @@ final class ReplayJson implements ReplayListener {
   }
 
   @Override
-  public void rests(long timeMs, List<ResourceLocation> placements) {
+  public void converged(long timeMs, List<ResourceLocation> placements) {
     step.set("placement", mapper.valueToTree(placements));
   }
 

@@ -21,7 +21,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Measures the scheduling time for each cluster file in a directory (SO-39). */
-record SchedulerProfiler(Console console, Path folder, int repetitions) {
+record SchedulerProfiler(Console console, Path directory, int repetitions) {
   int run() throws CommandFailure, CibException {
     List<Path> clusters = clusters();
     if (clusters.isEmpty()) {
@@ -40,7 +40,7 @@ record SchedulerProfiler(Console console, Path folder, int repetitions) {
   }
 
   private List<Path> clusters() throws CommandFailure {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(Files::isRegularFile)
           .filter(file -> file.getFileName().toString().endsWith(".xml"))
@@ -49,7 +49,7 @@ record SchedulerProfiler(Console console, Path folder, int repetitions) {
           .toList();
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING, "no folder with clusters to profile: [" + folder + "]", e);
+          ExitCodes.NO_SUCH_THING, "Cannot read the directory to profile: '" + directory + "'", e);
     }
   }
 

@@ -42,13 +42,13 @@ import picocli.CommandLine.Option;
     description = {"Show a cluster's status, planned actions and resulting state."},
     exitCodeList = {
       "0:done",
-      "1:the transition is invalid: some actions wait for each other",
-      "64:wrong option",
+      "1:the transition is invalid: its actions have a dependency cycle",
+      "64:invalid usage",
       "65:the input cannot be read",
       "74:a file cannot be written",
       "78:the configuration has an unknown or invalid schema",
-      "102:--live: no member of the cluster answers here",
-      "105:the folder to profile does not exist"
+      "102:--live: cannot connect to the local node service",
+      "105:the directory to profile does not exist"
     })
 final class SimulateCommand implements Callable<Integer> {
   private final Console console;
@@ -68,23 +68,23 @@ final class SimulateCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nInput:%n")
   private SimulateOptions.Input input = new SimulateOptions.Input();
 
-  @ArgGroup(validate = false, heading = "%nWhat to do (without any: show the status):%n")
+  @ArgGroup(validate = false, heading = "%nOperations (default: show the status):%n")
   private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
 
-  @ArgGroup(validate = false, heading = "%nWhat to show:%n")
+  @ArgGroup(validate = false, heading = "%nOutput:%n")
   private SimulateOptions.DisplayOptions shown = new SimulateOptions.DisplayOptions();
 
-  @ArgGroup(validate = false, heading = "%nChanges before the decision:%n")
+  @ArgGroup(validate = false, heading = "%nChanges to inject before scheduling:%n")
   private SimulateOptions.Changes changes = new SimulateOptions.Changes();
 
-  @ArgGroup(validate = false, heading = "%nFiles to write:%n")
+  @ArgGroup(validate = false, heading = "%nOutput files:%n")
   private SimulateOptions.Files files = new SimulateOptions.Files();
 
   @Mixin private MemberOptions member;
 
   private final LiveConnector connector;
 
-  private List<PolicySource> inForce = List.of();
+  private List<PolicySource> activePolicies = List.of();
 
   SimulateCommand(Console console, LiveConnector source) {
     this.console = console;
@@ -101,7 +101,7 @@ final class SimulateCommand implements Callable<Integer> {
     }
     if (stages.inPlace && source() == null) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "--in-place stores the outcome in a file: name it by --xml-file");
+          ExitCodes.USAGE, "--in-place requires an input file; specify it with --xml-file");
     }
     Element cib = read();
     OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0);
@@ -121,15 +121,15 @@ final class SimulateCommand implements Callable<Integer> {
       Path source = source();
       if (input.live && source == null) {
         Reply.State state = connector.admin(member).state();
-        inForce = state.policies();
+        activePolicies = state.policies();
         return state.cib();
       }
-      Status unsaid = Program.isEmulating("crm_simulate") ? Status.NONE : Status.NODES_UP;
+      Status defaultStatus = Program.isEmulating("crm_simulate") ? Status.NONE : Status.NODES_UP;
       Element cib =
           source != null
-              ? ClusterReader.read(source, unsaid)
-              : ClusterReader.read(System.in, "standard input", unsaid);
-      inForce = ConfiguredPolicies.of(cib);
+              ? ClusterReader.read(source, defaultStatus)
+              : ClusterReader.read(System.in, "standard input", defaultStatus);
+      activePolicies = ConfiguredPolicies.of(cib);
       return cib;
     } catch (CibException e) {
       String message =
@@ -171,7 +171,7 @@ final class SimulateCommand implements Callable<Integer> {
       throws CibException, CommandFailure {
     long clockSeconds = System.currentTimeMillis() / 1000;
     return new Simulation(
-            new Scheduler(EffectivePolicies.of(inForce, input.policies)),
+            new Scheduler(EffectivePolicies.of(activePolicies, input.policies)),
             request(),
             new ListenerChain(new PolicyAdvice(console), outputs, listener),
             clockSeconds)

@@ -42,7 +42,7 @@ final class SimulateOptions {
 
     @Option(
         names = "--policy",
-        paramLabel = "FILE|FOLDER",
+        paramLabel = "FILE|DIRECTORY",
         description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
     List<Path> policies = new ArrayList<>();
   }

@@ -29,11 +29,11 @@ import picocli.CommandLine.Option;
           + " detects the failure."
     },
     exitCodeList = {
-      "0:every service survives any single loss",
-      "1:some loss stops a service, or may have it run twice",
-      "64:wrong option",
+      "0:every service survives every simulated failure",
+      "1:a failure causes an outage or split brain",
+      "64:invalid usage",
       "65:the input cannot be read",
-      "78:the configuration has an unknown schema, or a policy is refused"
+      "78:unknown configuration schema or invalid policy"
     })
 final class SurviveCommand implements Callable<Integer> {
   private final Console console;
@@ -58,50 +58,56 @@ final class SurviveCommand implements Callable<Integer> {
       FailureReport report =
           new FailureReport(cib, input.now(cib), input.policies(), input.surroundings());
       if (!report.idle().isEmpty()) {
-        console.error("not running, and therefore left out: " + String.join(", ", report.idle()));
+        console.error("Skipped services that are not running: " + String.join(", ", report.idle()));
       }
       forecasts = pairs ? report.pairs() : report.singles();
     } catch (CibException e) {
       throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
     }
-    long harmful = forecasts.stream().filter(each -> !each.survived()).count();
+    long outages = forecasts.stream().filter(each -> !each.survived()).count();
     input
         .output()
         .show(
             forecasts,
             () -> {
-              String losses = pairs ? "two losses at once" : "single loss";
+              String kind = pairs ? "double failure" : "single failure";
               console.line(
                   "Survives any "
-                      + losses
+                      + kind
                       + ": "
-                      + (harmful == 0
+                      + (outages == 0
                           ? "yes"
-                          : "no, " + harmful + " of " + forecasts.size() + " do harm"));
-              forecasts.stream().filter(each -> all || shouldReport(each)).forEach(this::tell);
+                          : "no, "
+                              + outages
+                              + " of "
+                              + forecasts.size()
+                              + " "
+                              + kind
+                              + "s cause an outage or split brain"));
+              forecasts.stream().filter(each -> all || shouldReport(each)).forEach(this::print);
             });
-    return harmful == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    return outages == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private static boolean shouldReport(FailureForecast forecast) {
     return !forecast.survived() || forecast.remedy() != null;
   }
 
-  private void tell(FailureForecast forecast) {
+  private void print(FailureForecast forecast) {
     console.line("");
     console.line(forecast.loss());
-    tell("stops", forecast.stops());
-    tell("not fenced, because no device reaches it", forecast.unfenceable());
-    tell("may run twice, or mount one disk at once", forecast.twice());
-    tell("restarts, too", forecast.restarted());
-    tell(
-        "away for about",
+    print("stops", forecast.stops());
+    print("cannot be fenced (no fence device covers it)", forecast.unfenceable());
+    print("risk of split brain or concurrent mounts", forecast.twice());
+    print("also restarts", forecast.restarted());
+    print(
+        "estimated downtime",
         forecast.away().entrySet().stream().map(SurviveCommand::seconds).toList());
-    tell("runs on fewer nodes", forecast.degraded());
+    print("runs on fewer nodes", forecast.degraded());
     if (forecast.remedy() != null) {
-      console.line("  less harm after: " + Program.name() + " " + forecast.remedy());
+      console.line("  suggested fix: " + Program.name() + " " + forecast.remedy());
     } else if (forecast.advice() != null && !forecast.survived()) {
-      console.line("  what helps: " + forecast.advice());
+      console.line("  advice: " + forecast.advice());
     }
   }
 
@@ -109,7 +115,7 @@ final class SurviveCommand implements Callable<Integer> {
     return away.getKey() + " " + away.getValue() + " s";
   }
 
-  private void tell(String what, List<String> names) {
+  private void print(String what, List<String> names) {
     if (!names.isEmpty()) {
       console.line("  " + what + ": " + String.join(", ", names));
     }

@@ -28,9 +28,9 @@ import picocli.CommandLine.Option;
           + " error means that a setting is altered or ignored; a warning does not."
     },
     exitCodeList = {
-      "0:nothing is wrong, or only warnings",
-      "1:there are errors",
-      "64:wrong option",
+      "0:no errors were found",
+      "1:errors were found, or warnings with --strict",
+      "64:invalid usage",
       "65:the input cannot be read",
       "78:the configuration has an unknown schema"
     })
@@ -77,7 +77,7 @@ final class VerifyCommand implements Callable<Integer> {
     if (input.output().isText() && !(quiet && problems.isEmpty())) {
       console.line(
           problems.isEmpty()
-              ? "Nothing is wrong with this configuration."
+              ? "No problems found."
               : errors
                   + (errors == 1 ? " error, " : " errors, ")
                   + warnings

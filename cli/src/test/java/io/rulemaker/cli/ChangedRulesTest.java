@@ -161,7 +161,7 @@ class ChangedRulesTest {
                 history("web", started)),
             "web",
             "will be started on n1",
-            "stays so"),
+            "no change"),
         // Applies even if no stickiness is configured.
         new Change(
             "place/stickiness.drl",
@@ -171,7 +171,7 @@ class ChangedRulesTest {
                 "", WEB, location("web", "n1", "5"), "", history("web", started)),
             "web",
             "will be started on n1",
-            "stays so"),
+            "no change"),
         new Change(
             "place/colocation.drl",
             "$c.score(), $c.critical()",
@@ -198,7 +198,7 @@ class ChangedRulesTest {
                 "",
                 ""),
             "db",
-            "stays so",
+            "no change",
             "will be started on n1"),
         new Change(
             "observe/on-fail.drl",
@@ -211,8 +211,8 @@ class ChangedRulesTest {
                 "",
                 history("web", started, operation("web", "monitor", 10000, 7, 2))),
             "web",
-            "is restarted there",
-            "stays so"),
+            "will be restarted",
+            "no change"),
         new Change(
             "place/migration-threshold.drl",
             "count >= $threshold",
@@ -232,7 +232,7 @@ class ChangedRulesTest {
             "new QuorumPosture( \"ignore\" )",
             new MemberAccessCompiler("", WEB, "", "", "").withoutQuorum(),
             "web",
-            "stays so",
+            "no change",
             "will be started on n1"),
         new Change(
             "place/ticket.drl",
@@ -246,7 +246,7 @@ class ChangedRulesTest {
                 ""),
             "web",
             "will be started on n1",
-            "stays so"),
+            "no change"),
         new Change(
             "place/health.drl",
             "new HealthScore( $node, $score,",
@@ -286,7 +286,7 @@ class ChangedRulesTest {
                 .withN2Lost(),
             "web",
             "will be started on n1",
-            "stays so"));
+            "no change"));
   }
 
   private static String location(String resource, String node, String score) {
@@ -330,7 +330,7 @@ class ChangedRulesTest {
     String after = explain(change, "--policy", mine.toString());
     assertTrue(after.lines().findFirst().orElse("").contains(change.after()), after);
     assertTrue(
-        after.matches("(?s).*built-in rule \".*\" is replaced by .*mine.drl:\\d+, .*"), after);
+        after.matches("(?s).*built-in rule \".*\" is replaced by .*mine.drl:\\d+ and .*"), after);
   }
 
   /**
@@ -415,6 +415,6 @@ class ChangedRulesTest {
     Change any = changes().findFirst().orElseThrow();
     String mine = folder.resolve("mine.drl").toString();
     String times = run(List.of("policy", "trace", "--time"), any, "--policy", mine);
-    assertTrue(times.matches("(?s) +ms  .*\\d\\.\\d\\d  the whole decision\n"), times);
+    assertTrue(times.matches("(?s) +ms  .*\\d\\.\\d\\d  total scheduling time\n"), times);
   }
 }

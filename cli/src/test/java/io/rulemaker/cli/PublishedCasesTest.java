@@ -77,7 +77,7 @@ class PublishedCasesTest {
           cluster.append(line).append('\n');
         }
       }
-      assertNotNull(output, "nothing was asked");
+      assertNotNull(output, "the case runs no command");
     }
 
     private void ask(int code, String command) throws IOException {

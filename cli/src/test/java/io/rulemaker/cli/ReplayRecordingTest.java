@@ -103,8 +103,8 @@ class ReplayRecordingTest {
     Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.PROBLEM_FOUND, replay("--policies", policy.toString()));
     String text = out.toString().replaceAll(" +", " ");
-    assertTrue(text.contains("then: Start db ( n1 )"), text);
-    assertTrue(text.contains("now: Start db ( n2 )"), text);
+    assertTrue(text.contains("recorded: Start db ( n1 )"), text);
+    assertTrue(text.contains("replayed: Start db ( n2 )"), text);
   }
 
   @Test
@@ -121,6 +121,6 @@ class ReplayRecordingTest {
     Files.writeString(recording, "{\"format\":\"rulemaker-recording\",\"schema\":9}\n");
     assertEquals(ExitCodes.BAD_INPUT, replay());
     assertEquals(1, err.toString().lines().count(), err::toString);
-    assertTrue(err.toString().contains("schema [9]"), err::toString);
+    assertTrue(err.toString().contains("schema 9"), err::toString);
   }
 }

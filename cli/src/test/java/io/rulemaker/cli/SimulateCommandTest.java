@@ -74,7 +74,7 @@ class SimulateCommandTest {
     String unseen = CLUSTER.replaceAll("<node_state.*/>", "");
     Files.writeString(Path.of(cib), unseen);
     assertEquals(0, simulate("-S", "-x", cib));
-    assertTrue(output.contains("OFFLINE: [ n1 n2 ]"), "a recording is taken as it stands");
+    assertTrue(output.contains("OFFLINE: [ n1 n2 ]"), "a recorded status is used unchanged");
     Files.writeString(
         Path.of(cib), unseen.replaceAll(" (execution-date|have-quorum|dc-uuid)=\"[^\"]*\"", ""));
     assertEquals(0, simulate("-S", "-x", cib));

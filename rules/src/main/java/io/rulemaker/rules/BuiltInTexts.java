@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Provides the source text of the built-in policies, so that operators can read and override them.
  */
 public final class BuiltInTexts {
-  private static final String FOLDER = "/META-INF/policies/";
+  private static final String DIRECTORY = "/META-INF/policies/";
 
   private static final Pattern RULE = Pattern.compile("(?m)^rule \"(.+)\"(.*)$");
 
@@ -31,11 +31,11 @@ public final class BuiltInTexts {
   }
 
   private static String read(String file) {
-    try (InputStream in = BuiltInTexts.class.getResourceAsStream(FOLDER + file)) {
+    try (InputStream in = BuiltInTexts.class.getResourceAsStream(DIRECTORY + file)) {
       if (in == null) {
         throw new IllegalStateException(
             "Missing built-in policy source "
-                + FOLDER
+                + DIRECTORY
                 + file
                 + "; build the rules module with Maven");
       }

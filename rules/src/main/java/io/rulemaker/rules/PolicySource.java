@@ -28,7 +28,7 @@ public record PolicySource(String file, String text) {
     for (Path path : paths) {
       try {
         if (Files.isDirectory(path)) {
-          readFolder(path, sources);
+          readDirectory(path, sources);
         } else {
           sources.add(new PolicySource(path.toString(), Files.readString(path)));
         }
@@ -48,8 +48,8 @@ public record PolicySource(String file, String text) {
     return sources;
   }
 
-  private static void readFolder(Path folder, List<PolicySource> into) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
+  private static void readDirectory(Path directory, List<PolicySource> into) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
       List<Path> files = entries.filter(file -> file.toString().endsWith(".drl")).sorted().toList();
       for (Path file : files) {
         into.add(new PolicySource(file.toString(), Files.readString(file, StandardCharsets.UTF_8)));

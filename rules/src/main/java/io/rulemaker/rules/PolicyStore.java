@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class PolicyStore {
   /** The maximum number of sets to retain. */
-  private static final int MOST = 10;
+  private static final int MAX_RETAINED = 10;
 
   private static final int NAME_BYTES = 8;
 
@@ -174,7 +174,7 @@ public final class PolicyStore {
     List<Kept> others = new ArrayList<>(kept);
     kept.add(0, new Kept(number, set, finished));
     for (int i = 0; i < others.size(); i++) {
-      if (i >= MOST - 1 || others.get(i).name().equals(set)) {
+      if (i >= MAX_RETAINED - 1 || others.get(i).name().equals(set)) {
         kept.remove(others.get(i));
         Files.move(others.get(i).folder(), unfinished, StandardCopyOption.ATOMIC_MOVE);
         delete(unfinished); // renamed first, so that a partly deleted set never looks complete

@@ -30,7 +30,7 @@ import org.kie.api.definition.rule.Rule;
  */
 public final class UserPolicies {
   /** The rules that supplement, rather than override, the built-in ones. */
-  private final Map<org.drools.model.Rule, Derivation> beside = new LinkedHashMap<>();
+  private final Map<org.drools.model.Rule, Derivation> supplementary = new LinkedHashMap<>();
 
   private final Map<Phase, List<org.drools.model.Rule>> changed = new EnumMap<>(Phase.class);
   private final Map<Phase, Map<String, BuiltInChange>> changes = new EnumMap<>(Phase.class);
@@ -57,7 +57,7 @@ public final class UserPolicies {
                 if (policy.overridesBuiltIn()) {
                   changed.computeIfAbsent(phase(policy), phase -> new ArrayList<>()).add(rule);
                 } else {
-                  beside.put(rule, derivation);
+                  supplementary.put(rule, derivation);
                 }
                 derivations.put(rule.getPackage() + "/" + rule.getName(), derivation);
               });
@@ -147,7 +147,7 @@ public final class UserPolicies {
     if (base == null) {
       ModelImpl model =
           matchConclusions() ? PolicySet.model(Phase.PLACE, this) : new ModelImpl("user");
-      beside.keySet().forEach(model::addRule);
+      supplementary.keySet().forEach(model::addRule);
       base = KieBaseBuilder.createKieBaseFromModel(model);
     }
     return base;
@@ -205,7 +205,7 @@ public final class UserPolicies {
    * built-in ones.
    */
   boolean isBeside(Derivation rule) {
-    return beside.containsValue(rule);
+    return supplementary.containsValue(rule);
   }
 
   /** Returns the files of these policies. */

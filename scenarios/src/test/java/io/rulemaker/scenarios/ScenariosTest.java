@@ -39,7 +39,7 @@ class ScenariosTest {
 
   private static void replay(Path file) throws Exception {
     ReplayResult result = Replay.run(ScenarioReader.read(file), new ReplayListener() {});
-    assertTrue(result.checks() > 0, "a scenario that expects nothing shows nothing");
+    assertTrue(result.checks() > 0, "the scenario has no expectations");
     assertEquals("", String.join("\n", failures(result)));
   }
 

@@ -10,6 +10,7 @@ import io.rulemaker.engine.control.Recording.Decided;
 import io.rulemaker.engine.history.Incident;
 import io.rulemaker.engine.history.Timeline.Kind;
 import io.rulemaker.engine.history.Timeline.TimelineEvent;
+import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.integration.Integration;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
@@ -86,7 +87,7 @@ public final class Integrations implements AutoCloseable {
       TimelineEvent each = news.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
       // Each new recording segment repeats which member is the leader; that is not a new event.
-      if (begins || !each.text().endsWith(" leads")) {
+      if (begins || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
         add(Notification.of(cluster, Progress.at(ofEpoch, step, i), each, decided));
       }
     }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /** A trace of the conclusions that each rule derived in one decision. */
 public final class RuleTrace {
   /** The maximum number of conclusions shown per rule. */
-  private static final int MOST = 8;
+  private static final int MAX_LISTED = 8;
 
   private static final int MAX_WARM_UPS = 200;
   private static final long WARM_UP_NANOS = 2_000_000_000L;
@@ -75,7 +75,7 @@ public final class RuleTrace {
               whole[0] = System.nanoTime() - start;
             });
     List<String> lines = new ArrayList<>();
-    lines.add("%10s  %s".formatted("ms", "rule, and how many combinations of facts it looked at"));
+    lines.add("%10s  %s".formatted("ms", "rule: fact combinations evaluated"));
     rules.forEach(
         each ->
             lines.add(
@@ -83,7 +83,7 @@ public final class RuleTrace {
                     + new Derivation(each.file(), each.rule())
                     + ": "
                     + each.looks()));
-    lines.add(time(whole[0]) + "the whole decision");
+    lines.add(time(whole[0]) + "total scheduling time");
     return lines;
   }
 
@@ -110,9 +110,9 @@ public final class RuleTrace {
           rules.forEach(
               (rule, facts) -> {
                 lines.add("  " + rule);
-                facts.stream().limit(MOST).forEach(fact -> lines.add("    " + fact));
-                if (facts.size() > MOST) {
-                  lines.add("    and " + (facts.size() - MOST) + " more");
+                facts.stream().limit(MAX_LISTED).forEach(fact -> lines.add("    " + fact));
+                if (facts.size() > MAX_LISTED) {
+                  lines.add("    and " + (facts.size() - MAX_LISTED) + " more");
                 }
               });
         });

@@ -151,6 +151,16 @@ class IntegrationsTest {
   }
 
   @Test
+  void reportsLeaderOncePerTerm() throws Exception {
+    Integrations member = member("n1");
+    happens(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
+    happens(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);
+    happens(member, 3, "web failed");
+    assertEquals("demo/3-1-0 n1 became the leader", next());
+    assertEquals("demo/3-3-0 web failed", next());
+  }
+
+  @Test
   void retriesRejectedEventAndReportsProblem() throws Exception {
     answer = 503;
     Integrations member = member("n1");
@@ -200,7 +210,7 @@ class IntegrationsTest {
             "",
             "node online n2"));
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
-    assertEquals("n1 was lost: [1] services were away, up to 2.3 s", json.path("text").asText());
+    assertEquals("n1 was lost: 1 service was down for up to 2.3 s", json.path("text").asText());
     assertEquals("node online n2", json.at("/incident/remedy").asText());
   }
 
@@ -226,7 +236,7 @@ class IntegrationsTest {
     member.happened(3, 7, line, new TimelineBuilder(1_000).take(line));
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
     assertEquals("n1 was lost", json.path("text").asText());
-    assertEquals("vip: n2 was chosen: n1 is offline", json.at("/reasons/0").asText());
+    assertEquals("vip: chose n2: n1 is offline", json.at("/reasons/0").asText());
 
     // The previous leader made a different decision with this number.
     decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the messages that an operator gets for common problems with a new cluster. Related
- * coverage: {@code scenarios/mended} and {@code scenarios/first-hour} show that a service starts
- * after its parameters are fixed or its failures expire, and {@code AgentLogTest} shows that agent
- * output is kept.
+ * coverage: {@code scenarios/fixed-parameter} and {@code scenarios/first-hour} show that a service
+ * starts after its parameters are fixed or its failures expire, and {@code AgentLogTest} shows that
+ * agent output is kept.
  */
 class FirstHourTest extends LiveConnectionTest {
   private static final String STATE =
@@ -114,7 +114,7 @@ class FirstHourTest extends LiveConnectionTest {
     String dummy = "class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"";
     statusOf(STATE.formatted(1, 1, ""), STATE.formatted(2, 2, running("db", dummy, 1) + leaving));
     String status = ok("status");
-    assertTrue(status.contains("n2 wants to leave, but is held by [db]"), status);
+    assertTrue(status.contains("Shutdown of n2 is waiting for db"), status);
     assertTrue(status.contains("'rulemaker resource cleanup db n2'"), status);
   }
 
@@ -126,7 +126,7 @@ class FirstHourTest extends LiveConnectionTest {
         STATE.formatted(2, 2, running("deleted", dummy, 0)));
     String status = ok("status");
     assertTrue(status.contains("deleted"), status);
-    assertFalse(status.contains("at once"), status);
+    assertFalse(status.contains("active on several nodes"), status);
   }
 
   @Test
@@ -136,7 +136,7 @@ class FirstHourTest extends LiveConnectionTest {
         STATE.formatted(1, 1, running("db", dummy, 0)),
         STATE.formatted(2, 2, running("db", dummy, 0)));
     String status = ok("status");
-    assertTrue(status.contains("[db] ran on [n1, n2] at once"), status);
+    assertTrue(status.contains("db was active on several nodes [n1, n2]"), status);
     assertTrue(status.contains("systemctl disable"), status);
   }
 }

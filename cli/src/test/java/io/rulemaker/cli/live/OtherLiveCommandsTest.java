@@ -274,9 +274,10 @@ Fencing History:
   void simulateExplainAndVerifyAcceptLiveCluster() {
     assertTrue(ok("simulate", "--live", "-R").contains("Transition Summary"));
     assertTrue(ok("explain", "--live", "web").contains("web"));
-    assertTrue(refused(105, "explain", "--live", "wbe").contains("'status' lists"));
+    assertTrue(
+        refused(105, "explain", "--live", "wbe").contains("list the resources with 'status'"));
     run("verify", "--live");
-    assertTrue(output.contains("warning") || output.contains("Nothing is wrong"), output);
+    assertTrue(output.contains("warning") || output.contains("No problems found"), output);
     refused(64, "verify", "--live", "-x", "some.xml");
   }
 
@@ -301,10 +302,10 @@ Fencing History:
         """
         This member was down until 2026-11-18T11:07:40Z. Run 'rulemaker incident show' on \
         another member for newer incidents.
-        2026-11-18T11:06:45Z  n3 was lost; NOT OVER: vip away since 11:06:44Z (no quorum)
+        2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip down since 11:06:44Z (no quorum)
           downtime: vip for 5.0 s, n3, still down
         """,
         ok("incident", "show"));
-    assertTrue(ok("incident", "list").contains("n3 was lost: NOT OVER: vip away since "));
+    assertTrue(ok("incident", "list").contains("n3 was lost: ONGOING: vip down since "));
   }
 }

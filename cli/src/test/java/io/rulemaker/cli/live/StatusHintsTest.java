@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * action.
  */
 class StatusHintsTest extends LiveConnectionTest {
-  private static final String NOTHING_STARTS = "Nothing is started or stopped: fencing is enabled";
+  private static final String NOTHING_STARTS = "No resources can start or stop: fencing is enabled";
 
   /** Sets up a cluster with fencing enabled in which n1, which runs the group web, has failed. */
   private void lostWithDeviceFor(String hosts) {
@@ -88,14 +88,14 @@ class StatusHintsTest extends LiveConnectionTest {
     cluster.fencings.add(new Reply.Fencing("n1", "reboot", "n2", 1, "failed", "", 0));
     assertTrue(ok("status").contains(command), output);
     assertTrue(
-        ok("explain", "--live", "vip").contains("waits for the fencing of [n1], which no fence"),
+        ok("explain", "--live", "vip").contains("waits for the fencing of n1, but no fence"),
         output);
   }
 
   @Test
   void explainsPendingFencingAndCollapsesRepeatedFailures() {
     lostWithDeviceFor("n1 n2 n3");
-    assertTrue(ok("explain", "--live", "web").contains("only after the fencing of [n1]"), output);
+    assertTrue(ok("explain", "--live", "web").contains("only after the fencing of n1"), output);
     for (int second = 1; second <= 3; second++) {
       cluster.fencings.add(
           new Reply.Fencing("n1", "reboot", "n2", second * 1000, "failed", "no answer", 0));
@@ -147,7 +147,7 @@ class StatusHintsTest extends LiveConnectionTest {
   void doesNotReportRecoveredFenceDeviceAsMultipleActive() {
     lostWithDeviceFor("n1 n2 n3");
     assertTrue(ok("status").matches("(?s).*power[^\n]*Started \\[ n1 n2 \\].*"), output);
-    assertFalse(output.contains("at once"), output);
+    assertFalse(output.contains("active on several nodes"), output);
   }
 
   @Test
@@ -160,7 +160,9 @@ class StatusHintsTest extends LiveConnectionTest {
     assertTrue(ok("verify", "--live").contains("are in standby, so web"), output);
     String first = ok("explain", "--live", "web").lines().findFirst().orElseThrow();
     assertTrue(
-        first.matches("web is stopped because all nodes.* in standby: .rulemaker node online n1.*"),
+        first.matches(
+            "web is stopped because all .*nodes are in standby: run .rulemaker"
+                + " node online n1.*"),
         first);
     ok("property", "set", "--force", "maintenance-mode=true");
     first = ok("explain", "--live", "web").lines().findFirst().orElseThrow();

@@ -264,7 +264,7 @@ class TypedCommandsTest extends LiveConnectionTest {
     ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
     assertTrue(section("resources").contains("id=\"web\""));
     String said = ok("explain", "--live", "web");
-    assertTrue(said.contains("fencing is enabled and there is no fence device"), said);
+    assertTrue(said.contains("fencing is enabled but no fence device is configured"), said);
     assertTrue(!said.contains("is-managed"), said);
   }
 

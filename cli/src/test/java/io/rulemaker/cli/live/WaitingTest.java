@@ -60,7 +60,7 @@ class WaitingTest extends LiveConnectionTest {
   void reportsWhatBlocksRequest() {
     ok("configure", "location", "never", "web", "-inf:", "n2");
     String said = refused(1, "resource", "move", "web", "n2", "--wait");
-    assertTrue(said.contains("web is not on n2: it is banned by [never]"), said);
+    assertTrue(said.contains("web is not on n2: it is banned by 'never'"), said);
     ok("property", "set", "maintenance-mode=true");
     said = refused(1, "resource", "stop", "web", "--wait");
     assertTrue(said.contains("web should be stopped but is running on [n1]"), said);

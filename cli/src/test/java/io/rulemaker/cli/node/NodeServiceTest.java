@@ -160,7 +160,7 @@ class NodeServiceTest {
     assertTrue(recorder.waitFor(30, TimeUnit.SECONDS), "the recorder ends");
     assertEquals(0, recorder.exitValue(), watcher::logged);
     watcher.run("replay", recording.toString());
-    assertTrue(watcher.logged().contains("all as they were"), watcher::logged);
+    assertTrue(watcher.logged().contains("match the recording"), watcher::logged);
 
     TestNode host = node(dummy.places().get(0));
     host.askToEnd();

@@ -95,7 +95,7 @@ class TimelineRecorderTest {
     lines.add(beginning(BEGIN_MS + 80_000));
     Incident over = recorded(2).get(0);
     assertEquals(incidents.get(0).id(), over.id());
-    assertEquals("n1 was lost: [3] services were away, up to 31.0 s", over.account());
+    assertEquals("n1 was lost: 3 services were down for up to 31.0 s", over.account());
     assertEquals(List.of(over), account(timelineRecorder(), null).incidents());
   }
 

@@ -56,7 +56,7 @@ final class ActionExplainer {
     }
     // The action is on an unmanaged resource, or follows a fencing that no device can perform.
     boolean leftOut = action.resource instanceof Primitive && !outcome.has(action);
-    return leftOut ? "not carried out" : "done";
+    return leftOut ? "not executed" : "done";
   }
 
   private List<String> why(Action action) {
@@ -66,17 +66,17 @@ final class ActionExplainer {
     }
     for (Link input : action.inputs) {
       if (forces(input) && Explainer.done(input.other) && action.required()) {
-        why.add("because of " + input.other);
+        why.add("triggered by " + input.other);
       }
       if (blocks(input) && !input.other.runnable() && !action.runnable()) {
-        why.add("held back by " + input.other + ", which cannot run");
+        why.add("blocked by " + input.other + ", which cannot run");
       }
     }
     if (why.isEmpty() && action.resource != null && action.required()) {
       why.add(ownReason(action));
     }
     if (why.isEmpty()) {
-      why.add(!action.required() ? "nothing asks for it" : "it was requested");
+      why.add(!action.required() ? "no other action requires it" : "it was requested");
     }
     return why;
   }
@@ -96,31 +96,31 @@ final class ActionExplainer {
     return switch (action.task()) {
       case MONITOR ->
           action.intervalMs > 0
-              ? "it runs there and is to be watched"
-              : "its state on that node is not known";
+              ? "recurring monitor of an active resource"
+              : "the state of the resource on this node is unknown";
       case START ->
           resource.seen.active()
-              ? "it is to run there, and does not, or must start again"
-              : "it is to run there and is stopped";
+              ? "the resource must start here or restart"
+              : "the resource is assigned to this node and is stopped";
       case STOP -> {
         if (resource.isCollective()) {
-          yield "parts of it stop";
+          yield "some of its members or instances stop";
         }
         if (resource.nextRole() == Role.STOPPED || to == null) {
-          yield "it is to be stopped";
+          yield "the resource must stop";
         }
         if (resource.hasFailed()) {
-          yield "it failed and is recovered";
+          yield "the resource failed and is being recovered";
         }
         yield to == action.node()
-            ? "it must start again" + cause(action)
-            : "it moves to " + to.name;
+            ? "the resource must restart" + cause(action)
+            : "the resource moves to " + to.name;
       }
-      case PROMOTE -> "it is to be promoted there";
-      case DEMOTE -> "it is no longer to be promoted there";
-      case DELETE -> "its history there is out of date";
-      case CANCEL -> "the operation is no longer wanted";
-      default -> "the plan asks for it";
+      case PROMOTE -> "the resource was selected for promotion on this node";
+      case DEMOTE -> "the resource is no longer selected for promotion on this node";
+      case DELETE -> "the operation history on this node is outdated";
+      case CANCEL -> "the recurring operation is no longer needed";
+      default -> "the transition requires it";
     };
   }
 

@@ -55,7 +55,7 @@ final class BanExplainer {
       return rule + remedy;
     }
     String text = meaning.equals("constraint") ? end(source) : ", " + meaning;
-    return "it is banned by [" + ScoreSources.name(source) + "]" + text + remedy;
+    return "it is banned by '" + ScoreSources.name(source) + "'" + text + remedy;
   }
 
   /** Explains a ban caused by failures of the resource or of another in the same collective. */
@@ -69,15 +69,17 @@ final class BanExplainer {
       }
     }
     if (failures.count() == 0) {
-      return resource.id + " failed too often there (migration-threshold)" + remedy;
+      return resource.id + " reached its migration-threshold on this node" + remedy;
     }
     String threshold = failed.config.meta("migration-threshold");
     String how =
         failures.count() >= Score.INFINITY
-            ? " failed too often there: it counts as INFINITY, as a failed start does"
-            : " failed too often there: "
+            ? " reached its migration-threshold on this node (fail count INFINITY, as"
+                + " after a failed start)"
+            : " reached its migration-threshold on this node (fail count "
                 + failures.count()
-                + (threshold == null ? "" : ", migration-threshold is [" + threshold + "]");
+                + (threshold == null ? "" : ", threshold " + threshold)
+                + ")";
     return failed.id + how + remedy + expiry(failed, failures);
   }
 
@@ -98,19 +100,22 @@ final class BanExplainer {
         .entrySet()
         .removeIf(need -> need.getValue() <= node.remaining.getOrDefault(need.getKey(), 0));
     if (lacking.isEmpty()) {
-      return node.name + " has no room for " + resource.id + " and all that must run with it";
+      return node.name
+          + " has insufficient capacity for "
+          + resource.id
+          + " and its colocated resources";
     }
     String name = lacking.keySet().iterator().next();
     return resource.id
-        + " needs ["
-        + lacking.get(name)
-        + "] of "
+        + " requires "
         + name
-        + ", and "
+        + "="
+        + lacking.get(name)
+        + ", but "
         + node.name
-        + " has ["
+        + " has only "
         + Math.max(0, node.remaining.getOrDefault(name, 0))
-        + "] left (utilization)";
+        + " available (utilization)";
   }
 
   /** Returns the remedy for a ban source, including the ticket names if it concerns tickets. */
@@ -132,7 +137,7 @@ final class BanExplainer {
             .forEach(set -> set.children("resource_ref").forEach(ref -> bound.add(ref.id())));
         for (Resource r = resource; r != null; r = r.parent) {
           if (bound.contains(r.id)) {
-            names.add("[" + constraint.get("ticket") + "]");
+            names.add("'" + constraint.get("ticket") + "'");
           }
         }
       }
@@ -146,7 +151,7 @@ final class BanExplainer {
       for (Element location : constraints.children("rsc_location")) {
         String end = id.equals(location.id()) ? Lifetime.end(location) : null;
         if (end != null) {
-          return " until [" + end + "]";
+          return " until " + end;
         }
       }
     }

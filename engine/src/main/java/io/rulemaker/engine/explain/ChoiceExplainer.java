@@ -11,32 +11,40 @@ final class ChoiceExplainer {
   /** Returns why a resource was assigned to its node, or why it was not assigned to any. */
   static String sentence(Resource resource, Reason.Choice choice) {
     if (choice == null) {
-      return resource.isCollective() ? "its parts are placed one by one" : "it was not placed";
+      return resource.isCollective()
+          ? "its members or instances are placed individually"
+          : "it was not assigned to a node";
     }
     if (choice.node() == null) {
       return switch (choice.by()) {
-        case NOT_WANTED -> "it is not wanted anywhere";
-        case UNMANAGED -> "it is not managed and not active";
-        default -> "no node is available with a score of at least [0]";
+        case NOT_WANTED -> "it is not configured to run";
+        case UNMANAGED -> "it is unmanaged and inactive";
+        default -> "no node is available with a score of at least 0";
       };
     }
-    return choice.node().name + " was chosen: " + because(resource, choice);
+    return "chose " + choice.node().name + ": " + because(resource, choice);
   }
 
   private static String because(Resource resource, Reason.Choice choice) {
     Node node = choice.node();
     Node over = choice.over();
     return switch (choice.by()) {
-      case ONLY_NODE -> "it is the only node where it may run";
+      case ONLY_NODE -> "it is the only eligible node";
       case SCORE -> score(resource, node, over);
-      case SPARE_CAPACITY -> "it has more spare capacity than " + over.name;
+      case SPARE_CAPACITY -> "it has more free capacity than " + over.name;
       case FEWER_RESOURCES ->
-          "equal scores, and fewer resources are placed there than on " + over.name;
-      case CURRENT_NODE -> "it runs there now, and " + over.name + " is not better";
-      case NAME -> "equal in all that counts with " + over.name + ", and first by name";
-      case PREFERRED -> "it is preferred there, and no node is better";
-      case UNMANAGED -> "it is not managed and stays where it is";
-      case NONE_USABLE, NOT_WANTED -> "nothing else was possible";
+          "tied with " + over.name + " on score, and has fewer resources assigned";
+      case CURRENT_NODE ->
+          "the resource already runs there, and " + over.name + " does not score higher";
+      case NAME ->
+          "tied with "
+              + over.name
+              + " at score "
+              + Score.text(resource.placement.allowed().scoreOrBanned(node))
+              + "; tie broken by node name";
+      case PREFERRED -> "it is the preferred node, and no other node scores higher";
+      case UNMANAGED -> "the resource is unmanaged and stays on its current node";
+      case NONE_USABLE, NOT_WANTED -> "no alternative is available";
     };
   }
 
@@ -44,12 +52,11 @@ final class ChoiceExplainer {
     if (!over.available()) {
       return over.name + " is " + ConditionExplainer.nodeObstacle(over);
     }
-    return "its score ["
+    return "its score "
         + Score.text(resource.placement.allowed().scoreOrBanned(node))
-        + "] is higher than that of "
-        + over.name
-        + " ["
+        + " is higher than "
         + Score.text(resource.placement.allowed().scoreOrBanned(over))
-        + "]";
+        + " on "
+        + over.name;
   }
 }

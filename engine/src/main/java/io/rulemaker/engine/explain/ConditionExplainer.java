@@ -25,7 +25,7 @@ final class ConditionExplainer {
     ConditionExplainer conditions = new ConditionExplainer(cluster);
     conditions.ofCluster();
     for (Resource r = resource; r != null; r = r.parent) {
-      conditions.management(r, r == resource ? "" : "its " + kind(r) + " [" + r.id + "] is ");
+      conditions.management(r, r == resource ? "" : "its " + kind(r) + " " + r.id + " is ");
     }
     conditions.ofResource(resource);
     return conditions.list;
@@ -34,18 +34,19 @@ final class ConditionExplainer {
   private void ofCluster() {
     if (withoutDevice(cluster)) {
       addClusterCondition(
-          "fencing is enabled and there is no fence device: nothing is started or stopped",
-          "configure a fence device, or set fencing-enabled=false where nothing is shared");
+          "fencing is enabled but no fence device is configured, so no resources can"
+              + " start or stop",
+          "configure a fence device, or set fencing-enabled=false if no data is shared");
     }
     if (cluster.options().stopAllResources) {
       addClusterCondition(
-          "all resources are to be stopped (stop-all-resources)", "set it to false");
+          "all resources are disabled (stop-all-resources)", "set stop-all-resources=false");
     }
     if (!cluster.quorate) {
       boolean matters = cluster.noQuorumPolicy() != QuorumPolicy.IGNORE;
       addClusterCondition(
           "the partition has no quorum" + missing(),
-          matters ? "bring back enough of the other nodes" : "");
+          matters ? "bring enough nodes online to restore quorum" : "");
     }
   }
 
@@ -57,7 +58,7 @@ final class ConditionExplainer {
             .toList();
     return names.isEmpty()
         ? ""
-        : ": " + String.join(" and ", names) + (names.size() == 1 ? " is missing" : " are missing");
+        : ": " + String.join(" and ", names) + (names.size() == 1 ? " is offline" : " are offline");
   }
 
   private static boolean withoutDevice(Cluster cluster) {
@@ -69,9 +70,11 @@ final class ConditionExplainer {
       Condition blocked = blocked(resource);
       add(owner + blocked.text(), blocked.remedy());
     } else if (resource.seen.maintenance()) {
-      add(owner + "in maintenance: the cluster leaves it alone", "end the maintenance");
+      add(owner + "in maintenance mode", "turn off maintenance mode");
     } else if (!resource.isManaged() && !(resource.config.managed() && withoutDevice(cluster))) {
-      add(owner + "not managed: the cluster leaves it alone (is-managed)", "manage " + resource.id);
+      add(
+          owner + "unmanaged (is-managed=false)",
+          "run 'rulemaker resource manage " + resource.id + "'");
     }
   }
 
@@ -79,21 +82,23 @@ final class ConditionExplainer {
   static Condition blocked(Resource resource) {
     return new Condition(
         false,
-        "blocked: a failure needs an operator",
-        "mend its cause, then clean up the failures of " + resource.id);
+        "blocked by a failure that requires manual recovery",
+        "fix the cause, then clean up the failures of " + resource.id);
   }
 
   private void ofResource(Resource resource) {
     if (resource.seen.removed()) {
-      add("removed from the configuration, known from history only", "configure it again");
+      add(
+          "no longer configured but still has an operation history",
+          "add it to the configuration again");
     }
     if (resource.hasFailed()) {
       add("failed", "");
     }
     if (resource.config.requestedRole() == Role.STOPPED) {
-      add("to be stopped (target-role=Stopped)", "set target-role to Started");
+      add("disabled (target-role=Stopped)", "set target-role to Started");
     } else if (resource.config.requestedRole() == Role.UNPROMOTED) {
-      add("not to be promoted (target-role=Unpromoted)", "");
+      add("excluded from promotion (target-role=Unpromoted)", "");
     }
     if (resource.placement.lock() != null) {
       add("locked to " + resource.placement.lock().node().name + " (shutdown-lock)", "");
@@ -140,14 +145,14 @@ final class ConditionExplainer {
       return "fence it, or confirm that it is down";
     }
     if (!node.online()) {
-      return "start its cluster service";
+      return "start its node service";
     }
     if (node.shuttingDown()) {
-      return "wait for it to come back";
+      return "wait for it to rejoin";
     }
     if (node.pending()) {
-      return "wait until it has joined";
+      return "wait for it to join";
     }
-    return node.standby() ? "bring it online from standby" : "end its maintenance";
+    return node.standby() ? "take it out of standby" : "take it out of maintenance";
   }
 }

@@ -75,9 +75,9 @@ final class DependencyExplainer {
   /** Returns why another action does not run, if the cause is in that action; null otherwise. */
   private String cause(Resource waiting, Action other) {
     if (outcome.isUnreachableFencing(other)) {
-      return "it waits for the fencing of ["
+      return "it waits for the fencing of "
           + other.node().name
-          + "], which no fence device reaches: "
+          + ", but no fence device can fence that node: "
           + outcome.remedy(other.node());
     }
     Resource resource = other.resource;
@@ -89,9 +89,9 @@ final class DependencyExplainer {
         .findFirst()
         .map(
             why ->
-                "it waits for ["
+                "it waits for "
                     + resource.id
-                    + "] to "
+                    + " to "
                     + other.operation()
                     + "; "
                     + why.sentence(resource.id))
@@ -125,9 +125,7 @@ final class DependencyExplainer {
    */
   private static String event(Action action) {
     Matcher finished = FINISHED.matcher(action.key);
-    return finished.find()
-        ? "[" + action.resource.id + "] is " + finished.group(1)
-        : action.toString();
+    return finished.find() ? action.resource.id + " is " + finished.group(1) : action.toString();
   }
 
   private void first(Action action, Set<String> found) {
@@ -137,7 +135,7 @@ final class DependencyExplainer {
         continue;
       }
       if (TransitionOutcome.isFencing(other)) {
-        found.add("after the fencing of [" + other.node().name + "]");
+        found.add("after the fencing of " + other.node().name);
       } else if (other.resource != null && other.resource.isAncestorOf(action.resource)) {
         first(other, found);
       } else if (other.resource != null

@@ -123,7 +123,7 @@ public final class Explainer {
   private String decided(Resource resource, Reason.Choice choice) {
     return ChoiceExplainer.sentence(resource, choice)
         + describeMainContribution(resource, choice)
-        + (isBlockedOnChosenNode(resource, choice) ? "; but it is held back" : "");
+        + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "");
   }
 
   /**
@@ -139,13 +139,13 @@ public final class Explainer {
         contributions(resource, choice.over()).stream().filter(each -> each.score() < 0);
     return Stream.concat(in, against)
         .max(Comparator.comparingInt(each -> Math.abs(each.score())))
-        .map(each -> ", most by " + who(each))
+        .map(each -> ", mainly because of " + who(each))
         .orElse("");
   }
 
   private static String who(Contribution contribution) {
     if (contribution.facts().isEmpty()) {
-      return "[" + contribution.source() + "]";
+      return "'" + contribution.source() + "'";
     }
     String rule =
         ScoreSources.isRule(contribution.source())
@@ -219,9 +219,9 @@ public final class Explainer {
           .distinct()
           .map(
               node ->
-                  "it starts only after the fencing of ["
+                  "it starts only after the fencing of "
                       + node
-                      + "]; 'rulemaker fence history' shows the attempts")
+                      + "; 'rulemaker fence history' shows the attempts")
           .forEach(notes::add);
     }
     if (resource instanceof Primitive) {
@@ -249,7 +249,7 @@ public final class Explainer {
                   change.change().rule(),
                   change,
                   change.change().on()
-                      ? concluded ? ", and had a part in this decision" : ", and concluded nothing"
+                      ? concluded ? " and affected this decision" : " and did not fire"
                       : ""));
     }
     return notes;
@@ -276,7 +276,9 @@ public final class Explainer {
     }
     if (reason instanceof Reason.Colocated c && c.node() == node && c.before() != c.after()) {
       String text =
-          c.wish() ? c.other() + ", which runs with it, would " + wish(c) : "place of " + c.other();
+          c.wish()
+              ? "dependent resource " + c.other() + " " + wish(c)
+              : "colocation with " + c.other();
       int delta = difference(c.before(), c.after());
       return new Contribution(delta, false, c.by().id(), text, List.of());
     }
@@ -304,7 +306,7 @@ public final class Explainer {
   }
 
   private static String wish(Reason.Colocated c) {
-    return c.after() > c.before() ? "like it here" : "rather not be here";
+    return c.after() > c.before() ? "prefers this node" : "avoids this node";
   }
 
   private static int difference(int before, int after) {

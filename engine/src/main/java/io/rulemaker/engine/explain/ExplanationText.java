@@ -47,7 +47,7 @@ public final class ExplanationText {
   }
 
   private static String unchanged(ResourceExplanation e) {
-    return restarts(e) ? "is restarted there" : "stays so";
+    return restarts(e) ? "will be restarted" : "no change";
   }
 
   private static boolean restarts(ResourceExplanation e) {

@@ -46,7 +46,8 @@ final class ObstacleFinder {
     Set<String> list = new LinkedHashSet<>();
     collect(resource, node, new HashSet<>(), list);
     if (list.isEmpty()) {
-      list.add("another node is as good: prefer " + node.name + " by a location constraint");
+      list.add(
+          "another node has the same score: add a location constraint that prefers " + node.name);
     }
     return List.copyOf(list);
   }
@@ -60,7 +61,7 @@ final class ObstacleFinder {
     if (part == null) {
       String number = resource instanceof Bundle ? "replicas" : "clone-max";
       if (obstacle.isEmpty()) {
-        list.add("all instances run elsewhere: raise " + number + " of " + resource.id);
+        list.add("all instances run on other nodes: increase " + number + " of " + resource.id);
       }
       return;
     }
@@ -81,7 +82,7 @@ final class ObstacleFinder {
         addBlockingReasons(start, list);
         part.plan.actionsCreatedFor(Task.STOP).forEach(stop -> addBlockingReasons(stop, list));
         if (list.isEmpty() && start.reason() != null) {
-          list.add("its start is held back: " + start.reason());
+          list.add("its start is blocked: " + start.reason());
         }
       }
     }
@@ -89,7 +90,7 @@ final class ObstacleFinder {
 
   private String nodeRemedy(Node node) {
     if (node.unclean() && outcome.fences(node)) {
-      return "it is fenced now";
+      return "it is being fenced";
     }
     if (node.connection() != null && !node.online()) {
       // A remote node comes online when its connection resource starts.
@@ -98,7 +99,7 @@ final class ObstacleFinder {
           return condition.sentence(node.connection().id);
         }
       }
-      return "it comes with its connection [" + node.connection().id + "]";
+      return "it comes online when its connection resource " + node.connection().id + " starts";
     }
     return ConditionExplainer.nodeRemedy(node);
   }
@@ -149,10 +150,11 @@ final class ObstacleFinder {
   private void addScores(Resource resource, Node node, Set<Resource> met, Set<String> list) {
     if (resource.placement.allowed() == null || !resource.placement.allowed().contains(node)) {
       list.add(
-          resource.id
-              + " may not run on "
+          "no constraint allows "
+              + resource.id
+              + " to run on "
               + node.name
-              + " unless a constraint allows it: add a location constraint"
+              + ": add a location constraint"
               + (cluster.options().symmetric ? "" : " (symmetric-cluster is false)"));
       return;
     }
@@ -189,34 +191,38 @@ final class ObstacleFinder {
     Colocation by = reason.by();
     if (reason.wish()) {
       String what =
-          "[" + by.dependent().id + "], which goes with it (" + by.id() + "), may not run";
+          "its dependent resource "
+              + by.dependent().id
+              + " (constraint "
+              + by.id()
+              + ") cannot run";
       list.add(what + " on " + node.name);
       collect(by.dependent(), node, met, list);
       return;
     }
     Resource primary = by.primary();
     Map<Node, Role> places = outcome.of(primary);
-    String where = " [" + primary.id + "]" + (by.explicit() ? " (" + by.id() + ")" : "");
+    String where = " " + primary.id + (by.explicit() ? " (" + by.id() + ")" : "");
     if (by.score() < 0) {
-      list.add("it keeps apart from" + where + ", which is on " + node.name + ": move that");
+      list.add(
+          "it must not run with" + where + ", which is on " + node.name + ": move that resource");
       return;
     }
     if (by.primaryRole() == Role.PROMOTED && places.containsKey(node)) {
       Clone clone = PlacementOutcomes.promotable(primary);
-      list.add("it runs only where" + where + " is promoted, which is not so on " + node.name);
+      list.add("it requires" + where + " to be promoted on " + node.name);
       list.addAll(
           clone == null
               ? List.of(
-                  "["
-                      + primary.id
-                      + "] is not promotable: set "
+                  primary.id
+                      + " is not promotable: set "
                       + (primary instanceof Bundle
                           ? "promoted-max of its container"
                           : "promotable=true"))
               : promotions.whyNot(clone, node));
       return;
     }
-    list.add("it goes with" + where + ", which is " + PlacementText.text(primary, places));
+    list.add("it is colocated with" + where + ", which is " + PlacementText.text(primary, places));
     collect(primary, node, met, list);
   }
 
@@ -225,12 +231,12 @@ final class ObstacleFinder {
     Set<String> names = new LinkedHashSet<>();
     for (Reason reason : recording.of(resource)) {
       if (reason instanceof Reason.Colocated c && c.node() == node && c.after() < c.before()) {
-        names.add("[" + c.by().id() + "]");
+        names.add("'" + c.by().id() + "'");
       } else if (reason instanceof Reason.Contribution c && c.node() == node && c.score() < 0) {
-        names.add("[" + ScoreSources.name(c.source()) + "]");
+        names.add("'" + ScoreSources.name(c.source()) + "'");
       }
     }
-    return names.isEmpty() ? "" : " for " + String.join(", ", names);
+    return names.isEmpty() ? "" : " because of " + String.join(", ", names);
   }
 
   /** Adds constraints that force a resource to another node; returns false if there are none. */
@@ -241,9 +247,9 @@ final class ObstacleFinder {
           && c.node() == other
           && c.score() >= Score.INFINITY) {
         list.add(
-            "["
+            "'"
                 + ScoreSources.name(c.source())
-                + "] puts it on "
+                + "' forces it onto "
                 + other.name
                 + ": "
                 + bans.remedy(resource, c.source()));
@@ -257,13 +263,11 @@ final class ObstacleFinder {
     int score = resource.placement.allowed().score(node);
     if (score < 0) {
       list.add(
-          "its score there is ["
+          "its score on this node is "
               + Score.text(score)
-              + "]"
               + addNegativeContributions(resource, node)
-              + ": at least [0] is needed; raise a preference by ["
-              + -score
-              + "]");
+              + ", but must be at least 0: increase its preference by "
+              + -score);
       return;
     }
     if (!ConditionExplainer.nodeObstacle(node).isEmpty() || !resource.isManaged()) {
@@ -274,11 +278,11 @@ final class ObstacleFinder {
       if (other != node && lead >= 0 && !addForcingConstraints(resource, other, list)) {
         list.add(
             other.name
-                + (lead == 0 ? " is as good" : " leads by [" + lead + "]")
-                + ": prefer "
+                + (lead == 0 ? " has the same score" : " scores " + lead + " higher")
+                + ": increase the preference for "
                 + node.name
                 + (lead == 0 ? "" : " by more than that")
-                + ", or move the resource by hand");
+                + ", or move the resource manually");
       }
     }
   }

@@ -38,28 +38,32 @@ final class PlacementOutcomes {
     if (then == null) {
       String answer =
           now == null
-              ? resource.id + " does not run on " + node.name + ". For it to run there:"
-              : resource.id + " runs on " + node.name + " and will not stay. For it to stay:";
+              ? resource.id + " does not run on " + node.name + ". To run it there:"
+              : resource.id + " runs on " + node.name + " but will not stay. To keep it there:";
       return new Standing(false, answer, obstacles.of(resource, node));
     }
     List<String> blocked = blocked(resource, node);
     if (!blocked.isEmpty()) {
       return new Standing(
           true,
-          resource.id + " counts as running on " + node.name + ", and is left alone:",
+          resource.id + " is considered active on " + node.name + " and is blocked:",
           blocked);
     }
     List<String> missing = missingMemberObstacles(resource, node);
     if (!missing.isEmpty()) {
       return new Standing(
-          true, resource.id + " runs only in part on " + node.name + ". For all of it:", missing);
+          true,
+          resource.id
+              + " is only partially active on "
+              + node.name
+              + ". To run all of its members:",
+          missing);
     }
     Clone clone = promotable(resource);
     boolean unpromoted = clone != null && then != Role.PROMOTED;
     String answer = resource.id + verb(resource, node, now != null) + node.name + role(clone, then);
     if (unpromoted) {
-      return new Standing(
-          true, answer + ". For it to be promoted there:", promotions.whyNot(clone, node));
+      return new Standing(true, answer + ". To promote it there:", promotions.whyNot(clone, node));
     }
     List<String> first = now == null ? first(resource, node) : restarts.of(resource, node);
     return new Standing(true, answer + (first.isEmpty() ? "." : ":"), first);
@@ -113,7 +117,7 @@ final class PlacementOutcomes {
     if (node.unclean() || !node.online()) {
       return " was last seen on ";
     }
-    return started(resource, node).isEmpty() ? " runs on " : " is restarted on ";
+    return started(resource, node).isEmpty() ? " runs on " : " will be restarted on ";
   }
 
   /** Returns the resource's start actions that will run on a node. */

@@ -33,7 +33,9 @@ final class PromotionExplainer {
         .filter(Condition::isObstacle)
         .forEach(condition -> why.add(condition.sentence(clone.id)));
     if (clone.config.requestedRole() == Role.UNPROMOTED) {
-      why.add("it is not to be promoted (target-role=Unpromoted): set target-role to Promoted");
+      why.add(
+          "it is excluded from promotion (target-role=Unpromoted): set target-role to"
+              + " Promoted");
     }
     if (clone.placement.promotionVeto() != null) {
       why.add(
@@ -76,9 +78,9 @@ final class PromotionExplainer {
     for (LocationPreference location : locations) {
       if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
         why.add(
-            "["
+            "'"
                 + location.id()
-                + "] forbids the promotion on "
+                + "' prevents promotion on "
                 + node.name
                 + ": "
                 + remedy(location.id()));
@@ -87,11 +89,11 @@ final class PromotionExplainer {
     for (Reason reason : recording.of(instance)) {
       if (reason instanceof Reason.PromotionChanged c && c.score() <= -Score.INFINITY) {
         why.add(
-            "promoted, it would have to go with ["
+            "its promoted role is colocated with "
                 + c.other()
-                + "] ("
+                + " ("
                 + c.constraint()
-                + "), which does not allow "
+                + "), which rules out "
                 + node.name);
       }
     }
@@ -105,10 +107,11 @@ final class PromotionExplainer {
             .collect(Collectors.joining(", "));
     if (!promoted.isEmpty()) {
       why.add(
-          promoted
-              + " is promoted, and promoted-max is ["
+          "it is promoted on "
+              + promoted
+              + ", and promoted-max is "
               + clone.settings.promotedMax()
-              + "]: move the promoted role by hand, or raise it");
+              + ": move the promoted role manually, or increase promoted-max");
     }
     for (Reason reason : recording.of(instance)) {
       if (reason instanceof Reason.Contribution c
@@ -118,12 +121,12 @@ final class PromotionExplainer {
       }
     }
     if (why.isEmpty()) {
-      why.add("its promotion is held back: " + veto(instance));
+      why.add("its promotion is blocked: " + veto(instance));
     }
   }
 
   private String veto(Resource instance) {
-    String veto = "it is to follow in the next transition";
+    String veto = "it is deferred to the next transition";
     for (Reason reason : recording.of(instance)) {
       if (reason instanceof Reason.Promotion p && !p.promoted()) {
         veto = p.why();

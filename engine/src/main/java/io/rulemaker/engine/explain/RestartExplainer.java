@@ -53,13 +53,13 @@ final class RestartExplainer {
 
   private static String reason(Primitive primitive, Action start) {
     if (primitive.hasFailed()) {
-      return "failed and is recovered";
+      return "failed and is being recovered";
     }
     String reason = start.reason();
     for (Action stop : primitive.plan.actionsCreatedFor(Task.STOP)) {
       reason = reason == null ? stop.reason() : reason;
     }
-    return "must start again" + (reason == null ? "" : ": " + reason);
+    return "must restart" + (reason == null ? "" : ": " + reason);
   }
 
   /**
@@ -79,13 +79,12 @@ final class RestartExplainer {
           Set<String> changed = changed(first);
           if (!changed.isEmpty() && !changed.contains(node.name)) {
             why.add(
-                "["
-                    + first.id
-                    + "] changes on "
+                first.id
+                    + " changes only on "
                     + String.join(", ", changed)
-                    + " only: with interleave=true, "
+                    + ": with interleave=true, "
                     + clone.id
-                    + " would not restart elsewhere");
+                    + " would not restart on other nodes");
           }
         }
       }

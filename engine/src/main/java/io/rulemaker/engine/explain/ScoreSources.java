@@ -22,62 +22,72 @@ final class ScoreSources {
    */
   private static final Map<String, String> SOURCE_DESCRIPTIONS =
       Map.ofEntries(
-          Map.entry(NO_PROMOTION_SCORE, "its agent has set no promotion score there"),
-          Map.entry(NO_CAPACITY, "has no room there (utilization)"),
+          Map.entry(NO_PROMOTION_SCORE, "its agent has not set a promotion score on this node"),
+          Map.entry(NO_CAPACITY, "exceeds the free capacity of this node (utilization)"),
           Map.entry("promotion score", "set by its agent"),
-          Map.entry("instance limit per node", "no more instances may run there (clone-node-max)"),
-          Map.entry("clone:limit_reached", "no more instances are wanted (clone-max)"),
-          Map.entry("exclusive discovery", "runs only where resource-discovery=exclusive names it"),
-          Map.entry("structure", "cannot run there for what it is part of"),
-          Map.entry("node not available", "nothing may run there now"),
-          Map.entry("removed instance", "is more than clone-max asks for"),
-          Map.entry("__stop_fail__", "could not be stopped there"),
-          Map.entry("__action_migration_auto__", "failed there with on-fail=migrate"),
-          Map.entry("hard-error", "cannot work there: the agent reported a hard error"),
-          Map.entry("fatal-error", "cannot work anywhere: the agent reported a fatal error"),
-          Map.entry("masked-probe-failure", "cannot work there: its probe failed"),
+          Map.entry(
+              "instance limit per node",
+              "the instance limit for this node is reached (clone-node-max)"),
+          Map.entry("clone:limit_reached", "the instance limit is reached (clone-max)"),
+          Map.entry(
+              "exclusive discovery",
+              "runs only on nodes with a resource-discovery=exclusive constraint"),
+          Map.entry("structure", "cannot run on this node because of its parent resource"),
+          Map.entry("node not available", "the node cannot run resources now"),
+          Map.entry("removed instance", "exceeds clone-max"),
+          Map.entry("__stop_fail__", "failed to stop on this node"),
+          Map.entry("__action_migration_auto__", "failed on this node with on-fail=migrate"),
+          Map.entry("hard-error", "cannot run on this node: the agent reported a hard error"),
+          Map.entry("fatal-error", "cannot run on any node: the agent reported a fatal error"),
+          Map.entry("masked-probe-failure", "cannot run on this node: its probe failed"),
           Map.entry("__removed_do_not_run__", "was removed from the configuration"),
-          Map.entry("not_managed_default", "is not managed and stays where it is"),
-          Map.entry("target-role", "is to be stopped (target-role)"));
+          Map.entry("not_managed_default", "is unmanaged and stays on its current node"),
+          Map.entry("target-role", "is disabled (target-role)"));
 
   /** Remedies for sources that ban a resource, by source name. */
   private static final Map<String, String> REMEDY =
       Map.ofEntries(
-          Map.entry("__fail_limit__", "mend the cause, then clean up its failures there"),
-          Map.entry("__stop_fail__", "mend the cause, then clean up its failures there"),
+          Map.entry("__fail_limit__", "fix the cause, then clean up its failures on this node"),
+          Map.entry("__stop_fail__", "fix the cause, then clean up its failures on this node"),
           Map.entry(
-              "__action_migration_auto__", "mend the cause, then clean up its failures there"),
-          Map.entry("hard-error", "install or mend the agent there, then clean up its failures"),
-          Map.entry("fatal-error", "mend the configuration, then clean up its failures"),
-          Map.entry("masked-probe-failure", "install what its agent needs there, then refresh it"),
+              "__action_migration_auto__",
+              "fix the cause, then clean up its failures on this node"),
+          Map.entry(
+              "hard-error", "install or fix the agent on this node, then clean up its failures"),
+          Map.entry("fatal-error", "fix the configuration, then clean up its failures"),
+          Map.entry(
+              "masked-probe-failure",
+              "install the agent's dependencies on this node, then refresh the resource"),
           Map.entry(
               NO_PROMOTION_SCORE,
-              "the agent sets one when the instance is fit to be promoted; its log says why not"),
+              "the agent sets one when the instance is ready for promotion; check its log"),
           Map.entry("__stateful_without_ticket__", "grant the ticket"),
           Map.entry("__no_ticket__", "grant the ticket"),
           Map.entry("__loss_of_ticket__", "grant the ticket"),
           Map.entry("__ticket_standby__", "activate the ticket"),
-          Map.entry(NO_CAPACITY, "give the node more, or move something away"),
-          Map.entry("instance limit per node", "raise clone-node-max"),
-          Map.entry("clone:limit_reached", "raise clone-max"),
-          Map.entry("exclusive discovery", "add a constraint of that kind for the node"),
-          Map.entry("structure", "let it run elsewhere"),
-          Map.entry("shutdown-lock", "start that node again, or clear the lock"),
+          Map.entry(NO_CAPACITY, "increase the node's capacity, or move other resources away"),
+          Map.entry("instance limit per node", "increase clone-node-max"),
+          Map.entry("clone:limit_reached", "increase clone-max"),
+          Map.entry("exclusive discovery", "add such a constraint for this node"),
+          Map.entry("structure", "use another node"),
+          Map.entry("shutdown-lock", "start the locked node again, or clear the lock"),
           Map.entry("target-role", "set target-role to Started"),
-          Map.entry("migrate-on-red", "mend the node, then reset its health attribute"),
-          Map.entry("progressive", "mend the node, then reset its health attribute"),
-          Map.entry("custom", "mend the node, then reset its health attribute"),
-          Map.entry("only-green", "mend the node, then reset its health attribute"));
+          Map.entry("migrate-on-red", "fix the node, then reset its health attribute"),
+          Map.entry("progressive", "fix the node, then reset its health attribute"),
+          Map.entry("custom", "fix the node, then reset its health attribute"),
+          Map.entry("only-green", "fix the node, then reset its health attribute"));
 
   /** Remedies for tool-generated constraints, by id prefix. */
   private static final Map<String, String> REMEDY_BY_PREFIX =
       Map.of(
           "drbd-fence-by-handler-",
-          "DRBD removes it when its data are in sync again; do not remove it by hand",
+          "DRBD removes the constraint once the data is in sync; do not remove it manually",
           "cli-ban-",
-          "a command made it; clear the resource of it",
+          "a move or ban command created the constraint; remove it with 'rulemaker"
+              + " resource clear'",
           "cli-prefer-",
-          "a command made it; clear the resource of it");
+          "a move or ban command created the constraint; remove it with 'rulemaker"
+              + " resource clear'");
 
   private ScoreSources() {}
 
@@ -115,7 +125,7 @@ final class ScoreSources {
       return known;
     }
     if (isConsequence(source)) {
-      return "its clone may not run there";
+      return "its clone cannot run on this node";
     }
     int text = ruleTextIndex(source);
     return text > 0 ? source.substring(text) : isRule(source) ? "policy" : "constraint";

@@ -75,21 +75,25 @@ public record Incident(
     if (lasts()) {
       return what + ": " + away();
     }
-    long mostMs = outages.stream().mapToLong(Outage::ms).max().orElse(0);
+    long longestMs = outages.stream().mapToLong(Outage::ms).max().orElse(0);
     return what
-        + (mostMs == 0
-            ? ": no service was away"
-            : ": [" + outages.size() + "] services were away, up to " + seconds(mostMs));
+        + (longestMs == 0
+            ? ": no downtime"
+            : ": "
+                + outages.size()
+                + (outages.size() == 1 ? " service was" : " services were")
+                + " down for up to "
+                + seconds(longestMs));
   }
 
   /** Describes which services are still down, since when (UTC) and, if known, why. */
   public String away() {
-    List<Outage> lasting = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
-    long mostMs = lasting.stream().mapToLong(Outage::ms).max().orElse(0);
-    return "NOT OVER: "
-        + lasting.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))
-        + " away since "
-        + Instant.ofEpochSecond((toMs - mostMs) / 1000).toString().substring(11)
+    List<Outage> ongoing = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
+    long longestMs = ongoing.stream().mapToLong(Outage::ms).max().orElse(0);
+    return "ONGOING: "
+        + ongoing.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))
+        + " down since "
+        + Instant.ofEpochSecond((toMs - longestMs) / 1000).toString().substring(11)
         + (hindrance.isEmpty() ? "" : " (" + hindrance + ")");
   }
 

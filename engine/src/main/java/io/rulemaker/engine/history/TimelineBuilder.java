@@ -29,8 +29,11 @@ import java.util.Set;
 
 /** Builds a timeline from controller messages. Not thread-safe. */
 public final class TimelineBuilder {
+  /** The text that follows the node name in the first event of each recording segment. */
+  public static final String BECAME_LEADER = " became the leader";
+
   static final String NO_QUORUM = "no quorum";
-  private static final String QUORUM = "there is a quorum again";
+  private static final String QUORUM = "quorum regained";
 
   private volatile long detectionMs;
   private final List<TimelineEvent> happenings = new ArrayList<>();
@@ -108,7 +111,7 @@ public final class TimelineBuilder {
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
     passed(atMs);
-    news(atMs, beginning.controller().node() + " leads");
+    news(atMs, beginning.controller().node() + BECAME_LEADER);
     quorum(atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     configured(atMs, beginning.cib().child("configuration"));
     ClusterSnapshot snapshot = new ClusterSnapshot(beginning.cib().copy(), atMs / 1000);
@@ -190,7 +193,7 @@ public final class TimelineBuilder {
             atMs,
             Kind.FAILURE,
             node,
-            "fencing of " + node + " " + (failure.isEmpty() ? "is done" : failure));
+            "fencing of " + node + " " + (failure.isEmpty() ? "succeeded" : failure));
       }
       if (end.confirmsTargetDown()) {
         closeAllPeriods(atMs, node);
@@ -277,7 +280,7 @@ public final class TimelineBuilder {
     }
     String what =
         result.status() == ExecutionStatus.TIMEOUT
-            ? "ran out of time"
+            ? "timed out"
             : "returned '" + ExitText.of(result.exitCode()) + "'";
     return what + (result.exitReason().isEmpty() ? "" : " (" + result.exitReason() + ")");
   }

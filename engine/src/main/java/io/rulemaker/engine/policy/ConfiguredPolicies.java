@@ -61,10 +61,9 @@ public final class ConfiguredPolicies {
    * Returns the shadow policies plus the active policies that no shadow policy of the same name
    * replaces.
    */
-  public static List<PolicySource> promoted(
-      List<PolicySource> inForce, List<PolicySource> shadows) {
+  public static List<PolicySource> promoted(List<PolicySource> active, List<PolicySource> shadows) {
     List<PolicySource> all = new ArrayList<>(shadows);
-    inForce.stream()
+    active.stream()
         .filter(old -> shadows.stream().noneMatch(each -> each.file().equals(old.file())))
         .forEach(all::add);
     return all;
@@ -113,9 +112,7 @@ public final class ConfiguredPolicies {
     for (Element policy : section.children()) {
       if (!name(policy).matches(NAME)) {
         return Optional.of(
-            "["
-                + name(policy)
-                + "] is no name of a policy; use that of a file, without its folder");
+            "invalid policy name '" + name(policy) + "'; use a file name without a directory");
       }
     }
     try {

@@ -128,11 +128,11 @@ public final class UserPolicyRun {
             .filter(node -> !node.remote && node.online() && !node.unclean())
             .map(node -> node.name)
             .collect(Collectors.toCollection(TreeSet::new));
-    Set<String> demanded = new TreeSet<>(up);
-    demanded.retainAll(
+    Set<String> requested = new TreeSet<>(up);
+    requested.retainAll(
         conclusions.of(FencingDemand.class).stream().map(FencingDemand::node).toList());
-    int most = Math.max(1, (up.size() - 1) / 2);
-    if (demanded.size() <= most) {
+    int limit = Math.max(1, (up.size() - 1) / 2);
+    if (requested.size() <= limit) {
       each(FencingDemand.class, this::applyFencing);
       return;
     }
@@ -140,14 +140,14 @@ public final class UserPolicyRun {
     cluster.error(
         null,
         conclusions.derivationOf(first)
-            + " demands to fence "
-            + demanded
-            + " at once; policies fence at most "
-            + most
+            + " requests fencing of "
+            + requested
+            + ", but policies may fence at most "
+            + limit
             + " of "
             + up.size()
-            + " nodes, and none is fenced for them",
-        "say in the rule which node it means, or fence the nodes by command");
+            + " nodes at once; the request is ignored",
+        "restrict the rule to specific nodes, or fence the nodes manually");
   }
 
   private void applyFencing(FencingDemand demand) {
@@ -160,9 +160,9 @@ public final class UserPolicyRun {
         cluster.warn(
             null,
             conclusions.derivationOf(demand)
-                + " demands to fence ["
+                + " requests fencing of "
                 + node.name
-                + "], and the cluster cannot fence: nothing starts there, and nothing resets it",
+                + ", but fencing is unavailable; the node stays up, and no resources can start on it",
             "configure a fence device, and set fencing-enabled=true");
       }
     }
@@ -172,11 +172,11 @@ public final class UserPolicyRun {
     cluster.error(
         null,
         conclusions.derivationOf(conclusion)
-            + " speaks of "
+            + " refers to "
             + what
             + " ["
             + name
-            + "], which does not exist; its conclusion is ignored",
-        "correct the policy");
+            + "], which does not exist; the conclusion is ignored",
+        "correct the policy so that it refers to an existing " + what);
   }
 }

@@ -19,7 +19,8 @@ public final class OperatorHints {
         && !cluster.fencingAvailable()
         && !cluster.resources.isEmpty()) {
       hints.add(
-          "Nothing is started or stopped: fencing is enabled without any fence device; "
+          "No resources can start or stop: fencing is enabled but no fence device is"
+              + " configured; "
               + FenceDeviceCoverage.NO_DEVICE_REMEDY);
     }
     OutOfService.of(cluster).ifPresent(out -> hints.add(out.problem() + ": " + out.advice()));
@@ -37,12 +38,13 @@ public final class OperatorHints {
   private static void addBlockerHint(Node node, Primitive resource, List<String> hints) {
     if (resource.isBlocked() || !resource.isManaged()) {
       hints.add(
-          node.name
-              + " wants to leave, but is held by ["
+          "Shutdown of "
+              + node.name
+              + " is waiting for "
               + resource.id
-              + "], which is "
-              + (resource.isManaged() ? "blocked" : "not managed")
-              + " there: stop it by hand, then 'rulemaker resource cleanup "
+              + ", which is "
+              + (resource.isManaged() ? "blocked" : "unmanaged")
+              + ": stop it manually, then run 'rulemaker resource cleanup "
               + resource.id
               + " "
               + node.name
@@ -65,13 +67,12 @@ public final class OperatorHints {
     boolean unit =
         List.of("systemd", "lsb", "service").contains(resource.config.agent().agentClass());
     hints.add(
-        "["
-            + resource.id
-            + "] ran on "
+        resource.id
+            + " was active on several nodes "
             + resource.seen.activeOn
-            + " at once: perhaps its service is enabled at boot; 'systemctl disable "
+            + ". Its service may be enabled at boot: run 'systemctl disable "
             + (unit ? resource.config.agent().type() : "UNIT")
-            + "' on each node leaves it to the cluster"
-            + (unit ? "" : " ('systemctl list-unit-files --state=enabled' names the units)"));
+            + "' on each node"
+            + (unit ? "" : " ('systemctl list-unit-files --state=enabled' lists the units)"));
   }
 }

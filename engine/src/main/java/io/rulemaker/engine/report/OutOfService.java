@@ -47,7 +47,7 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
     Node first = up.get(0);
     return Optional.of(
         new OutOfService(
-            (all ? "all nodes are in " : "all nodes that are online are in ")
+            (all ? "all nodes are in " : "all online nodes are in ")
                 + (standby ? "standby" : "")
                 + (standby && maintenance ? " or " : "")
                 + (maintenance ? "maintenance" : ""),
@@ -86,6 +86,6 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
 
   /** Returns the commands that the operator can run to fix the problem. */
   public String advice() {
-    return "'" + remedy + "'; or, if that was the last change, 'rulemaker configure undo'";
+    return "run '" + remedy + "', or 'rulemaker configure undo' if this was the last change";
   }
 }

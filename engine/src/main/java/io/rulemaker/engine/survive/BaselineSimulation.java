@@ -38,8 +38,8 @@ final class BaselineSimulation {
   Cluster settle() {
     boolean[] history = new boolean[1];
     cib.getOrCreateChild("status").walk(each -> history[0] |= each.is("lrm_rsc_op"));
-    Cluster begun = observe();
-    resumeControl(begun, history[0] ? FailureCase.NOTHING : beginning(begun));
+    Cluster observed = observe();
+    resumeControl(observed, history[0] ? FailureCase.NOTHING : initialState(observed));
     if (!history[0] && measure(observe())) {
       resumeControl(observe(), FailureCase.NOTHING);
     }
@@ -59,7 +59,7 @@ final class BaselineSimulation {
    * Returns the startup event for a cluster without history: it brings all nodes up and grants all
    * tickets.
    */
-  private static FailureCase beginning(Cluster idle) {
+  private static FailureCase initialState(Cluster idle) {
     boolean down = idle.nodes.stream().noneMatch(node -> node.online());
     return new FailureCase(
         "nothing",
@@ -80,14 +80,14 @@ final class BaselineSimulation {
    * targets, and promotable instances are eligible for promotion. Returns whether any attribute was
    * set.
    */
-  private boolean measure(Cluster begun) {
-    List<PingTargets> pings = PingTargets.of(begun);
+  private boolean measure(Cluster observed) {
+    List<PingTargets> pings = PingTargets.of(observed);
     List<String> nodes =
-        begun.nodes.stream().filter(node -> node.online()).map(node -> node.name).toList();
+        observed.nodes.stream().filter(node -> node.online()).map(node -> node.name).toList();
     pings.forEach(targets -> targets.reached(cib, nodes, targets.hosts().size()));
     boolean any = !pings.isEmpty();
     StatusDocument status = new StatusDocument(cib);
-    for (Resource resource : begun.resources) {
+    for (Resource resource : observed.resources) {
       if (resource instanceof Clone clone && clone.config.promotable()) {
         for (Primitive primitive : clone.primitives()) {
           for (Node node : primitive.seen.activeOn) {

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 public final class ChangeSimulation {
   private final Element cib;
   private final long now;
-  private final FailureSimulation play;
+  private final FailureSimulation simulation;
   private final Map<String, Set<String>> before;
   private final List<String> actions = new ArrayList<>();
   private final List<String> reasons = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class ChangeSimulation {
   public ChangeSimulation(Element cib, long now, PolicySet policies, RuntimeFacts surroundings) {
     this.cib = cib.copy();
     this.now = now;
-    this.play =
+    this.simulation =
         new FailureSimulation(
             now,
             new EstimatedDurations(cib, surroundings),
@@ -78,7 +78,7 @@ public final class ChangeSimulation {
    */
   public void happen(Event event, PolicySet policies) {
     if (event instanceof Event.FencingFinished fencing) {
-      play.fence(fencing.request().target());
+      simulation.fence(fencing.request().target());
     }
     record(event, policies);
     Scheduler scheduler = new Scheduler(policies);
@@ -109,7 +109,7 @@ public final class ChangeSimulation {
 
   private void play(Scheduler scheduler) {
     after =
-        play.run(
+        simulation.run(
             new SchedulerSession(scheduler),
             cib,
             scheduler.observe(new ClusterSnapshot(cib, now)),
@@ -146,7 +146,7 @@ public final class ChangeSimulation {
 
   /** Returns the nodes that would be fenced. */
   public List<String> fenced() {
-    return List.copyOf(new TreeSet<>(play.fenced()));
+    return List.copyOf(new TreeSet<>(simulation.fenced()));
   }
 
   /** Returns the effects on services, sorted by name. */
@@ -158,7 +158,7 @@ public final class ChangeSimulation {
       Set<String> from = before.getOrDefault(name, Set.of());
       Set<String> to = after.getOrDefault(name, Set.of());
       boolean interrupted =
-          !from.isEmpty() && from.stream().allMatch(node -> play.wasStoppedOn(name, node));
+          !from.isEmpty() && from.stream().allMatch(node -> simulation.wasStoppedOn(name, node));
       if (from.equals(to) && !interrupted) {
         continue;
       }
@@ -175,7 +175,7 @@ public final class ChangeSimulation {
               change,
               List.copyOf(from),
               List.copyOf(to),
-              away ? Math.round(play.downtimeSeconds(name, from, false)) : 0));
+              away ? Math.round(simulation.downtimeSeconds(name, from, false)) : 0));
     }
     return effects;
   }

@@ -23,14 +23,14 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
   /**
    * Returns the forecast for failures that no monitor detects, to which the cluster does not react.
    */
-  FailureForecast unseen(FailureCase loss) {
+  FailureForecast undetected(FailureCase failure) {
     Map<Boolean, List<String>> gone =
-        loss.failed().stream()
+        failure.failed().stream()
             .filter(services::containsKey)
             .sorted()
             .collect(Collectors.partitioningBy(name -> services.get(name).size() == 1));
     return new FailureForecast(
-        loss.name(),
+        failure.name(),
         gone.get(true),
         Map.of(),
         List.of(),
@@ -38,42 +38,43 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
         List.of(),
         List.of(),
         null,
-        "a monitor: nothing notices that it failed");
+        "add a monitor operation, because this failure is not detected");
   }
 
   /**
    * Builds a forecast by comparing the locations of services before and after a failure.
    *
-   * @param touched the services to compare
+   * @param affected the services to compare
    * @param after the nodes of each service after the failure
    */
   FailureForecast of(
-      FailureCase loss,
-      FailureSimulation play,
-      Collection<String> touched,
+      FailureCase failure,
+      FailureSimulation simulation,
+      Collection<String> affected,
       Map<String, Set<String>> after) {
     List<String> stops = new ArrayList<>();
     List<String> restarted = new ArrayList<>();
     List<String> degraded = new ArrayList<>();
-    List<String> twice = new ArrayList<>();
-    Map<String, Long> away = new TreeMap<>();
-    for (String name : touched) {
+    List<String> multipleActive = new ArrayList<>();
+    Map<String, Long> downtime = new TreeMap<>();
+    for (String name : affected) {
       Set<String> before = services.get(name);
       Set<String> then = after.getOrDefault(name, Set.of());
-      boolean nodeLost = before.stream().anyMatch(loss.nodes()::contains);
-      boolean lost = nodeLost || loss.failed().contains(name);
-      boolean held = before.stream().anyMatch(play.unfenceable()::contains);
+      boolean nodeLost = before.stream().anyMatch(failure.nodes()::contains);
+      boolean lost = nodeLost || failure.failed().contains(name);
+      boolean held = before.stream().anyMatch(simulation.unfenceable()::contains);
       boolean interrupted =
           before.stream()
-              .allMatch(node -> loss.nodes().contains(node) || play.wasStoppedOn(name, node));
-      if (loss.broken().contains(name)) {
+              .allMatch(
+                  node -> failure.nodes().contains(node) || simulation.wasStoppedOn(name, node));
+      if (failure.broken().contains(name)) {
         if (interrupted && !then.isEmpty()) {
-          away.put(name, Math.round(play.downtimeSeconds(name, before, lost)));
+          downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
         }
       } else if (then.isEmpty() || interrupted && held) {
         stops.add(name);
       } else if (interrupted) {
-        away.put(name, Math.round(play.downtimeSeconds(name, before, lost)));
+        downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
         if (!lost && then.equals(before)) {
           restarted.add(name);
         }
@@ -81,40 +82,42 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
         degraded.add(name);
       }
       if (nodeLost && !cluster.options().fencingEnabled && !before.containsAll(then)) {
-        twice.add(name);
+        multipleActive.add(name);
       }
     }
-    addSharedDiskConflicts(after, twice);
+    addSharedDiskConflicts(after, multipleActive);
     return new FailureForecast(
-        loss.name(),
+        failure.name(),
         stops,
-        away,
+        downtime,
         restarted,
         degraded,
-        twice,
-        List.copyOf(play.unfenceable()),
+        multipleActive,
+        List.copyOf(simulation.unfenceable()),
         null,
-        advice(loss, play));
+        advice(failure, simulation));
   }
 
-  /** Adds the resources that would mount the same disk on several nodes to {@code twice}. */
-  private void addSharedDiskConflicts(Map<String, Set<String>> after, List<String> twice) {
+  /**
+   * Adds the resources that would mount the same disk on several nodes to {@code multipleActive}.
+   */
+  private void addSharedDiskConflicts(Map<String, Set<String>> after, List<String> multipleActive) {
     for (List<String> disk : disks) {
       Set<String> mounted = new TreeSet<>();
       disk.forEach(name -> mounted.addAll(after.getOrDefault(name, Set.of())));
       if (mounted.size() > 1) {
-        disk.stream().filter(name -> !twice.contains(name)).forEach(twice::add);
+        disk.stream().filter(name -> !multipleActive.contains(name)).forEach(multipleActive::add);
       }
     }
   }
 
   /** Returns a remedy that is not a configuration change, or null if there is none. */
-  private String advice(FailureCase loss, FailureSimulation play) {
-    if (loss.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
-      return "give each member an address in a second network: 'More than one link' in"
-          + " docs/reference/node.md";
+  private String advice(FailureCase failure, FailureSimulation simulation) {
+    if (failure.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
+      return "give each member an address in a second network; see 'More than one link'"
+          + " in docs/reference/node.md";
     }
-    return play.unfenceable().stream()
+    return simulation.unfenceable().stream()
         .findFirst()
         .map(
             node ->

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param failed the services that fail
  * @param broken the failed services that can no longer run, so that they are expected to stop
  * @param hanging the actions that hang until their timeout, such as {@code web stop}
- * @param touches other nodes whose services are affected, or {@link #EVERYWHERE}
+ * @param affectedNodes other nodes whose services are affected, or {@link #EVERYWHERE}
  * @param effect applies the failure to the CIB
  */
 public record FailureCase(
@@ -22,7 +22,7 @@ public record FailureCase(
     Set<String> failed,
     Set<String> broken,
     Set<String> hanging,
-    Set<String> touches,
+    Set<String> affectedNodes,
     Effect effect) {
 
   /** A wildcard node name, meaning that the failure may affect any resource. */
@@ -48,12 +48,12 @@ public record FailureCase(
     failed = Set.copyOf(failed);
     broken = Set.copyOf(broken);
     hanging = Set.copyOf(hanging);
-    touches = Set.copyOf(touches);
+    affectedNodes = Set.copyOf(affectedNodes);
   }
 
   /** Creates a failure that does not directly stop any node or service. */
-  FailureCase(String name, Set<String> touches, Effect effect) {
-    this(name, Set.of(), Set.of(), Set.of(), Set.of(), touches, effect);
+  FailureCase(String name, Set<String> affectedNodes, Effect effect) {
+    this(name, Set.of(), Set.of(), Set.of(), Set.of(), affectedNodes, effect);
   }
 
   /** Creates a failure that does not directly stop any node and may affect any resource. */
@@ -85,7 +85,7 @@ public record FailureCase(
         union(failed, other.failed),
         union(broken, other.broken),
         union(hanging, other.hanging),
-        union(touches, other.touches),
+        union(affectedNodes, other.affectedNodes),
         (cib, request) -> {
           effect.apply(cib, request);
           other.effect.apply(cib, request);

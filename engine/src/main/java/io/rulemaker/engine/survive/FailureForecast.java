@@ -55,12 +55,12 @@ public record FailureForecast(
 
   /** Returns the combined consequences of two simultaneous, independent failures. */
   FailureForecast and(FailureForecast other) {
-    Map<String, Long> bothAway = new TreeMap<>(away);
-    bothAway.putAll(other.away);
+    Map<String, Long> downtime = new TreeMap<>(away);
+    downtime.putAll(other.away);
     return new FailureForecast(
         loss + ", and " + other.loss,
         both(stops, other.stops),
-        bothAway,
+        downtime,
         both(restarted, other.restarted),
         both(degraded, other.degraded),
         both(twice, other.twice),
@@ -88,9 +88,9 @@ public record FailureForecast(
         twice.stream().filter(services::contains).toList());
   }
 
-  private FailureForecast harm(List<String> stopping, List<String> doubled) {
+  private FailureForecast harm(List<String> stopping, List<String> multipleActive) {
     return new FailureForecast(
-        loss, stopping, Map.of(), List.of(), List.of(), doubled, unfenceable, null, advice);
+        loss, stopping, Map.of(), List.of(), List.of(), multipleActive, unfenceable, null, advice);
   }
 
   private static List<String> both(List<String> some, List<String> others) {

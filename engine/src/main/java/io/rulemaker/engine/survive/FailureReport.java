@@ -36,7 +36,7 @@ public final class FailureReport {
   private final Map<String, Set<String>> services;
   private final SurvivingVotes votes;
   private final ServiceFailures serviceFailures;
-  private final FailureScenarios losses;
+  private final FailureScenarios scenarios;
   private final IndependentParts parts;
   private final Consequences consequences;
 
@@ -59,7 +59,7 @@ public final class FailureReport {
     this.services = ServiceLocations.of(cluster);
     this.votes = new SurvivingVotes(cluster);
     this.serviceFailures = new ServiceFailures(cluster, services, votes.nodes());
-    this.losses = new FailureScenarios(cluster, surroundings.links(), votes, serviceFailures);
+    this.scenarios = new FailureScenarios(cluster, surroundings.links(), votes, serviceFailures);
     List<List<String>> disks = SharedDisks.of(cluster);
     this.consequences = new Consequences(cluster, services, disks);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
@@ -88,7 +88,7 @@ public final class FailureReport {
 
   /** Returns the forecasts for all single failures, most severe first. */
   public List<FailureForecast> singles() {
-    return forecasts(losses.all());
+    return forecasts(scenarios.all());
   }
 
   /**
@@ -97,9 +97,11 @@ public final class FailureReport {
    */
   public Optional<FailureForecast> single(String subject) {
     List<FailureCase> found =
-        losses.all().stream()
-            .filter(loss -> loss.broken().isEmpty() && loss.hanging().isEmpty())
-            .filter(loss -> loss.nodes().equals(Set.of(subject)) || loss.failed().contains(subject))
+        scenarios.all().stream()
+            .filter(failure -> failure.broken().isEmpty() && failure.hanging().isEmpty())
+            .filter(
+                failure ->
+                    failure.nodes().equals(Set.of(subject)) || failure.failed().contains(subject))
             .toList();
     return forecasts(found).stream().findFirst();
   }
@@ -110,25 +112,25 @@ public final class FailureReport {
    * change are excluded.
    *
    * @param before the report for the same cluster at the same time, without the change
-   * @param most the maximum number of failures to simulate among those that the change may affect
+   * @param limit the maximum number of failures to simulate among those that the change may affect
    * @param inTime checked before each simulation; once it returns {@code false}, the remaining
    *     failures are skipped
    */
   public List<FailureForecast> findRegressions(
-      FailureReport before, int most, BooleanSupplier inTime) {
+      FailureReport before, int limit, BooleanSupplier inTime) {
     Map<String, FailureCase> known = new HashMap<>();
-    before.losses.all().forEach(loss -> known.put(loss.name(), loss));
-    return losses.all().stream()
-        .filter(loss -> !isUnaffectedByChange(loss, before))
-        .limit(most)
-        .takeWhile(loss -> inTime.getAsBoolean())
-        .map(loss -> play(loss).forecast())
+    before.scenarios.all().forEach(failure -> known.put(failure.name(), failure));
+    return scenarios.all().stream()
+        .filter(failure -> !isUnaffectedByChange(failure, before))
+        .limit(limit)
+        .takeWhile(failure -> inTime.getAsBoolean())
+        .map(failure -> simulate(failure).forecast())
         .filter(now -> !now.survived())
         .map(
             now -> {
               FailureCase then = known.getOrDefault(now.loss(), FailureCase.NOTHING);
               return now.restrictedToServices(before.services.keySet())
-                  .beyond(before.play(then).forecast());
+                  .beyond(before.simulate(then).forecast());
             })
         .filter(now -> !now.survived())
         .toList();
@@ -138,10 +140,10 @@ public final class FailureReport {
    * Returns whether the change is irrelevant to a failure. Effects on fencing are covered by the
    * node failures.
    */
-  private boolean isUnaffectedByChange(FailureCase loss, FailureReport before) {
-    Set<String> touched = parts.partsAffectedBy(loss);
-    return touched.equals(before.parts.partsAffectedBy(loss))
-        && parts.excerpt(touched).contentEquals(before.parts.excerpt(touched));
+  private boolean isUnaffectedByChange(FailureCase failure, FailureReport before) {
+    Set<String> affected = parts.partsAffectedBy(failure);
+    return affected.equals(before.parts.partsAffectedBy(failure))
+        && parts.excerpt(affected).contentEquals(before.parts.excerpt(affected));
   }
 
   /**
@@ -158,7 +160,8 @@ public final class FailureReport {
                 i ->
                     singles.subList(i + 1, singles.size()).stream()
                         .map(other -> both(singles.get(i), other)));
-    return Stream.concat(pairs, losses.doubleFailures().stream().map(loss -> play(loss).forecast()))
+    return Stream.concat(
+            pairs, scenarios.doubleFailures().stream().map(failure -> simulate(failure).forecast()))
         .sorted()
         .toList();
   }
@@ -170,42 +173,42 @@ public final class FailureReport {
   FailureForecast both(SimulatedFailure one, SimulatedFailure other) {
     return one.isIndependentOf(other)
         ? one.forecast().and(other.forecast())
-        : play(one.loss().and(other.loss())).forecast();
+        : simulate(one.loss().and(other.loss())).forecast();
   }
 
   /** Returns every single failure with its simulated result. */
   List<SimulatedFailure> simulatedFailures() {
-    return losses.all().parallelStream().map(this::play).toList();
+    return scenarios.all().parallelStream().map(this::simulate).toList();
   }
 
   /** Simulates the failures in parallel, each on its own copy of the cluster. */
   private List<FailureForecast> forecasts(List<FailureCase> some) {
     List<Remedy> remedies = Remedy.of(cluster, serviceFailures.unmonitored());
-    Map<Remedy.Change, Optional<FailureReport>> mended = new ConcurrentHashMap<>();
+    Map<Remedy.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
     return some.parallelStream()
         .map(
-            loss -> {
-              FailureForecast forecast = play(loss).forecast();
+            failure -> {
+              FailureForecast forecast = simulate(failure).forecast();
               return forecast.survived() && forecast.restarted().isEmpty()
                   ? forecast
-                  : forecast.withRemedy(remedy(loss, forecast, remedies, mended));
+                  : forecast.withRemedy(remedy(failure, forecast, remedies, remediedReports));
             })
         .sorted()
         .toList();
   }
 
   private String remedy(
-      FailureCase loss,
-      FailureForecast harm,
+      FailureCase failure,
+      FailureForecast baseline,
       List<Remedy> remedies,
-      Map<Remedy.Change, Optional<FailureReport>> mended) {
+      Map<Remedy.Change, Optional<FailureReport>> remediedReports) {
     return remedies.stream()
-        .filter(remedy -> remedy.concerns(loss))
+        .filter(remedy -> remedy.concerns(failure))
         .filter(
             remedy ->
-                mended
+                remediedReports
                     .computeIfAbsent(remedy.change(), this::after)
-                    .filter(report -> report.play(loss).forecast().isBetterThan(harm))
+                    .filter(report -> report.simulate(failure).forecast().isBetterThan(baseline))
                     .isPresent())
         .findFirst()
         .map(Remedy::command)
@@ -229,49 +232,54 @@ public final class FailureReport {
     try {
       return Optional.of(new FailureReport(changed, now, cluster.policies, surroundings));
     } catch (CibException e) {
-      throw new IllegalStateException("a document that was decided cannot be read", e);
+      throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
     }
   }
 
   /** Simulates a failure. If it could be a network partition, simulates both sides. */
-  SimulatedFailure play(FailureCase loss) {
-    SimulatedFailure played = simulateAffectedParts(loss);
+  SimulatedFailure simulate(FailureCase failure) {
+    SimulatedFailure simulated = simulateAffectedParts(failure);
     return votes
-        .fromOtherPartition(loss)
-        .map(other -> played.beside(simulateAffectedParts(other)))
-        .orElse(played);
+        .fromOtherPartition(failure)
+        .map(other -> simulated.beside(simulateAffectedParts(other)))
+        .orElse(simulated);
   }
 
   /**
    * Simulates a failure on the parts of the cluster that it affects, including those on nodes that
    * get fenced.
    */
-  private SimulatedFailure simulateAffectedParts(FailureCase loss) {
-    if (loss.nodes().isEmpty()
-        && loss.touches().isEmpty()
-        && serviceFailures.areUndetected(loss.failed())) {
+  private SimulatedFailure simulateAffectedParts(FailureCase failure) {
+    if (failure.nodes().isEmpty()
+        && failure.affectedNodes().isEmpty()
+        && serviceFailures.areUndetected(failure.failed())) {
       return new SimulatedFailure(
-          loss, consequences.unseen(loss), parts.partsAffectedBy(loss), Set.of(), Set.of());
+          failure,
+          consequences.undetected(failure),
+          parts.partsAffectedBy(failure),
+          Set.of(),
+          Set.of());
     }
-    boolean quorate = votes.isQuorate(loss.nodes());
-    Set<String> touched = new TreeSet<>(quorate ? parts.partsAffectedBy(loss) : parts.all());
+    boolean quorate = votes.isQuorate(failure.nodes());
+    Set<String> affected = new TreeSet<>(quorate ? parts.partsAffectedBy(failure) : parts.all());
     while (true) {
-      Element document = parts.excerpt(touched);
+      Element document = parts.excerpt(affected);
       if (!quorate) {
         document.set("have-quorum", "0");
       }
-      FailureSimulation play = new FailureSimulation(now, durations);
+      FailureSimulation simulation = new FailureSimulation(now, durations);
       Map<String, Set<String>> after =
-          play.run(new SchedulerSession(scheduler), document, cluster, loss);
-      if (!touched.addAll(parts.on(play.fenced()))) {
-        FailureForecast forecast = consequences.of(loss, play, parts.services(touched), after);
-        Set<String> gone = new HashSet<>(loss.nodes());
-        gone.addAll(loss.touches());
-        gone.addAll(play.fenced());
-        if (!play.fenced().isEmpty()) {
-          touched.addAll(parts.devices());
+          simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
+      if (!affected.addAll(parts.on(simulation.fenced()))) {
+        FailureForecast forecast =
+            consequences.of(failure, simulation, parts.services(affected), after);
+        Set<String> gone = new HashSet<>(failure.nodes());
+        gone.addAll(failure.affectedNodes());
+        gone.addAll(simulation.fenced());
+        if (!simulation.fenced().isEmpty()) {
+          affected.addAll(parts.devices());
         }
-        return new SimulatedFailure(loss, forecast, touched, gone, play.needed());
+        return new SimulatedFailure(failure, forecast, affected, gone, simulation.needed());
       }
     }
   }

@@ -39,47 +39,48 @@ final class FailureScenarios {
 
   /** Returns the scenarios that require two simultaneous failures of the same kind. */
   List<FailureCase> doubleFailures() {
-    List<FailureCase> losses = new ArrayList<>();
+    List<FailureCase> failures = new ArrayList<>();
     if (links == 2) {
-      losses.addAll(votes.partitionScenarios("both links between members fail"));
+      failures.addAll(votes.partitionScenarios("both links between members fail"));
     }
     if (votes.nodes().size() > 2) {
-      losses.add(SurvivingVotes.lost("quorum is lost"));
+      failures.add(SurvivingVotes.lost("quorum is lost"));
     }
-    return losses;
+    return failures;
   }
 
   /** Returns all single-failure scenarios. */
   List<FailureCase> all() {
-    List<FailureCase> losses = new ArrayList<>();
+    List<FailureCase> failures = new ArrayList<>();
     List<String> nodes = votes.nodes();
     nodes.forEach(
         node ->
-            losses.add(FailureCase.ofPowerFailure("node " + node + " loses power", Set.of(node))));
-    nodes.forEach(node -> losses.add(standby(node)));
+            failures.add(
+                FailureCase.ofPowerFailure("node " + node + " loses power", Set.of(node))));
+    nodes.forEach(node -> failures.add(standby(node)));
     if (links == 1) {
-      losses.addAll(votes.partitionScenarios(SINGLE_LINK_FAILURE));
+      failures.addAll(votes.partitionScenarios(SINGLE_LINK_FAILURE));
     }
     if (votes.includesWitness()) {
-      losses.add(
+      failures.add(
           FailureCase.ofNodes(
-              "the witness is lost", Set.of(SurvivingVotes.WITNESS), (cib, request) -> {}));
+              "the witness fails", Set.of(SurvivingVotes.WITNESS), (cib, request) -> {}));
     }
     failureDomains()
         .forEach(
-            (place, all) -> losses.add(FailureCase.ofPowerFailure(place + " loses power", all)));
-    PingTargets.of(cluster).forEach(targets -> losses.addAll(targets.losses(nodes)));
-    fenceDevices().forEach(device -> losses.add(withoutDevice(device)));
-    losses.addAll(serviceFailures.all());
+            (place, all) -> failures.add(FailureCase.ofPowerFailure(place + " loses power", all)));
+    PingTargets.of(cluster).forEach(targets -> failures.addAll(targets.failures(nodes)));
+    fenceDevices().forEach(device -> failures.add(withoutDevice(device)));
+    failures.addAll(serviceFailures.all());
     for (Ticket ticket : cluster.tickets.values()) {
       if (ticket.granted()) {
-        losses.add(
+        failures.add(
             new FailureCase(
                 "ticket " + ticket.id() + " is revoked",
                 (cib, request) -> request.injections().ticketsRevoked().add(ticket.id())));
       }
     }
-    return losses;
+    return failures;
   }
 
   /**
@@ -126,7 +127,7 @@ final class FailureScenarios {
 
   private static FailureCase withoutDevice(String device) {
     return FailureCase.ofServices(
-        "fence device " + device + " does not work",
+        "fence device " + device + " fails",
         Set.of(device),
         Set.of(),
         (cib, request) ->

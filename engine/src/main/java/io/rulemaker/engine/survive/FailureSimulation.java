@@ -48,7 +48,7 @@ final class FailureSimulation implements SimulationListener {
   private final Set<String> needed = new HashSet<>();
   private final Map<String, Double> fenced = new HashMap<>();
   private final Set<String> unfenceable = new TreeSet<>();
-  private FailureCase loss = FailureCase.NOTHING;
+  private FailureCase failure = FailureCase.NOTHING;
 
   /** The failing operations, such as {@code web_start_0@n1}. */
   private final Set<String> failing = new HashSet<>();
@@ -73,15 +73,15 @@ final class FailureSimulation implements SimulationListener {
    * @param session the scheduler session
    * @param cib the CIB, which is modified in place
    * @param observed the cluster as observed from that CIB
-   * @param loss the failure
+   * @param failure the failure
    * @return the nodes of each service afterwards; see {@link ServiceLocations}
    */
   Map<String, Set<String>> run(
-      SchedulerSession session, Element cib, Cluster observed, FailureCase loss) {
-    clock += loss.nodes().isEmpty() ? 0 : durations.detectionSeconds();
+      SchedulerSession session, Element cib, Cluster observed, FailureCase failure) {
+    clock += failure.nodes().isEmpty() ? 0 : durations.detectionSeconds();
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
-    loss.effect().apply(cib, request);
-    this.loss = loss;
+    failure.effect().apply(cib, request);
+    this.failure = failure;
     request.failingOperations().forEach(each -> failing.add(each.split("=")[0]));
     Simulation simulation = new Simulation(session, request, this, now);
     Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
@@ -110,7 +110,7 @@ final class FailureSimulation implements SimulationListener {
           for (ActionHead input : inputs.get(action.id())) {
             begin = Math.max(begin, ends.getOrDefault(input.id(), begun));
           }
-          double end = begin + durations.of(action, loss);
+          double end = begin + durations.of(action, failure);
           ends.put(action.id(), end);
           clock = Math.max(clock, end);
           boolean works = !fails(action);

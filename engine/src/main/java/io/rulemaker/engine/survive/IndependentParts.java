@@ -185,14 +185,14 @@ final class IndependentParts {
   }
 
   /** Returns the parts that a failure affects directly. */
-  Set<String> partsAffectedBy(FailureCase loss) {
-    if (one || loss.touches().contains(FailureCase.EVERYWHERE)) {
+  Set<String> partsAffectedBy(FailureCase failure) {
+    if (one || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
       return all; // with a single part, even moving a fence device may displace a service
     }
-    Set<String> touched = on(loss.nodes());
-    touched.addAll(on(loss.touches()));
-    loss.failed().forEach(name -> touched.add(part(name.split(" ")[0])));
-    return touched;
+    Set<String> affected = on(failure.nodes());
+    affected.addAll(on(failure.affectedNodes()));
+    failure.failed().forEach(name -> affected.add(part(name.split(" ")[0])));
+    return affected;
   }
 
   /** Returns the parts that have services on any of the given nodes. */

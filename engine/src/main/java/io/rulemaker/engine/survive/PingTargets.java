@@ -64,18 +64,18 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
    * scenario in which it reaches no host. The hosts are not named, because not every reader of the
    * report may view parameters.
    */
-  List<FailureCase> losses(Collection<String> nodes) {
-    List<FailureCase> losses = new ArrayList<>();
-    losses.add(
+  List<FailureCase> failures(Collection<String> nodes) {
+    List<FailureCase> failures = new ArrayList<>();
+    failures.add(
         new FailureCase(
-            "a ping target of " + resource + " is reached from no node",
+            "a ping target of " + resource + " becomes unreachable from all nodes",
             (cib, request) -> reached(cib, nodes, hosts.size() - 1)));
     for (String node : nodes) {
-      losses.add(
+      failures.add(
           new FailureCase(
-              "node " + node + " reaches no ping target",
+              "node " + node + " cannot reach any ping target",
               (cib, request) -> reached(cib, Set.of(node), 0)));
     }
-    return losses;
+    return failures;
   }
 }

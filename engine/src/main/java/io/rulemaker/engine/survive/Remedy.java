@@ -40,8 +40,8 @@ record Remedy(String command, String service, Change change) {
   }
 
   /** Returns whether the remedy may reduce the impact of a failure. */
-  boolean concerns(FailureCase loss) {
-    return service == null || loss.failed().contains(service);
+  boolean concerns(FailureCase failure) {
+    return service == null || failure.failed().contains(service);
   }
 
   /** Applies a command to the configuration. */

@@ -21,7 +21,7 @@ public record ResilienceSummary(
     List<String> idle,
     List<FailureForecast> forecasts) {
   /** The maximum number of forecasts to keep, because they are sent to every member. */
-  private static final int MOST = 200;
+  private static final int MAX_FORECASTS = 200;
 
   public ResilienceSummary {
     Require.present(version, "version");
@@ -47,6 +47,6 @@ public record ResilienceSummary(
         forecasts.size(),
         (int) forecasts.stream().filter(each -> !each.survived()).count(),
         report.idle(),
-        forecasts.subList(0, Math.min(MOST, forecasts.size())));
+        forecasts.subList(0, Math.min(MAX_FORECASTS, forecasts.size())));
   }
 }

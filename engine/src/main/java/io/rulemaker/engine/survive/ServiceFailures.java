@@ -26,7 +26,7 @@ final class ServiceFailures {
   private static final String MONITOR = "_monitor_10000@";
 
   /** The number of other nodes on which a permanently failed resource is tried. */
-  private static final int TRIED = 4;
+  private static final int MAX_START_ATTEMPTS = 4;
 
   private final Cluster cluster;
   private final Map<String, Set<String>> services;
@@ -112,17 +112,17 @@ final class ServiceFailures {
    * failure is never detected.
    */
   List<FailureCase> all() {
-    List<FailureCase> losses = new ArrayList<>();
+    List<FailureCase> failures = new ArrayList<>();
     for (String name : services.keySet()) {
       if (!name.contains(" ")) {
-        losses.add(once(name));
+        failures.add(once(name));
         if (!unmonitored.containsKey(name)) {
-          losses.add(permanentFailure(name));
-          losses.add(hanging(name));
+          failures.add(permanentFailure(name));
+          failures.add(hanging(name));
         }
       }
     }
-    return losses;
+    return failures;
   }
 
   private FailureCase once(String service) {
@@ -141,9 +141,7 @@ final class ServiceFailures {
     boolean remote =
         cluster.nodes.stream().anyMatch(node -> node.remote && node.name.equals(service));
     return new FailureCase(
-        remote
-            ? "node " + service + " loses power"
-            : "resource " + service + " cannot run any more",
+        remote ? "node " + service + " loses power" : "resource " + service + " fails permanently",
         remote ? Set.of(service) : Set.of(),
         both(service),
         both(service),
@@ -154,7 +152,7 @@ final class ServiceFailures {
           for (Node node : cluster.nodes) {
             request.failingOperations().add(service + "_start_0@" + node.name + "=1");
           }
-          giveUp(service, cib);
+          banRemainingNodes(service, cib);
         });
   }
 
@@ -164,7 +162,7 @@ final class ServiceFailures {
    */
   private FailureCase hanging(String service) {
     return FailureCase.ofServices(
-        "resource " + service + " fails, and its stop hangs",
+        "resource " + service + " fails and its stop hangs",
         both(service),
         Set.of(EstimatedDurations.key(service, "stop")),
         (cib, request) -> {
@@ -188,7 +186,7 @@ final class ServiceFailures {
    * Marks the service's start as already failed on all but a few other nodes. Does nothing if the
    * start has an {@code on-fail} setting, because each failure could then have other effects.
    */
-  private void giveUp(String service, Element cib) {
+  private void banRemainingNodes(String service, Element cib) {
     Primitive primitive = running.get(service);
     for (Element operation : primitive.config.definition().children("operations")) {
       if (operation.children().stream()
@@ -199,7 +197,7 @@ final class ServiceFailures {
     StatusDocument status = new StatusDocument(cib);
     List<String> others = new ArrayList<>(nodes);
     others.removeAll(services.get(service));
-    for (String node : others.subList(Math.min(TRIED, others.size()), others.size())) {
+    for (String node : others.subList(Math.min(MAX_START_ATTEMPTS, others.size()), others.size())) {
       Element state = status.nodeState(node);
       String start = service + "#start_0";
       StatusDocument.setTransientAttribute(

@@ -72,7 +72,7 @@ final class SurvivingVotes {
     for (String winner : nodes) {
       Set<String> others = allExcept(Set.of(winner));
       if (canSurviveWithout(others)) {
-        winners.add(FailureCase.ofPowerFailure(name + ", and " + winner + " goes on", others));
+        winners.add(FailureCase.ofPowerFailure(name + ", and " + winner + " survives", others));
       }
     }
     return winners.isEmpty() ? List.of(lost(name)) : winners;
@@ -88,14 +88,14 @@ final class SurvivingVotes {
    * side, the other nodes are lost. Empty if they cannot continue alone or if one side fences the
    * other.
    */
-  Optional<FailureCase> fromOtherPartition(FailureCase loss) {
-    Set<String> others = allExcept(loss.nodes());
+  Optional<FailureCase> fromOtherPartition(FailureCase failure) {
+    Set<String> others = allExcept(failure.nodes());
     return cluster.options().fencingEnabled
-            || loss.nodes().isEmpty()
+            || failure.nodes().isEmpty()
             || others.isEmpty()
             || !canSurviveWithout(others)
         ? Optional.empty()
-        : Optional.of(FailureCase.ofPowerFailure(loss.name(), others));
+        : Optional.of(FailureCase.ofPowerFailure(failure.name(), others));
   }
 
   private Set<String> allExcept(Set<String> some) {

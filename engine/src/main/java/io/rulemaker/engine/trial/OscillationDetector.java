@@ -61,12 +61,12 @@ public final class OscillationDetector {
       return;
     }
     List<Map<String, Set<String>>> placements = placements(snapshot, policies);
-    Set<String> restless = findOscillating(placements);
-    if (restless.isEmpty()
+    Set<String> oscillating = findOscillating(placements);
+    if (oscillating.isEmpty()
         || !findOscillating(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
       return; // the cluster converges, or would oscillate even without user policies
     }
-    String moved = restless.iterator().next();
+    String moved = oscillating.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
     Map<String, Set<String>> before = placements.get(placements.size() - 2);
     Derivation rule = rule(cluster, moved, policies.user().get());
@@ -74,14 +74,14 @@ public final class OscillationDetector {
         rule.policy(),
         policies.user().get().line(rule),
         rule.rule(),
-        ": ["
+        ": "
             + moved
-            + "] would move at every decision, from "
+            + " would move back and forth between "
             + places(before.get(moved))
-            + " to "
+            + " and "
             + places(last.get(moved))
-            + " and back, although nothing happens; let the rule ask for what is configured or"
-            + " measured, not for where something runs",
+            + " at every decision; base the rule on configuration or measurements, not on"
+            + " current placement",
         null);
   }
 
@@ -127,7 +127,7 @@ public final class OscillationDetector {
         }
       }
     } catch (CibException e) {
-      throw new IllegalStateException("a cluster that was decided cannot be decided again", e);
+      throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
     }
     return all;
   }
@@ -160,16 +160,16 @@ public final class OscillationDetector {
       return Set.of();
     }
     boolean returns = placements.subList(0, last - 1).contains(placements.get(last));
-    Set<String> restless = new TreeSet<>();
+    Set<String> oscillating = new TreeSet<>();
     for (String resource : placements.get(last).keySet()) {
       boolean moved = moved(placements, resource, last);
       long moves =
           IntStream.rangeClosed(1, last).filter(i -> moved(placements, resource, i)).count();
       if (returns && moved || last == MAX_SCHEDULER_RUNS && moves >= MAX_SCHEDULER_RUNS / 2) {
-        restless.add(resource);
+        oscillating.add(resource);
       }
     }
-    return restless;
+    return oscillating;
   }
 
   private static boolean moved(
@@ -187,22 +187,22 @@ public final class OscillationDetector {
    * it.
    */
   static Derivation rule(Cluster cluster, String resource, UserPolicies user) {
-    Conclusions demands = cluster.userConclusions;
+    Conclusions conclusions = cluster.userConclusions;
     List<Object> named = new ArrayList<>();
-    demands.of(Stickiness.class).stream()
+    conclusions.of(Stickiness.class).stream()
         .filter(each -> is(each.resource(), resource))
         .forEach(named::add);
-    demands.of(LocationScore.class).stream()
+    conclusions.of(LocationScore.class).stream()
         .filter(each -> is(each.resource(), resource))
         .forEach(named::add);
-    demands.of(NodeBan.class).stream()
+    conclusions.of(NodeBan.class).stream()
         .filter(each -> is(each.resource(), resource))
         .forEach(named::add);
-    demands.of(ColocationPreference.class).stream()
+    conclusions.of(ColocationPreference.class).stream()
         .filter(each -> is(each.dependent(), resource) || is(each.primary(), resource))
         .forEach(named::add);
     return named.stream()
-        .map(demands::derivationOf)
+        .map(conclusions::derivationOf)
         .findFirst()
         .or(() -> cluster.changedRules.values().stream().findFirst())
         .orElseGet(() -> user.rules().iterator().next());

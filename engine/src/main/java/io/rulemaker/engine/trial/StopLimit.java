@@ -26,7 +26,7 @@ final class StopLimit {
    * The number of services that may always be stopped, because the percentage is quickly reached in
    * a small cluster.
    */
-  private static final int FEW = 3;
+  private static final int MIN_LIMIT = 3;
 
   private StopLimit() {}
 
@@ -47,7 +47,7 @@ final class StopLimit {
                 .filter(resource -> resource.seen.active() && !resource.config.fenceDevice())
                 .filter(resource -> resource.children().isEmpty())
                 .count();
-    int limit = Math.max(FEW, running * percent(snapshot) / 100);
+    int limit = Math.max(MIN_LIMIT, running * percent(snapshot) / 100);
     if (stopped.size() <= limit) {
       return;
     }
@@ -65,7 +65,7 @@ final class StopLimit {
             + stopped.size()
             + " of "
             + running
-            + " services would stop, and run nowhere; correct the rule, or allow it by 'rulemaker"
+            + " services would stop; correct the rule, or allow this with 'rulemaker"
             + " property set "
             + OPTION
             + "=100%'",

@@ -104,19 +104,19 @@ class ExplainerTest {
   @Test
   void reportsScoreSourcesAndDecidingComparison() {
     List<String> why = resource("A");
-    assertSays(why, "is restarted there");
-    assertSays(why, "n1 was chosen: its score [100] is higher than that of n2 [");
-    assertSays(why, "], most by [likes-n1]");
+    assertSays(why, "will be restarted");
+    assertSays(why, "chose n1: its score 100 is higher than ");
+    assertSays(why, " on n2, mainly because of 'likes-n1'");
     assertSays(why, "+100  likes-n1: a location constraint with no role");
-    assertSays(why, "stop on n1 [A_stop_0]: done, it failed and is recovered");
+    assertSays(why, "stop on n1 [A_stop_0]: done, the resource failed and is being recovered");
   }
 
   @Test
   void explainsRestartOfDependentResource() {
     List<String> why = resource("B");
-    assertSays(why, "now started on n1, is restarted there");
-    assertSays(why, "stop on n1 [B_stop_0]: done, it must start again: required A start");
-    assertSays(why, "start on n1 [B_start_0]: done, required A start; because of A_start_0");
+    assertSays(why, "now started on n1, will be restarted");
+    assertSays(why, "stop on n1 [B_stop_0]: done, the resource must restart: required A start");
+    assertSays(why, "start on n1 [B_start_0]: done, required A start; triggered by A_start_0");
   }
 
   @Test
@@ -128,7 +128,7 @@ class ExplainerTest {
         List.of(),
         explainer.obstacles(
             decision.cluster().resource("C"), decision.cluster().nodes.named("n2")));
-    assertSays(resource("C"), "now started on n2, stays so");
+    assertSays(resource("C"), "now started on n2, no change");
   }
 
   @Test

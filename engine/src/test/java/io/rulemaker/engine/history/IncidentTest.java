@@ -105,7 +105,7 @@ class IncidentTest {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
     loss(60_000, "s1");
     decision(62_000, "fencing of s1 failed");
-    assertEquals("s1 was lost: NOT OVER: web away since 11:07:39Z", incidents().get(0).account());
+    assertEquals("s1 was lost: ONGOING: web down since 11:07:39Z", incidents().get(0).account());
   }
 
   /** A requested move is not an incident, and losing one of several instances is not an outage. */
@@ -141,7 +141,7 @@ class IncidentTest {
     operation(61_000, "stop", "web", "s3", 0, 1_000);
     Timeline later = builder.build().until(BEGIN_MS + 90_000);
     assertEquals(
-        "s1 was lost: NOT OVER: web away since 11:07:40Z (no quorum)",
+        "s1 was lost: ONGOING: web down since 11:07:40Z (no quorum)",
         Incident.in(later).get(0).account());
 
     // s1 returns and becomes leader; s2 is fenced.
@@ -152,7 +152,7 @@ class IncidentTest {
     builder.runs(BEGIN_MS + 95_200, Map.of());
     operation(99_000, "start", "web", "s1", 0, 1_000);
     assertEquals(1, incidents().size(), incidents().toString());
-    assertEquals("s1 was lost: [1] services were away, up to 39.0 s", incidents().get(0).account());
+    assertEquals("s1 was lost: 1 service was down for up to 39.0 s", incidents().get(0).account());
     assertEquals(39_000, incidents().get(0).toMs() - incidents().get(0).fromMs());
   }
 
@@ -193,7 +193,7 @@ class IncidentTest {
     operation(11_000, "stop", "web", "s1", 0, 900);
     builder.news(BEGIN_MS + 60_000, "later");
     Incident incident = incidents().get(0);
-    assertEquals("s1 is on standby: NOT OVER: web away since 11:06:50Z", incident.account());
+    assertEquals("s1 is on standby: ONGOING: web down since 11:06:50Z", incident.account());
     configured(70_000, STOPPED);
     builder.news(BEGIN_MS + 90_000, "later");
     assertEquals(

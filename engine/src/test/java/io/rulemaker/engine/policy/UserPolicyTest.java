@@ -185,7 +185,7 @@ class UserPolicyTest {
             new PlacementReasons());
     assertTrue(
         decision.cluster().problems.stream()
-            .anyMatch(problem -> problem.message().contains("[n2], and the cluster cannot fence")));
+            .anyMatch(problem -> problem.message().contains("n2, but fencing is unavailable")));
   }
 
   private static boolean isFencing(Action action) {

@@ -89,7 +89,7 @@ class FailureReportTest {
     assertEquals("resource param power pcmk_host_list=n2,n3,n1", loss.remedy());
     FailureForecast alone =
         of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
-    assertNull(alone.remedy(), "a device of one host reaches no other");
+    assertNull(alone.remedy(), "a single-host device cannot fence other hosts");
     assertTrue(alone.advice().startsWith("n1: add the node to pcmk_host_list"), alone.advice());
   }
 
@@ -108,7 +108,8 @@ class FailureReportTest {
     assertEquals(List.of("ip"), loss.stops());
     assertEquals("configure monitor ip 11s", loss.remedy());
     FailureForecast promoted = of(forecasts, "resource db fails once");
-    assertEquals(List.of("db (promoted)"), promoted.stops(), "its monitor looks at the others");
+    assertEquals(
+        List.of("db (promoted)"), promoted.stops(), "its monitor covers only the other role");
     assertEquals("configure monitor db:Promoted 11s", promoted.remedy());
   }
 
@@ -141,7 +142,7 @@ class FailureReportTest {
     String text = FENCED.replace("node n3\n", "") + "property witness=w:7820\n";
     FailureReport report = report(text);
     assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
-    FailureForecast both = of(report.pairs(), "node n1 loses power, and the witness is lost");
+    FailureForecast both = of(report.pairs(), "node n1 loses power, and the witness fails");
     assertEquals(List.of("web"), both.stops());
   }
 
@@ -166,7 +167,7 @@ class FailureReportTest {
     for (SimulatedFailure one : singles) {
       for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
         FailureForecast put = report.both(one, other);
-        FailureForecast played = report.play(one.loss().and(other.loss())).forecast();
+        FailureForecast played = report.simulate(one.loss().and(other.loss())).forecast();
         assertEquals(played.stops(), put.stops(), put.loss());
         assertEquals(played.twice(), put.twice(), put.loss());
         assertEquals(played.away().keySet(), put.away().keySet(), put.loss());
@@ -261,12 +262,12 @@ class FailureReportTest {
               primitive neighbour ocf:heartbeat:Dummy op monitor interval=10s
               colocation together inf: neighbour web
               """;
-    FailureForecast loss = of(report(text).singles(), "resource web fails, and its stop hangs");
+    FailureForecast loss = of(report(text).singles(), "resource web fails and its stop hangs");
     assertEquals(Set.of("neighbour", "web"), loss.away().keySet());
     // 40 s stop timeout, 5 s fencing and 2 s start.
     assertEquals(47, loss.away().get("web"), 2);
     String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
-    FailureForecast held = of(report(unfenced).singles(), "resource web fails, and its stop hangs");
+    FailureForecast held = of(report(unfenced).singles(), "resource web fails and its stop hangs");
     assertEquals(List.of("web"), held.stops());
   }
 
@@ -283,9 +284,11 @@ class FailureReportTest {
     FailureReport report = report(text);
     assertEquals(List.of(), report.idle());
     List<FailureForecast> forecasts = report.singles();
-    assertEquals(Set.of("web"), of(forecasts, "node n1 reaches no ping target").away().keySet());
     assertEquals(
-        List.of("web"), of(forecasts, "a ping target of reach is reached from no node").stops());
+        Set.of("web"), of(forecasts, "node n1 cannot reach any ping target").away().keySet());
+    assertEquals(
+        List.of("web"),
+        of(forecasts, "a ping target of reach becomes unreachable from all nodes").stops());
   }
 
   /** The lost node runs only the fence device, which then moves to the service's node. */

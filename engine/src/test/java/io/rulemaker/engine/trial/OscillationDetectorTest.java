@@ -114,7 +114,7 @@ class OscillationDetectorTest {
     try {
       OscillationDetector.check(snapshot, new Scheduler(policies).schedule(snapshot));
     } finally {
-      assertEquals(before, CibWriter.write(snapshot.cib()), "it is tried on a copy");
+      assertEquals(before, CibWriter.write(snapshot.cib()), "the check runs on a copy");
     }
   }
 
@@ -127,7 +127,7 @@ class OscillationDetectorTest {
         failure
             .getMessage()
             .startsWith(
-                "mine.drl:4: rule 'moves it': [web] would move at every decision, from n2 to n1"),
+                "mine.drl:4: rule 'moves it': web would move back and forth between n2 and n1"),
         failure.getMessage());
   }
 
@@ -168,8 +168,7 @@ class OscillationDetectorTest {
     if (refused) {
       String message = assertThrows(PolicyFailure.class, check).getMessage();
       assertTrue(
-          message.startsWith(
-              "mine.drl:4: rule 'forgot a condition': 8 of 8 services would stop, and run nowhere"),
+          message.startsWith("mine.drl:4: rule 'forgot a condition': 8 of 8 services would stop;"),
           message);
     } else {
       assertDoesNotThrow(check);
@@ -207,12 +206,12 @@ class OscillationDetectorTest {
                     WEB.formatted(meta("m", "allow-migrate")),
                     "Running( resource == \"web\", $node : node )",
                     "-5"));
-    assertTrue(migrates.getMessage().contains("[web] would move"), migrates.getMessage());
+    assertTrue(migrates.getMessage().contains("web would move"), migrates.getMessage());
     PolicyFailure stops =
         assertThrows(
             PolicyFailure.class,
             () -> check("Running( resource == \"web\" ) ClusterNode( $node : name )", "-1000000"));
-    assertTrue(stops.getMessage().contains("from nowhere to n"), stops.getMessage());
+    assertTrue(stops.getMessage().contains("between nowhere and n"), stops.getMessage());
   }
 
   /**

@@ -49,7 +49,7 @@ public final class RecordingReader implements AutoCloseable {
     } catch (NoSuchFileException e) {
       throw new RecordingException(file + ": no such file", e);
     } catch (IOException e) {
-      throw new RecordingException(file + ": cannot be read: " + e.getMessage(), e);
+      throw new RecordingException(file + ": cannot read: " + e.getMessage(), e);
     }
     this.header = readHeader();
   }
@@ -88,18 +88,20 @@ public final class RecordingReader implements AutoCloseable {
     try {
       read = line == null ? null : new ObjectMapper().readValue(line, RecordingHeader.class);
     } catch (JsonProcessingException e) {
-      throw new RecordingException(file + ":1: this is no recording", e);
+      throw new RecordingException(
+          file + ":1: not a recording; expected a file written by 'rulemaker record'", e);
     } catch (IOException e) {
       throw new RecordingException(file + ":1: " + e.getMessage(), e);
     }
     if (read == null || !RecordingHeader.FORMAT.equals(read.format())) {
-      throw new RecordingException(file + ":1: this is no recording", null);
+      throw new RecordingException(
+          file + ":1: not a recording; expected a file written by 'rulemaker record'", null);
     }
     if (read.schema() < 1 || read.schema() > RecordingHeader.SCHEMA) {
       throw new RecordingException(
           String.format(
-              "%s:1: recording in schema [%s], but this version reads 1 to [%s]; use the"
-                  + " version that wrote it: %s",
+              "%s:1: unsupported recording schema %s: expected 1 to %s; replay it with the"
+                  + " version that wrote it (%s)",
               file, read.schema(), RecordingHeader.SCHEMA, read.by()),
           null);
     }
@@ -119,16 +121,13 @@ public final class RecordingReader implements AutoCloseable {
         if (envelope.isPresent() && envelope.get().message() instanceof Recording recording) {
           return recording;
         }
-        notices.accept(at() + "is of a newer version, and was passed over");
+        notices.accept(place() + ": skipped an entry written by a newer version");
       } catch (WireException e) {
-        throw new RecordingException(file + ":" + lines + ": damaged: " + e.getMessage(), e);
+        throw new RecordingException(
+            file + ":" + lines + ": corrupt recording: " + e.getMessage(), e);
       }
     }
     return null;
-  }
-
-  private String at() {
-    return place() + ": this line ";
   }
 
   /** Returns the file name and number of the line read last. */
@@ -153,14 +152,15 @@ public final class RecordingReader implements AutoCloseable {
       }
     } catch (EOFException e) {
       over = true;
-      notices.accept(file + ": cut off: the recorder was killed, or records still");
+      notices.accept(file + ": truncated: the recorder was killed or is still running");
       return null;
     } catch (IOException e) {
-      throw new RecordingException(file + ":" + lines + ": damaged: " + e.getMessage(), e);
+      throw new RecordingException(
+          file + ":" + lines + ": corrupt recording: " + e.getMessage(), e);
     }
     over = true;
     if (line.size() > 0) {
-      notices.accept(at() + "is cut off, and was passed over");
+      notices.accept(place() + ": skipped a truncated line");
     }
     return null;
   }

@@ -85,7 +85,7 @@ public final class RecordingReplay {
       } catch (RuntimeException | StackOverflowError e) {
         String why = String.valueOf(e).lines().findFirst().orElse("");
         throw new RecordingException(
-            reader.place() + ": damaged, this cannot be decided again: " + why, e);
+            reader.place() + ": corrupt recording: cannot recompute this step: " + why, e);
       }
     }
     return new Result(segments, steps, decisions, differences);
@@ -114,16 +114,16 @@ public final class RecordingReplay {
     try {
       controller.step(step.events(), atMs);
     } catch (UnrecordedDecisionException e) {
-      giveUp("a decision is made that the cluster did not make");
+      abandonSegment("the replay made a decision that was not recorded");
       return;
     }
     if (!recorded.isEmpty()) {
       decisions += recorded.size();
-      giveUp("the cluster made a decision that is not made now: " + recorded.peek().causes());
+      abandonSegment("the replay did not make a recorded decision: " + recorded.peek().causes());
     }
   }
 
-  private void giveUp(String why) {
+  private void abandonSegment(String why) {
     differences++;
     controller = null;
     listener.lost(atMs, why);

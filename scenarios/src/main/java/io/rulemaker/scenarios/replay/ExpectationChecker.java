@@ -49,7 +49,7 @@ record ExpectationChecker(
       return places(e.line(), e.resource(), "runs unpromoted on", e.nodes(), this::unpromotedNodes);
     }
     if (expectation instanceof Believed e) {
-      return places(e.line(), e.resource(), "is believed to run on", e.nodes(), view::nodesOf);
+      return places(e.line(), e.resource(), "is reported on", e.nodes(), view::nodesOf);
     }
     if (expectation instanceof NodeState e) {
       String actual = String.valueOf(view.nodeState(e.node()));
@@ -62,7 +62,7 @@ record ExpectationChecker(
       return because(e);
     }
     if (expectation instanceof FailCount e) {
-      String what = e.resource() + " has failed on " + e.node() + " times: ";
+      String what = "fail count of " + e.resource() + " on " + e.node() + ": ";
       return outcome(e.line(), what + e.count(), what + view.failCount(e.resource(), e.node()));
     }
     if (expectation instanceof Flagged e) {
@@ -100,15 +100,15 @@ record ExpectationChecker(
     if (expectation instanceof NothingMoved e) {
       List<CompletedAction> found =
           log.actions().stream().filter(CompletedAction::changes).toList();
-      return new Outcome(e.line(), "nothing is moved", "done: " + found, found.isEmpty());
+      return new Outcome(e.line(), "nothing moved", "done: " + found, found.isEmpty());
     }
-    throw new IllegalArgumentException("no check for " + expectation);
+    throw new IllegalArgumentException("Unsupported expectation: " + expectation);
   }
 
   private String listed() {
     List<CompletedAction> changes =
         log.actions().stream().filter(CompletedAction::changes).toList();
-    return changes.isEmpty() ? "nothing was done" : "done: " + changes;
+    return changes.isEmpty() ? "no actions were executed" : "done: " + changes;
   }
 
   private boolean inOrder(List<String> patterns) {
@@ -176,27 +176,27 @@ record ExpectationChecker(
   }
 
   private Outcome because(Because e) {
-    List<String> said = new ArrayList<>();
+    List<String> explanations = new ArrayList<>();
     for (ExplainedEffect why : log.reasons()) {
       boolean concerned =
           why.subject().equals(e.subject())
               || primitives(e.subject()).stream()
                   .anyMatch(p -> ActualState.isInstanceOfResource(p, why.subject()));
       if (concerned) {
-        said.add(why.what() + ": " + why.because());
+        explanations.add(why.what() + ": " + why.because());
       }
     }
     for (String cause : log.causes()) {
       if (cause.contains(e.subject())) {
-        said.add(cause);
+        explanations.add(cause);
       }
     }
     String text = e.text().toLowerCase(Locale.ROOT);
-    boolean met = said.stream().anyMatch(s -> s.toLowerCase(Locale.ROOT).contains(text));
+    boolean met = explanations.stream().anyMatch(s -> s.toLowerCase(Locale.ROOT).contains(text));
     return new Outcome(
         e.line(),
-        "it is said of " + e.subject() + ": " + e.text(),
-        said.isEmpty() ? "nothing was said of it" : "it was said: " + said,
+        "the explanation for " + e.subject() + " contains: " + e.text(),
+        explanations.isEmpty() ? "there is no explanation" : "the explanation is " + explanations,
         met);
   }
 

@@ -55,8 +55,8 @@ record Placements(Element cib, ActualState world, View view) {
     Set<String> believed = view.nodesOf(primitive);
     if (!believed.equals(running)) {
       return believed.isEmpty()
-          ? "the cluster believes it to be stopped"
-          : "the cluster believes it to run on " + String.join(", ", believed);
+          ? "the cluster reports it as stopped"
+          : "the cluster reports it on " + String.join(", ", believed);
     }
     if (view.hasStatusFlag(primitive, "blocked")) {
       return "blocked";

@@ -56,7 +56,7 @@ public final class Replay implements Watcher {
   private final Element cib;
   private final ReplayedCluster cluster;
   private List<ExplainedEffect> reasons = List.of();
-  private final Set<String> inTouch = new TreeSet<>();
+  private final Set<String> connected = new TreeSet<>();
   private int decisions;
   private int actions;
   private int checks;
@@ -132,14 +132,14 @@ public final class Replay implements Watcher {
    */
   private void viewed(String node, List<String> members) {
     List<String> lost =
-        inTouch.stream()
+        connected.stream()
             .filter(other -> !members.contains(other) && !cluster.up().contains(other))
             .toList();
     if (!lost.isEmpty()) {
-      inTouch.removeAll(lost);
+      connected.removeAll(lost);
       listener.heard(timeMs(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
     }
-    inTouch.addAll(members);
+    connected.addAll(members);
   }
 
   @Override
@@ -153,7 +153,7 @@ public final class Replay implements Watcher {
     if (effect instanceof Effect.Decided decided) {
       decisions++;
       Effect.Decided shown =
-          cluster.virtual().network().isCut() ? signed(decided, service) : decided;
+          cluster.virtual().network().isCut() ? withLeader(decided, service) : decided;
       log.decided(shown, reasons);
       listener.decided(timeMs(), shown, reasons);
     } else if (effect instanceof Effect.TransitionEnded end) {
@@ -167,17 +167,17 @@ public final class Replay implements Watcher {
    * Adds the name of the deciding node, because several nodes make decisions in a partitioned
    * cluster.
    */
-  private static Effect.Decided signed(Effect.Decided decided, SimulatedService by) {
+  private static Effect.Decided withLeader(Effect.Decided decided, SimulatedService by) {
     List<String> causes = new ArrayList<>(decided.causes());
-    causes.add(by.node() + " decides");
+    causes.add("decided by " + by.node());
     return new Effect.Decided(decided.transition(), causes, decided.summary(), decided.actions());
   }
 
   @Override
   public void left(String node, MemberOutput.Leave leave) {
-    inTouch.remove(node);
+    connected.remove(node);
     for (String service : world().servicesOn(node)) {
-      world().violated(node + " left while " + service + " was running there");
+      world().violated(node + " left the cluster while " + service + " was still running on it");
     }
   }
 
@@ -205,7 +205,7 @@ public final class Replay implements Watcher {
     int number = 0;
     try {
       start();
-      listener.rests(timeMs(), placements(view()));
+      listener.converged(timeMs(), placements(view()));
       for (Step step : scenario.steps()) {
         number++;
         if (number > 1 || !step.actions().isEmpty()) {
@@ -214,11 +214,11 @@ public final class Replay implements Watcher {
         }
         listener.step(timeMs(), number, title(step));
         run(step, runner);
-        rest(step, number);
+        checkStep(step, number);
       }
     } catch (NotConvergedException e) {
       int line = number == 0 ? 1 : scenario.steps().get(number - 1).line();
-      fail(line, number, "the cluster comes to rest", e.getMessage() + causes());
+      fail(line, number, "the cluster converges", e.getMessage() + causes());
     }
   }
 
@@ -226,7 +226,7 @@ public final class Replay implements Watcher {
     List<String> last = log.causes();
     return last.isEmpty()
         ? ""
-        : "; the last causes were " + last.subList(Math.max(0, last.size() - 3), last.size());
+        : "; the last triggers were " + last.subList(Math.max(0, last.size() - 3), last.size());
   }
 
   private void start() {
@@ -234,7 +234,8 @@ public final class Replay implements Watcher {
     List<String> nodes = recorded.onlineNodes();
     listener.step(0, 0, "the cluster starts");
     if (!nodes.isEmpty()) {
-      listener.happened(0, "as recorded, with " + String.join(", ", nodes) + " up");
+      listener.happened(
+          0, "resuming from the recorded status with " + String.join(", ", nodes) + " online");
       recorded.transferTo(world());
       listener.resumes(recorded.services());
       cluster.resume(nodes, cib);
@@ -258,12 +259,12 @@ public final class Replay implements Watcher {
     cluster.pass(waitMs);
   }
 
-  private void rest(Step step, int number) {
+  private void checkStep(Step step, int number) {
     View view = view();
-    listener.rests(timeMs(), placements(view));
+    listener.converged(timeMs(), placements(view));
     for (String violation : world().drainViolations()) {
       if (!isExpected(violation, step)) {
-        fail(step.line(), number, "this never happens", violation);
+        fail(step.line(), number, "no safety violation", violation);
       }
     }
     ExpectationChecker check =
@@ -308,7 +309,7 @@ public final class Replay implements Watcher {
     if (step.name() != null) {
       return step.name();
     }
-    return step.actions().isEmpty() ? "what is expected now" : "";
+    return step.actions().isEmpty() ? "check the current state" : "";
   }
 
   private long timeMs() {

@@ -47,7 +47,7 @@ public interface ReplayListener {
   default void note(long timeMs, String text) {}
 
   /** Called when the cluster has converged, with the actual locations of resources. */
-  default void rests(long timeMs, List<ResourceLocation> placements) {}
+  default void converged(long timeMs, List<ResourceLocation> placements) {}
 
   /** Called when an expectation has been checked. */
   default void checked(int line, String expected, String actual, boolean met) {}

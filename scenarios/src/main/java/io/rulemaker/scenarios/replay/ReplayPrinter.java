@@ -49,11 +49,11 @@ public final class ReplayPrinter implements ReplayListener {
 
   @Override
   public void decided(long timeMs, Effect.Decided decided, List<ExplainedEffect> why) {
-    String nothing = why.isEmpty() && decided.actions() == 0 ? ": nothing to do" : "";
+    String nothing = why.isEmpty() && decided.actions() == 0 ? " (no actions)" : "";
     line(
         timeMs,
         "decision " + ++decisions,
-        "because " + String.join("; ", decided.causes()) + nothing);
+        "triggered by: " + String.join("; ", decided.causes()) + nothing);
     int subjects = why.stream().mapToInt(w -> w.subject().length()).max().orElse(0);
     int whats = why.stream().mapToInt(w -> w.what().length()).max().orElse(0);
     for (ExplainedEffect reason : why) {
@@ -75,8 +75,8 @@ public final class ReplayPrinter implements ReplayListener {
     if (ending.outcome() != Outcome.COMPLETE) {
       String text =
           ending.outcome() == Outcome.ABORTED
-              ? "given up, because something changed or failed"
-              : "ended early: what is left waits for something that will not come";
+              ? "aborted by a change or failure"
+              : "incomplete: the remaining actions are blocked";
       line(timeMs, "decision " + decisions, text);
     }
   }
@@ -87,7 +87,7 @@ public final class ReplayPrinter implements ReplayListener {
   }
 
   @Override
-  public void rests(long timeMs, List<ResourceLocation> placements) {
+  public void converged(long timeMs, List<ResourceLocation> placements) {
     List<String> changed = new ArrayList<>();
     for (ResourceLocation placement : placements) {
       String text = placement.text();
@@ -96,14 +96,14 @@ public final class ReplayPrinter implements ReplayListener {
       }
     }
     if (changed.isEmpty()) {
-      line(timeMs, "now", "everything is where it was");
+      line(timeMs, "now", "no placement changes");
       return;
     }
     line(timeMs, "now", changed.get(0));
     changed.subList(1, changed.size()).forEach(this::more);
     int others = placements.size() - changed.size();
     if (others > 0) {
-      more("(" + others + (others == 1 ? " other as before)" : " others as before)"));
+      more("(" + others + (others == 1 ? " other unchanged)" : " others unchanged)"));
     }
   }
 
@@ -146,7 +146,7 @@ public final class ReplayPrinter implements ReplayListener {
             + ")");
     for (ReplayResult.Failure failure : result.failures()) {
       lines.add(
-          "%s:%s: step %s: expected [%s], but [%s]"
+          "%s:%s: step %s: expected [%s], actual [%s]"
               .formatted(
                   result.file(),
                   failure.line(),

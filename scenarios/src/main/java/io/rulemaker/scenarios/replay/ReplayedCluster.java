@@ -42,7 +42,7 @@ final class ReplayedCluster {
   private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
 
   /** The interval between convergence checks, in ms. */
-  private static final long LOOK_MS = 20;
+  private static final long POLL_INTERVAL_MS = 20;
 
   /**
    * How long the cluster must stay idle to count as converged, in ms. Longer than any message is in
@@ -51,7 +51,7 @@ final class ReplayedCluster {
   private static final long IDLE_PERIOD_MS = 100;
 
   /** The client timeout for a command, in ms. */
-  private static final long PATIENCE_MS = 60_000;
+  private static final long TIMEOUT_MS = 60_000;
 
   private final VirtualCluster cluster;
   private final Consumer<String> notes;
@@ -203,11 +203,11 @@ final class ReplayedCluster {
     SimulatedMachine machine = cluster.machine(node);
     machine.service().ask(new Command.Happen(new Event.ShutdownRequested(node)), reply -> {});
     settle();
-    long endMs = cluster.time().nowMs() + PATIENCE_MS;
+    long endMs = cluster.time().nowMs() + TIMEOUT_MS;
     while (machine.serves() && cluster.next(endMs)) {
       // run until the service has left the cluster
     }
-    machine.powerOff("it is shut down");
+    machine.powerOff("shutdown");
     settle();
   }
 
@@ -218,13 +218,13 @@ final class ReplayedCluster {
 
   /** Waits for a leader, sends it a command, and waits for the reply. */
   void ask(Command command) {
-    long endMs = cluster.time().nowMs() + PATIENCE_MS;
+    long endMs = cluster.time().nowMs() + TIMEOUT_MS;
     Reply.State state = state();
     while (state == null && !up().isEmpty() && cluster.next(endMs)) {
       state = state();
     }
     if (state == null) {
-      notes.accept("no node is there to be told of it");
+      notes.accept("the command was not sent because no member is available");
       return;
     }
     ask(cluster.machine(state.node()), command);
@@ -233,7 +233,7 @@ final class ReplayedCluster {
   /** Sends a command to a member and waits for the reply. */
   void ask(SimulatedMachine member, Command command) {
     Reply[] answer = new Reply[1];
-    long endMs = cluster.time().nowMs() + PATIENCE_MS;
+    long endMs = cluster.time().nowMs() + TIMEOUT_MS;
     member.service().ask(command, reply -> answer[0] = reply);
     while (answer[0] == null && cluster.next(endMs)) {
       // run until the command has been persisted and answered
@@ -251,11 +251,11 @@ final class ReplayedCluster {
     while (cluster.time().nowMs() - busyMs < IDLE_PERIOD_MS) {
       if (cluster.time().nowMs() > endMs) {
         throw new NotConvergedException(
-            "the cluster does not come to rest: something is still under way after ["
+            "the cluster did not converge: actions are still pending after "
                 + CONVERGENCE_TIMEOUT_MS / 60_000
-                + " min]");
+                + " min");
       }
-      run(LOOK_MS, before, "in this step");
+      run(POLL_INTERVAL_MS, before, "in this step");
       busyMs = isClusterIdle() ? busyMs : cluster.time().nowMs();
     }
   }
@@ -291,7 +291,7 @@ final class ReplayedCluster {
 
   /** Advances time without waiting for actions in progress to complete. */
   void run(long ms) {
-    run(ms, decisions, "while it should have waited");
+    run(ms, decisions, "while waiting");
   }
 
   private void run(long ms, int before, String when) {
@@ -299,7 +299,7 @@ final class ReplayedCluster {
     while (cluster.next(endMs)) {
       if (decisions - before > MAX_DECISIONS) {
         throw new NotConvergedException(
-            "the cluster does not come to rest: it decided [" + MAX_DECISIONS + "] times " + when);
+            "the cluster did not converge: " + MAX_DECISIONS + " decisions " + when);
       }
     }
   }

@@ -109,10 +109,11 @@ record StepRunner(
       cluster.backUp(up(List.of(a.node()), "backed up").get(0));
     } else if (action instanceof ReplaceDisks a) {
       MemberDocument content = diskContent(a.content());
-      happened.accept(named(a.nodes()) + (content == null ? " wiped" : " returned to the backup"));
+      happened.accept(
+          named(a.nodes()) + (content == null ? " wiped" : " restored from the backup"));
       for (String node : a.nodes()) {
         SimulatedMachine machine = cluster.virtual().machine(node);
-        machine.powerOff("its disk is replaced");
+        machine.powerOff("disk replacement");
         machine.disk().replace(content);
       }
     } else if (action instanceof Recover a) {
@@ -128,7 +129,7 @@ record StepRunner(
       return null;
     }
     if (cluster.backup() == null) {
-      throw new InapplicableStepException("there is no backup; add an earlier step [backup: NODE]");
+      throw new InapplicableStepException("no backup exists; add an earlier step 'backup: NODE'");
     }
     return content == DiskContent.RESTORED ? cluster.backup().restored() : cluster.backup();
   }
@@ -137,7 +138,7 @@ record StepRunner(
     if (action instanceof JoinNodes a) {
       for (String node : a.nodes()) {
         if (cluster.up().contains(node)) {
-          throw new InapplicableStepException("node [" + node + "] is up already");
+          throw new InapplicableStepException("node '" + node + "' is already up");
         }
       }
       happened.accept(String.join(", ", a.nodes()) + " up");
@@ -162,21 +163,22 @@ record StepRunner(
         machine.powerOff("power loss");
       }
     } else if (action instanceof Freeze a) {
-      String what = a.frozen() ? (a.host() ? "frozen" : "frozen: the cluster service") : "thawed";
+      String what = a.frozen() ? (a.host() ? "frozen" : "node service frozen") : "thawed";
       for (SimulatedMachine machine : up(a.nodes(), what)) {
         machine.freeze(a.frozen(), a.host());
       }
     } else if (action instanceof StepClocks a) {
-      for (SimulatedMachine machine : up(a.nodes(), "clock set by " + a.byMs() / 1000 + " s")) {
+      for (SimulatedMachine machine : up(a.nodes(), "clock stepped by " + a.byMs() / 1000 + " s")) {
         machine.stepClock(a.byMs());
       }
     } else if (action instanceof FillDisks a) {
-      for (SimulatedMachine machine : up(a.nodes(), a.full() ? "disk full" : "disk works")) {
+      for (SimulatedMachine machine : up(a.nodes(), a.full() ? "disk full" : "disk recovered")) {
         machine.disk().setFull(a.full());
         machine.disk().setExtraLatency(0);
       }
     } else if (action instanceof SlowDisks a) {
-      for (SimulatedMachine machine : up(a.nodes(), "disk slower by " + a.byMs() + " ms")) {
+      for (SimulatedMachine machine :
+          up(a.nodes(), "disk latency increased by " + a.byMs() + " ms")) {
         machine.disk().setExtraLatency(a.byMs());
       }
     } else {
@@ -191,8 +193,8 @@ record StepRunner(
       List<String> others = a.to().isEmpty() ? cluster.allExcept(a.from()) : a.to();
       happened.accept(
           named(a.from())
-              + (a.oneWay() ? " not heard by " : " cut off from ")
-              + (a.to().isEmpty() ? "the others" : named(others)));
+              + (a.oneWay() ? " cannot send to " : " isolated from ")
+              + (a.to().isEmpty() ? "the other nodes" : named(others)));
       for (String from : a.from()) {
         for (String to : others) {
           network.cut(from, to);
@@ -202,10 +204,10 @@ record StepRunner(
         }
       }
     } else if (action instanceof Heal a) {
-      happened.accept("network works" + (a.nodes().isEmpty() ? "" : " at " + named(a.nodes())));
+      happened.accept("network restored" + (a.nodes().isEmpty() ? "" : " for " + named(a.nodes())));
       (a.nodes().isEmpty() ? cluster.allExcept(List.of()) : a.nodes()).forEach(network::heal);
     } else if (action instanceof SlowDown a) {
-      happened.accept("network slower by " + a.byMs() + " ms at " + named(a.nodes()));
+      happened.accept("network latency increased by " + a.byMs() + " ms for " + named(a.nodes()));
       a.nodes().forEach(node -> network.slow(node, a.byMs()));
     } else {
       return false;
@@ -228,7 +230,7 @@ record StepRunner(
     List<String> all = cluster.allExcept(List.of());
     for (String node : nodes) {
       if (!all.contains(node)) {
-        throw new InapplicableStepException("there is no node [" + node + "]; there are " + all);
+        throw new InapplicableStepException("unknown node '" + node + "'; expected one of " + all);
       }
     }
     return String.join(", ", nodes);
@@ -247,7 +249,7 @@ record StepRunner(
   private void requireUp(String node) throws InapplicableStepException {
     if (!cluster.up().contains(node)) {
       throw new InapplicableStepException(
-          "node [" + node + "] is not up; the nodes that are: " + cluster.up());
+          "node '" + node + "' is down; the nodes that are up are " + cluster.up());
     }
   }
 
@@ -257,7 +259,9 @@ record StepRunner(
       cluster.virtual().world().repair(a.resource(), a.node());
     } else if (action instanceof BreakFencing a) {
       happened.accept(
-          "fencing of " + String.join(", ", a.nodes()) + (a.broken() ? " broke" : " works again"));
+          "fencing of "
+              + String.join(", ", a.nodes())
+              + (a.broken() ? " will fail" : " works again"));
       a.nodes().forEach(node -> cluster.virtual().fencer().setBroken(node, a.broken()));
     } else if (action instanceof SetTransientAttribute a) {
       requireUp(a.node());
@@ -296,16 +300,15 @@ record StepRunner(
               .injectServiceFailure(primitive, action.node(), action.exitCode());
       anywhere |= !broken.isEmpty();
       if (!broken.isEmpty()) {
-        happened.accept(primitive + " broke on " + String.join(", ", broken));
+        happened.accept(primitive + " failed on " + String.join(", ", broken));
       }
     }
     if (!anywhere) {
       throw new InapplicableStepException(
-          "resource ["
+          "cannot fail resource '"
               + action.resource()
-              + "] does not run"
-              + (action.node() == null ? " anywhere" : " on [" + action.node() + "]")
-              + ", so it cannot break there");
+              + "': it is not running"
+              + (action.node() == null ? " anywhere" : " on " + action.node()));
     }
     return waitMs;
   }
@@ -313,7 +316,7 @@ record StepRunner(
   private void requireConfigured(String resource) throws InapplicableStepException {
     if (!View.isConfigured(cluster.cib(), resource)) {
       throw new InapplicableStepException(
-          "resource [%s] is not configured; there are %s"
+          "unknown resource '%s'; expected one of %s"
               .formatted(resource, View.resources(cluster.cib()).keySet()));
     }
   }
@@ -329,7 +332,7 @@ record StepRunner(
             + " of "
             + action.resource()
             + (action.node() == null ? "" : " on " + action.node())
-            + (action.hangs() ? " will hang" : " will return [" + action.exitCode() + "]"));
+            + (action.hangs() ? " will hang" : " will return " + action.exitCode()));
     long waitMs = 0;
     for (String primitive : View.primitives(cluster.cib(), action.resource())) {
       cluster
@@ -359,7 +362,10 @@ record StepRunner(
     long everyMs = cluster.virtual().world().longestMonitorIntervalMs(primitive, node);
     if (everyMs == 0) {
       notes.accept(
-          "no monitor of " + primitive + " on " + node + ": the cluster does not see its failure");
+          primitive
+              + " has no monitor on "
+              + node
+              + ", so the cluster does not detect its failure");
       return MARGIN_MS;
     }
     return everyMs + 2 * timing.monitorMs() + MARGIN_MS;
@@ -401,7 +407,7 @@ record StepRunner(
     }
     if (action instanceof Clear a) {
       edit.clear(a.resource(), null);
-      return "moves and bans of " + a.resource() + " taken back";
+      return "moves and bans of " + a.resource() + " cleared";
     }
     if (action instanceof SetMeta a) {
       for (String resource : a.resources()) {
@@ -419,7 +425,7 @@ record StepRunner(
       a.properties().forEach((name, value) -> edit.property(name, value(value)));
       return "cluster options " + a.properties();
     }
-    throw new IllegalArgumentException("no code for action " + action);
+    throw new IllegalArgumentException("Unsupported action: " + action);
   }
 
   /**
@@ -440,7 +446,7 @@ record StepRunner(
     Set<String> nodes = cluster.virtual().world().nodesOf(primitives.get(0));
     if (nodes.isEmpty()) {
       throw new InapplicableStepException(
-          "resource [" + resource + "] runs nowhere; say where it is to be moved with [to]");
+          "resource '" + resource + "' is not running; specify the target node with 'to'");
     }
     for (String node : nodes) {
       edit.ban(resource, node);

@@ -90,7 +90,7 @@ class PolicyAgreementTest {
     for (String name : List.of("", "/", "../../etc/passwd", "a\nb", "x".repeat(300))) {
       Reply.Refused refused =
           assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, name, TEXT)), name);
-      assertTrue(refused.text().contains("is no name of a policy"), refused.text());
+      assertTrue(refused.text().contains("invalid policy name"), refused.text());
     }
   }
 

@@ -78,7 +78,7 @@ class RecordingReaderTest {
     int read = count(file);
     assertTrue(read == 2 || name.endsWith(".gz") && read == 3, "read " + read);
     assertEquals(1, notices.size(), notices.toString());
-    assertTrue(notices.get(0).contains("cut off"), notices.get(0));
+    assertTrue(notices.get(0).contains("truncated"), notices.get(0));
   }
 
   @Test
@@ -88,7 +88,7 @@ class RecordingReaderTest {
     lines.set(2, "nonsense");
     Files.write(file, lines);
     RecordingException e = assertThrows(RecordingException.class, () -> count(file));
-    assertTrue(e.getMessage().startsWith(file + ":3: damaged: "), e.getMessage());
+    assertTrue(e.getMessage().startsWith(file + ":3: corrupt recording: "), e.getMessage());
     assertFalse(e.getMessage().contains("\n"));
   }
 
@@ -105,7 +105,7 @@ class RecordingReaderTest {
     lines.set(0, lines.get(0).replace("\"schema\":1", "\"schema\":2"));
     Files.write(file, lines);
     String message = assertThrows(RecordingException.class, () -> count(file)).getMessage();
-    assertTrue(message.contains("recording in schema [2]"), message);
+    assertTrue(message.contains("unsupported recording schema 2"), message);
   }
 
   @Test

@@ -58,12 +58,12 @@ class ClaimsTest {
       Pattern.compile(
           "(?<power>node (\\S+) loses power)|(?<standby>node (\\S+) stays in standby)"
               + "|(?<once>resource (\\S+) fails once)"
-              + "|(?<broken>resource (\\S+) cannot run any more)"
-              + "|(?<hangs>resource (\\S+) fails, and its stop hangs)"
-              + "|(?<device>fence device (\\S+) does not work)"
+              + "|(?<broken>resource (\\S+) fails permanently)"
+              + "|(?<hangs>resource (\\S+) fails and its stop hangs)"
+              + "|(?<device>fence device (\\S+) fails)"
               + "|(?<ticket>ticket (\\S+) is revoked)"
-              + "|(?<way>node (\\S+) reaches no ping target)"
-              + "|(?<target>a ping target of (\\S+) is reached from no node)");
+              + "|(?<way>node (\\S+) cannot reach any ping target)"
+              + "|(?<target>a ping target of (\\S+) becomes unreachable from all nodes)");
 
   /** The separator between two simultaneous failures. */
   private static final String AT_ONCE = ", and (?!its )";
@@ -300,7 +300,7 @@ class ClaimsTest {
     private ReplayResult result;
 
     @Override
-    public void rests(long timeMs, List<ResourceLocation> placements) {
+    public void converged(long timeMs, List<ResourceLocation> placements) {
       after = placements;
     }
 
@@ -359,7 +359,7 @@ class ClaimsTest {
     private boolean isGoneUnseen(String service) {
       String name = service.split(" ")[0];
       return after.stream()
-          .filter(each -> each.remark().startsWith("the cluster believes it to run"))
+          .filter(each -> each.remark().startsWith("the cluster reports it on"))
           .filter(each -> View.primitives(cib, each.resource()).contains(name))
           .anyMatch(
               each ->

@@ -61,7 +61,7 @@ class ReplayTest {
     assertEquals(1, failure.step());
     String cited = Files.readAllLines(folder.resolve("s.yaml")).get(failure.line() - 1);
     assertEquals("      running: {db: n1}", cited);
-    assertTrue(lines.get(lines.size() - 1).endsWith("but [db runs on n2]"));
+    assertTrue(lines.get(lines.size() - 1).endsWith("actual [db runs on n2]"));
   }
 
   @Test
@@ -129,13 +129,13 @@ class ReplayTest {
 
   @Test
   void rejectsImpossibleStepWithLineNumber() {
-    assertRefused("  - node-joined: n1\n", "node [n1] is up already");
-    assertRefused("  - node-lost: n7\n", "node [n7] is not up; the nodes that are: [n1, n2]");
+    assertRefused("  - node-joined: n1\n", "node 'n1' is already up");
+    assertRefused("  - node-lost: n7\n", "node 'n7' is down; the nodes that are up are [n1, n2]");
     assertRefused(
         "  - stop: web\n", "resource [web] is not configured; configured resources: [db]");
     assertRefused(
         "  - service-fails: {resource: db, node: n2}\n",
-        "resource [db] does not run on [n2], so it cannot break there");
+        "cannot fail resource 'db': it is not running on n2");
   }
 
   private void assertRefused(String steps, String why) {
@@ -152,8 +152,8 @@ class ReplayTest {
         List.of(
             "Step 1: power fails",
             "n1 lost power",
-            "because n1 was lost; n2 leads now",
-            "db  Start ( n2 )  n2 was chosen: n1 is offline",
+            "triggered by: n1 was lost; n2 became the leader",
+            "db  Start ( n2 )  chose n2: n1 is offline",
             "start db on n2: OK",
             "now             db: n2",
             "as expected     db runs on n2",

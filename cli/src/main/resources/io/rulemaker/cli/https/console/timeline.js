@@ -79,7 +79,7 @@ export class Timeline extends Component {
 /** Whether a node was lost, fenced or stopped before a moment, and did not join since. */
 function isAway(happenings, node, at) {
   const last = happenings.findLast(each => each.subject === node && each.atMs <= at
-    && / (joined|was lost|left|is done)$/.test(each.text));
+    && / (joined|was lost|left|succeeded)$/.test(each.text));
   return Boolean(last) && !last.text.endsWith(' joined');
 }
 

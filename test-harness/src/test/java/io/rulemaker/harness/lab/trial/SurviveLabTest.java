@@ -111,7 +111,7 @@ class SurviveLabTest {
       cluster.settle();
       double measured =
           client.longestOutage(begin).map(WebMonitor.Outage::milliseconds).orElse(0L) / 1000.0;
-      what = "away for " + said + " s, really " + measured + " s";
+      what = "predicted downtime " + said + " s, measured " + measured + " s";
       right = said + ROUNDED >= measured / 2 && said - ROUNDED <= measured * 2;
     }
     reporter.publishEntry(loss, what);
@@ -156,7 +156,7 @@ class SurviveLabTest {
     String third = active();
     compare(
         reporter,
-        "resource httpd fails, and its stop hangs",
+        "resource httpd fails and its stop hangs",
         () -> {
           cluster.lab().faults().agent(third, "ocf:heartbeat:apache", "stop", "hang");
           killServer();

@@ -1,4 +1,4 @@
-title: A node that comes back takes nothing away from the others
+title: Resources are not rebalanced when a node rejoins
 cluster: balance.xml
 quorum: {two-node: true}
 steps:
@@ -9,7 +9,7 @@ steps:
     node-lost: web2
     expect:
       running: {web: web1, db: web1}
-  - step: and is back
+  - step: the node rejoins
     node-joined: web2
     expect:
       nothing-moved: true

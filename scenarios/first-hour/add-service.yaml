@@ -1,8 +1,8 @@
-title: A service is added to a running cluster, and interrupts nothing
+title: Adding a service to a running cluster causes no downtime
 cluster: shop.crm
 steps:
   - expect: {running: {shop: web1}}
-  - step: a database
+  - step: a database is added
     configure: |
       node 1: web1
       node 2: web2

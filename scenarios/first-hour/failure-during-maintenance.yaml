@@ -1,13 +1,13 @@
-title: Under maintenance a service may die, and is seen to when that is over
+title: A failure during maintenance is recovered only after maintenance ends
 cluster: shop.crm
 steps:
-  - step: hands off
+  - step: maintenance begins
     property: {maintenance-mode: "true"}
     expect: {nothing-moved: true}
   - step: the daemon is stopped for an update
     service-fails: web
     expect: {nothing-moved: true}
-  - step: maintenance is over
+  - step: maintenance ends
     property: {maintenance-mode: "false"}
     expect:
       running: {shop: web1}

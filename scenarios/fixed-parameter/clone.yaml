@@ -1,4 +1,4 @@
-title: Instances of a clone that could not start do as soon as the parameter is mended
+title: Clone instances that failed to start are started as soon as the parameter is fixed
 cluster: cluster.xml
 steps:
   - step: no instance can start
@@ -6,7 +6,7 @@ steps:
     parameters: {resource: cache, set: {port: "0"}}
     expect:
       stopped: caches
-  - step: mended
+  - step: the parameter is fixed
     repair: cache
     parameters: {resource: cache, set: {port: "6379"}}
     expect:

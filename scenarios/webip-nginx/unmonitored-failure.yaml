@@ -1,4 +1,4 @@
-title: Without a monitor the cluster does not notice the failure of nginx
+title: Without a monitor, a failure of nginx is not detected
 cluster: cluster.xml
 quorum: {two-node: true}
 

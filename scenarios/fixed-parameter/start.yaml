@@ -1,18 +1,18 @@
-title: What could not start for a wrong parameter starts as soon as the parameter is mended
+title: A resource that failed to start is started as soon as the parameter is fixed
 cluster: cluster.xml
 steps:
-  - step: with this file the agent can start it nowhere
+  - step: the start fails on every node with this file
     operation-fails: {resource: web, operation: start, rc: 5}
     parameters: {resource: web, set: {configfile: /wrong}}
     expect:
       stopped: web
       running: {vip: web2}
-  - step: another wrong one
+  - step: another invalid file is configured
     parameters: {resource: web, set: {configfile: /wrong-too}}
     expect:
       stopped: web
       fail-count: {web: {web1: INFINITY, web2: INFINITY}}
-  - step: the right one
+  - step: the correct file is configured
     repair: web
     parameters: {resource: web, set: {configfile: /etc/apache2/apache2.conf}}
     expect:
