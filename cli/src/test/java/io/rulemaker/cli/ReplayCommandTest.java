@@ -77,6 +77,6 @@ class ReplayCommandTest {
     int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
     assertEquals(ExitCodes.BAD_INPUT, exitCode);
     assertEquals(1, err.toString().lines().count(), err.toString());
-    assertTrue(err.toString().contains("bad.yaml:2: a scenario needs [steps]"));
+    assertTrue(err.toString().contains("bad.yaml:2: a step must be a mapping"));
   }
 }
