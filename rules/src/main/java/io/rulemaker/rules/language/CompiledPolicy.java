@@ -43,7 +43,8 @@ public final class CompiledPolicy {
       Parser.parse(texts.apply(read.packageName()), new ArrayList<>())
           .rules()
           .forEach(rule -> builtIn.put(rule.name(), rule.body()));
-      read = new PolicyFile(read.packageName(), read.imports(), changed(read.rules()));
+      List<RuleText> written = read.rules().stream().map(RenamedRules::withCurrentName).toList();
+      read = new PolicyFile(read.packageName(), read.imports(), changed(written));
     }
     this.policy = read;
   }
