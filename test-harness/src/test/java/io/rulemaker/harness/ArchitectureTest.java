@@ -144,7 +144,7 @@ class ArchitectureTest {
 
           @Override
           public SliceIdentifier getIdentifierOf(JavaClass one) {
-            return one.getPackageName().equals("io.rulemaker.engine.member.leader")
+            return one.getPackageName().startsWith("io.rulemaker.engine.member.leader")
                 ? SliceIdentifier.of(one.getName().replaceFirst("\\$.*", ""))
                 : SliceIdentifier.ignore();
           }

@@ -12,7 +12,7 @@ import io.rulemaker.engine.explain.Explainer;
 import io.rulemaker.engine.explain.PlacementReasons;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.leader.Housekeeping;
+import io.rulemaker.engine.member.leader.replication.Housekeeping;
 import io.rulemaker.engine.model.Problem;
 import io.rulemaker.engine.place.ScoreListener;
 import io.rulemaker.engine.port.MemberDocument;

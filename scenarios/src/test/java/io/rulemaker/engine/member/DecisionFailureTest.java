@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.PolicyRecord;
-import io.rulemaker.engine.member.leader.PolicySetSelector;
+import io.rulemaker.engine.member.leader.control.PolicySetSelector;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
 import java.util.List;
 import java.util.Set;

@@ -83,7 +83,7 @@ public final class Access {
    * @throws CommandDeniedException if the user changed a part without permission or overwrote a
    *     hidden part; the reply must not reveal hidden content
    */
-  Element completed(Element wanted) throws CommandDeniedException {
+  public Element completed(Element wanted) throws CommandDeniedException {
     if (lists == null) {
       return wanted;
     }

@@ -1,5 +1,2 @@
-/**
- * Replicates the configuration one change at a time. A change is committed once a quorum has
- * persisted it.
- */
+/** Checks that a configuration is usable, and that a user may change it. */
 package io.rulemaker.engine.member.configuration;

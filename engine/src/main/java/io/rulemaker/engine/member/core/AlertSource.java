@@ -22,7 +22,10 @@ import java.util.Set;
  * executors.
  */
 public final class AlertSource {
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final StatusReplica replica;
   private final Map<String, Element> attributes = new HashMap<>();
   private final Set<Reply.Fencing> fencings = new HashSet<>();
   private List<String> present = List.of();
@@ -30,8 +33,11 @@ public final class AlertSource {
   private long epoch;
   private long number;
 
-  AlertSource(Core core) {
-    this.core = core;
+  public AlertSource(LocalNode self, Outbox out, MemberView view, StatusReplica replica) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.replica = replica;
   }
 
   /**
@@ -40,7 +46,7 @@ public final class AlertSource {
    */
   public void operation(Event event) {
     if (event instanceof OperationFinished end && shouldReportResult(end)) {
-      tell(AlertEvents.resource(end, idOf(end.request().node()), core.wallMs()));
+      tell(AlertEvents.resource(end, idOf(end.request().node()), self.wallMs()));
     }
   }
 
@@ -52,12 +58,12 @@ public final class AlertSource {
 
   /** Detects changes in the view and the status at the end of a step. */
   public void look() {
-    if (!core.cutOff()) {
+    if (!view.isIsolated()) {
       nodes();
     }
-    if (core.status.epoch() != epoch || core.status.number() != number) {
-      epoch = core.status.epoch();
-      number = core.status.number();
+    if (replica.epoch() != epoch || replica.number() != number) {
+      epoch = replica.epoch();
+      number = replica.number();
       fencings();
       attributes();
       knowsStatus = true; // the initial status received on joining raises no alerts
@@ -65,8 +71,8 @@ public final class AlertSource {
   }
 
   private void nodes() {
-    List<String> now = new ArrayList<>(core.view());
-    now.addAll(core.executors());
+    List<String> now = new ArrayList<>(view.members());
+    now.addAll(view.executors());
     if (now.equals(present)) {
       return;
     }
@@ -77,15 +83,15 @@ public final class AlertSource {
   }
 
   private void node(String node, boolean member) {
-    tell(AlertEvents.node(node, idOf(node), member, core.wallMs()));
+    tell(AlertEvents.node(node, idOf(node), member, self.wallMs()));
   }
 
   private void fencings() {
     List<Reply.Fencing> ended =
-        core.status.fencings().stream().filter(each -> !each.outcome().equals("pending")).toList();
+        replica.fencings().stream().filter(each -> !each.outcome().equals("pending")).toList();
     for (Reply.Fencing fencing : ended) {
       if (!fencings.contains(fencing) && knowsStatus) {
-        tell(AlertEvents.fencing(fencing, idOf(fencing.target()), core.wallMs()));
+        tell(AlertEvents.fencing(fencing, idOf(fencing.target()), self.wallMs()));
       }
     }
     fencings.clear();
@@ -93,8 +99,8 @@ public final class AlertSource {
   }
 
   private void attributes() {
-    for (String node : core.status.nodeNames()) {
-      Element now = core.status.node(node).attributes();
+    for (String node : replica.nodeNames()) {
+      Element now = replica.node(node).attributes();
       Element before = attributes.put(node, now);
       if (now != before && knowsStatus) {
         attributes(node, values(before), values(now));
@@ -115,7 +121,7 @@ public final class AlertSource {
   }
 
   private void attribute(String node, String name, String value) {
-    tell(AlertEvents.attribute(node, idOf(node), name, value, core.wallMs()));
+    tell(AlertEvents.attribute(node, idOf(node), name, value, self.wallMs()));
   }
 
   private static Map<String, String> values(Element attributes) {
@@ -129,11 +135,11 @@ public final class AlertSource {
   }
 
   private String idOf(String node) {
-    StatusReplica.NodeEntry known = core.status.node(node);
+    StatusReplica.NodeEntry known = replica.node(node);
     return known == null || known.head() == null ? null : known.head().id();
   }
 
   private void tell(AlertEvent event) {
-    core.out.add(new MemberOutput.Alert(event));
+    out.add(new MemberOutput.Alert(event));
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.ArrayList;
@@ -53,6 +54,16 @@ public final class Disk {
     return wanted.promised();
   }
 
+  /** Returns the version of the persisted CIB. */
+  public DocumentOrder version() {
+    return DocumentOrder.of(durable);
+  }
+
+  /** Returns whether this member has no vote because its disk was empty or restored. */
+  public boolean isRecovering() {
+    return durable.recovering();
+  }
+
   /** Returns whether a write is in progress. */
   public boolean isBusy() {
     return underWay != null;
@@ -100,10 +111,14 @@ public final class Disk {
     out.add(new MemberOutput.Store(++tickets, underWay));
   }
 
-  /** Handles the result of a write. */
-  public void answered(long ticket, String problem) {
+  /**
+   * Records the result of a write.
+   *
+   * @return the callbacks of the changes in that write, which the caller must run in order
+   */
+  public List<Waiting> complete(long ticket, String problem) {
     if (ticket != tickets || underWay == null) {
-      return;
+      return List.of();
     }
     List<Waiting> told = writing;
     if (problem == null) {
@@ -118,6 +133,6 @@ public final class Disk {
     if (!waiting.isEmpty()) {
       write();
     }
-    told.forEach(one -> one.done(problem));
+    return told;
   }
 }

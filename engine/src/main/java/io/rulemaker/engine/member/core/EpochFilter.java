@@ -1,9 +1,7 @@
 package io.rulemaker.engine.member.core;
 
-import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.WitnessMessage;
 import io.rulemaker.engine.port.Message;
 import java.util.HashSet;
@@ -51,7 +49,7 @@ public final class EpochFilter {
       String text =
           "Ignoring messages from %s with implausible epochs: %s has %d, expected at most %d"
               .formatted(sender, message.getClass().getSimpleName(), epoch, limit);
-      out.add(new MemberOutput.Tell(new Effect.Note(text)));
+      out.note(text);
     }
     return epoch <= limit;
   }

@@ -1,5 +1,6 @@
 package io.rulemaker.engine.member.core;
 
+import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Reply;
@@ -12,6 +13,7 @@ import java.util.List;
 public final class Outbox {
   private List<MemberOutput> outputs = new ArrayList<>();
   private int failures;
+  private long requests;
 
   public void add(MemberOutput output) {
     outputs.add(output);
@@ -27,6 +29,16 @@ public final class Outbox {
 
   public void broadcast(Message message) {
     add(new MemberOutput.Broadcast(message));
+  }
+
+  /** Writes a message for the operator to the log. */
+  public void note(String text) {
+    add(new MemberOutput.Tell(new Effect.Note(text)));
+  }
+
+  /** Returns a new number for a request to the node service. */
+  public long nextRequestId() {
+    return ++requests;
   }
 
   public void timer(String name, long delayMs) {

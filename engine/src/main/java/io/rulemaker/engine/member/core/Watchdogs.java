@@ -13,14 +13,20 @@ import io.rulemaker.engine.member.SelfFencing.Mode;
  * members would have quorum in a partition.
  */
 public final class Watchdogs {
-  private final Core core;
+  private final LocalNode self;
+  private final Disk disk;
+  private final Quorum quorum;
+  private final WitnessVote witness;
   private Element asked;
   private boolean isReliedUpon;
   private long deviceMs;
   private boolean released;
 
-  Watchdogs(Core core) {
-    this.core = core;
+  public Watchdogs(LocalNode self, Disk disk, Quorum quorum, WitnessVote witness) {
+    this.self = self;
+    this.disk = disk;
+    this.quorum = quorum;
+    this.witness = witness;
   }
 
   /**
@@ -60,15 +66,15 @@ public final class Watchdogs {
 
   /** Returns whether both members of a partitioned two-node cluster may have quorum. */
   public boolean canBothBeQuorate() {
-    boolean two = core.votes.members().willBeTwoNodeQuorum();
-    return core.votes.usesTwoNodeQuorum() || (two && core.witness.address() == null);
+    boolean two = quorum.members().willBeTwoNodeQuorum();
+    return quorum.counter().usesTwoNodeQuorum() || (two && witness.address() == null);
   }
 
   /** Returns whether the cluster is configured to rely on watchdogs. */
   public boolean isReliedUpon() {
-    Element cib = core.disk.durable().cib();
+    Element cib = disk.durable().cib();
     if (cib != asked) {
-      ClusterProperties options = core.options(cib);
+      ClusterProperties options = self.options(cib);
       asked = cib;
       isReliedUpon = new WatchdogOptions(options::value).isActive();
     }

@@ -21,7 +21,11 @@ public final class WitnessVote {
   /** The cluster option that names the witness. */
   public static final String OPTION = "witness";
 
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
   private Element asked;
   private String named;
   private String address;
@@ -55,8 +59,12 @@ public final class WitnessVote {
 
   private DocumentOrder keep;
 
-  WitnessVote(Core core) {
-    this.core = core;
+  public WitnessVote(LocalNode self, Outbox out, Disk disk, MemberView view, Quorum quorum) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
   }
 
   /**
@@ -65,10 +73,10 @@ public final class WitnessVote {
    * new witness can become a voter only when all members are connected.
    */
   public String address() {
-    Element cib = core.disk.durable().cib();
+    Element cib = disk.durable().cib();
     if (cib != asked) {
       asked = cib;
-      named = core.options(cib).text(OPTION).filter(text -> !text.isBlank()).orElse(null);
+      named = self.options(cib).text(OPTION).filter(text -> !text.isBlank()).orElse(null);
     }
     if (!Objects.equals(named, address) && (address == null || !isNeeded())) {
       address = named;
@@ -80,13 +88,13 @@ public final class WitnessVote {
   }
 
   private boolean isNeeded() {
-    return core.votes.voters().includesWitness()
-        && !core.view().containsAll(core.votes.established());
+    return quorum.voters().includesWitness()
+        && !view.members().containsAll(quorum.counter().established());
   }
 
   /** Returns the lease duration of a vote, in ms. */
   public long leaseMs() {
-    return core.lease.timeout().witnessLeaseMs();
+    return self.lease().timeout().witnessLeaseMs();
   }
 
   /** Requests or renews the vote in an epoch. */
@@ -96,16 +104,16 @@ public final class WitnessVote {
 
   private void ask(long inEpoch, long forMs) {
     if (address() != null) {
-      DocumentOrder document = DocumentOrder.of(core.disk.durable());
-      AskVote question = new AskVote(core.node(), inEpoch, forMs, document, keep, core.nowMs());
-      core.out.add(new MemberOutput.AskWitness(address(), question));
+      DocumentOrder document = disk.version();
+      AskVote question = new AskVote(self.name(), inEpoch, forMs, document, keep, self.nowMs());
+      out.add(new MemberOutput.AskWitness(address(), question));
     }
   }
 
   /** Queries the witness's state without requesting the vote, at most once per vote lease. */
   public void poll() {
-    if (core.nowMs() >= nextPollMs && address() != null) {
-      nextPollMs = core.nowMs() + leaseMs();
+    if (self.nowMs() >= nextPollMs && address() != null) {
+      nextPollMs = self.nowMs() + leaseMs();
       ask(AskVote.POLL, 0);
     }
   }
@@ -121,24 +129,24 @@ public final class WitnessVote {
     if (!isObservedRecently()) {
       return WitnessVerdict.UNKNOWN;
     }
-    if (core.isRecovering()) {
+    if (disk.isRecovering()) {
       return WitnessVerdict.RECOVERING;
     }
-    if (!core.votes.voters().members().contains(Voters.witness(observed.witness()))) {
+    if (!quorum.voters().members().contains(Voters.witness(observed.witness()))) {
       return WitnessVerdict.NOT_A_VOTER;
     }
-    boolean outdated = DocumentOrder.of(core.disk.durable()).compareTo(observed.kept()) < 0;
+    boolean outdated = disk.version().compareTo(observed.kept()) < 0;
     return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
   }
 
   /** Returns whether the witness has responded recently. */
   public boolean isObservedRecently() {
-    return observed != null && core.nowMs() - observed.sentMs() <= 3 * leaseMs();
+    return observed != null && self.nowMs() - observed.sentMs() <= 3 * leaseMs();
   }
 
   /** Returns whether the witness recently reported that another member holds its vote. */
   public boolean isHeldByAnother() {
-    return isObservedRecently() && observed.heldMs() > 0 && !core.node().equals(observed.holder());
+    return isObservedRecently() && observed.heldMs() > 0 && !self.name().equals(observed.holder());
   }
 
   /** Releases the vote, so that the next leader need not wait for the lease to expire. */
@@ -155,7 +163,7 @@ public final class WitnessVote {
    * its leader would lose quorum if the follower failed again.
    */
   public void releaseAbandonedVote(VoteAnswer answer) {
-    if (core.node().equals(answer.holder())
+    if (self.name().equals(answer.holder())
         && answer.heldMs() > 0
         && answer.asked() == AskVote.POLL) {
       ask(answer.promised(), 0);
@@ -167,7 +175,7 @@ public final class WitnessVote {
    * poll.
    */
   public boolean answered(VoteAnswer answer) {
-    core.observeEpoch(answer.promised());
+    view.observeTerm(answer.promised());
     if (observed == null || answer.sentMs() >= observed.sentMs()) {
       observed = answer;
     }
@@ -200,12 +208,12 @@ public final class WitnessVote {
 
   /** Requires a fresh confirmation of the vote: only requests sent from now on count. */
   public void prove() {
-    sinceMs = core.nowMs();
+    sinceMs = self.nowMs();
   }
 
   /** Returns whether this member holds an unexpired vote in an epoch. */
   private boolean counts(long inEpoch) {
-    return epoch == inEpoch && core.nowMs() - grantedAtMs <= grantedLeaseMs;
+    return epoch == inEpoch && self.nowMs() - grantedAtMs <= grantedLeaseMs;
   }
 
   /** Returns whether the vote has been granted since the last call to {@code prove}. */
@@ -275,7 +283,7 @@ public final class WitnessVote {
     if (last == null || last.refusal() != Refusal.HELD) {
       return 0;
     }
-    waitingSinceMs = waitingSinceMs < 0 ? core.nowMs() : waitingSinceMs;
+    waitingSinceMs = waitingSinceMs < 0 ? self.nowMs() : waitingSinceMs;
     boolean holderIsSilent = last.heldMs() < leaseMs() / 2;
     long limitMs = holderIsSilent ? 3 * leaseMs() : leaseMs();
     return last.sentMs() - waitingSinceMs < limitMs ? last.heldMs() + 1 : 0;

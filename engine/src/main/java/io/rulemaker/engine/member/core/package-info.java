@@ -1,2 +1,2 @@
-/** The state that every member has, leader or not: its disk, reports, watchdog and view. */
+/** What every member has in any state: its identity, disk, view, quorum rules and watchdog. */
 package io.rulemaker.engine.member.core;

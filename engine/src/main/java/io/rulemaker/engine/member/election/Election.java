@@ -5,7 +5,13 @@ import io.rulemaker.engine.member.MemberMessage.Claim;
 import io.rulemaker.engine.member.MemberMessage.Deny;
 import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.VotePending;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.WitnessVote;
+import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +24,12 @@ import java.util.Set;
  * responded (L-3) or the timeout expires; members that did not respond do not become followers.
  */
 public final class Election {
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
   private final long epoch;
   private final long beganMs;
   private final Claim claim;
@@ -41,19 +52,33 @@ public final class Election {
   private boolean converted;
 
   private boolean requested;
+  private long requestedMs;
+  private int rounds;
 
   /** Whether a member became connected during this round. */
   private boolean hasLateVoteRequest;
 
   /** Chooses the epoch; nothing is sent before {@link #requestVotes}. */
-  Election(Core core, List<String> incumbents) {
-    this.core = core;
+  Election(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      StatusReplica replica,
+      List<String> incumbents) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
     this.incumbents = incumbents;
-    this.epoch = core.nextEpoch();
-    this.beganMs = core.nowMs();
-    core.observeEpoch(epoch);
-    DocumentOrder order = DocumentOrder.of(core.disk.durable());
-    claim = new Claim(epoch, order, core.status.epoch(), core.status.number());
+    this.epoch = quorum.nextTerm();
+    this.beganMs = self.nowMs();
+
+    claim = new Claim(epoch, disk.version(), replica.epoch(), replica.number());
   }
 
   /**
@@ -62,14 +87,41 @@ public final class Election {
    * campaigning.
    */
   void requestVotes() {
+    requestedMs = requested ? requestedMs : self.nowMs();
     requested = true;
+    rounds++;
     hasLateVoteRequest = false;
     converted = false;
     pending.clear();
     asked.clear();
-    asked.addAll(core.others());
-    core.out.sendAll(core.others(), claim);
-    core.witness.ask(epoch);
+    asked.addAll(view.others());
+    out.sendAll(view.others(), claim);
+    witness.ask(epoch);
+  }
+
+  int rounds() {
+    return rounds;
+  }
+
+  /** Excludes the current round from the number of rounds. */
+  void discountRound() {
+    rounds--;
+  }
+
+  /** Returns when the votes were first requested. */
+  long requestedMs() {
+    return requestedMs;
+  }
+
+  /** Returns the newest configuration among this member and the members that voted for it. */
+  public MemberDocument newestDocument() {
+    MemberDocument newest = disk.durable();
+    for (Grant grant : grants.values()) {
+      if (grant.newer() != null && grant.document().compareTo(DocumentOrder.of(newest)) > 0) {
+        newest = new MemberDocument(0, grant.writtenIn(), grant.newer());
+      }
+    }
+    return newest;
   }
 
   public long epoch() {
@@ -88,7 +140,7 @@ public final class Election {
   /** Returns the members that voted for this candidate, including itself. */
   Set<String> followers() {
     Set<String> followers = new HashSet<>(grants.keySet());
-    followers.add(core.node());
+    followers.add(self.name());
     return followers;
   }
 
@@ -96,17 +148,17 @@ public final class Election {
    * Returns whether the votes form a quorum according to the newest configuration among the voters.
    */
   boolean enough() {
-    return enough(core.witness.with(followers(), epoch));
+    return enough(witness.with(followers(), epoch));
   }
 
   /** Returns whether the votes form a quorum only with the witness's vote. */
   boolean needsWitness() {
-    return !enough(followers()) && enough(core.witness.withKnownWitness(followers()));
+    return !enough(followers()) && enough(witness.withKnownWitness(followers()));
   }
 
   private boolean enough(Set<String> votes) {
-    MemberDocument newest = Takeover.newest(core, grants);
-    return !core.cutOff() && core.votes.enough(votes, core.voters(newest.cib()));
+    MemberDocument newest = newestDocument();
+    return !view.isIsolated() && quorum.counter().enough(votes, quorum.votersOf(newest.cib()));
   }
 
   /**
@@ -115,19 +167,19 @@ public final class Election {
    * follow it.
    */
   boolean canRivalHaveQuorum() {
-    Set<String> others = new HashSet<>(core.view());
+    Set<String> others = new HashSet<>(view.members());
     others.removeAll(followers());
-    return otherLeader() != null && core.enough(others);
+    return otherLeader() != null && quorum.isQuorum(others);
   }
 
   /** Returns whether this member led a quorum when it began to campaign. */
-  boolean isReelection() {
+  public boolean defendsQuorum() {
     return !incumbents.isEmpty();
   }
 
   /** Returns whether this is a re-election in which the whole previous quorum has voted. */
   boolean retainsQuorum() {
-    return isReelection() && followers().containsAll(incumbents) && enough();
+    return defendsQuorum() && followers().containsAll(incumbents) && enough();
   }
 
   /** Returns whether a member had less than a whole round to respond. */
@@ -138,12 +190,12 @@ public final class Election {
   /**
    * Returns whether some, but not all, followers of a lost leader have just noticed its failure.
    */
-  boolean isLeaderFailing() {
+  boolean areFollowersDefecting() {
     return converted && !loyal.isEmpty();
   }
 
   /** Returns whether the vote request has been sent. */
-  boolean requested() {
+  public boolean requested() {
     return requested;
   }
 
@@ -154,19 +206,19 @@ public final class Election {
 
   /** Returns whether the votes that are still being persisted would complete a quorum. */
   boolean needsPendingVotes() {
-    Set<String> votes = core.witness.with(followers(), epoch);
+    Set<String> votes = witness.with(followers(), epoch);
     votes.addAll(pending);
     return !enough() && enough(votes);
   }
 
-  void take(String sender, VotePending notice) {
-    if (notice.epoch() == epoch && core.view().contains(sender) && !grants.containsKey(sender)) {
+  public void take(String sender, VotePending notice) {
+    if (notice.epoch() == epoch && view.members().contains(sender) && !grants.containsKey(sender)) {
       pending.add(sender);
     }
   }
 
-  void take(String sender, Grant grant) {
-    if (grant.epoch() == epoch && core.view().contains(sender)) {
+  public void take(String sender, Grant grant) {
+    if (grant.epoch() == epoch && view.members().contains(sender)) {
       denials.remove(sender);
       pending.remove(sender);
       grants.put(sender, grant);
@@ -179,9 +231,9 @@ public final class Election {
    * lost: the sender will soon detect the failure and send {@code Hello}, and the request is then
    * repeated.
    */
-  void take(String sender, Deny denial) {
-    if (denial.epoch() == epoch && core.view().contains(sender)) {
-      core.observeEpoch(denial.promised());
+  public void take(String sender, Deny denial) {
+    if (denial.epoch() == epoch && view.members().contains(sender)) {
+      view.observeTerm(denial.promised());
       grants.remove(sender);
       pending.remove(sender);
       if (denial.promised() > epoch || !followsLostLeader(denial)) {
@@ -194,30 +246,30 @@ public final class Election {
 
   private boolean followsLostLeader(Deny denial) {
     String leader = denial.leader();
-    return leader != null && !leader.equals(core.node()) && !core.view().contains(leader);
+    return leader != null && !leader.equals(self.name()) && !view.members().contains(leader);
   }
 
   /**
    * Resends the vote request to a member that sent {@code Hello} and has not voted. It may have
    * ignored the request because it did not see this member yet, or may have lost its leader since.
    */
-  void sees(String member) {
-    if (requested && core.view().contains(member) && !grants.containsKey(member)) {
-      core.out.send(member, claim);
+  public void sees(String member) {
+    if (requested && view.members().contains(member) && !grants.containsKey(member)) {
+      out.send(member, claim);
     }
   }
 
   /** Drops the responses of disconnected members, and asks newly connected ones. */
-  void viewed() {
-    grants.keySet().retainAll(core.view());
-    denials.keySet().retainAll(core.view());
-    pending.retainAll(core.view());
-    asked.retainAll(core.view());
-    loyal.retainAll(core.view());
-    for (String member : core.others()) {
+  public void viewed() {
+    grants.keySet().retainAll(view.members());
+    denials.keySet().retainAll(view.members());
+    pending.retainAll(view.members());
+    asked.retainAll(view.members());
+    loyal.retainAll(view.members());
+    for (String member : view.others()) {
       if (requested && asked.add(member)) {
         hasLateVoteRequest = true;
-        core.out.send(member, claim);
+        out.send(member, claim);
       }
     }
   }
@@ -227,13 +279,13 @@ public final class Election {
    * matters.
    */
   boolean complete() {
-    Set<String> open = new HashSet<>(core.view());
-    open.remove(core.node());
+    Set<String> open = new HashSet<>(view.members());
+    open.remove(self.name());
     open.removeAll(grants.keySet());
     open.removeIf(this::hasFinallyDenied);
     return requested
         && open.isEmpty()
-        && (core.witness.hasResponded(epoch) || isDecidedWithoutWitness());
+        && (witness.hasResponded(epoch) || isDecidedWithoutWitness());
   }
 
   /**
@@ -247,7 +299,7 @@ public final class Election {
 
   /** Returns whether the witness's vote cannot affect the result. */
   private boolean isDecidedWithoutWitness() {
-    return core.witness.address() == null || enough(followers());
+    return witness.address() == null || enough(followers());
   }
 
   /**
@@ -257,7 +309,7 @@ public final class Election {
   String otherLeader() {
     for (Deny denial : denials.values()) {
       String leader = denial.leader();
-      if (leader != null && !leader.equals(core.node()) && core.view().contains(leader)) {
+      if (leader != null && !leader.equals(self.name()) && view.members().contains(leader)) {
         return leader;
       }
     }
@@ -266,7 +318,7 @@ public final class Election {
 
   /** Returns whether a member or the witness has promised a higher epoch. */
   boolean isHigherEpochPromised() {
-    return core.witness.hasVotedInHigherEpoch(epoch)
+    return witness.hasVotedInHigherEpoch(epoch)
         || denials.values().stream().anyMatch(denial -> denial.promised() > epoch);
   }
 }

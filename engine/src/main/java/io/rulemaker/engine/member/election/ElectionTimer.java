@@ -1,7 +1,10 @@
 package io.rulemaker.engine.member.election;
 
-import io.rulemaker.engine.config.ClusterProperties;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.LocalPolicies;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Quorum;
 
 /**
  * Determines when a member without a leader starts an election. The most senior member starts
@@ -10,17 +13,25 @@ import io.rulemaker.engine.member.core.Core;
  * first decision may be fenced.
  */
 public final class ElectionTimer {
-  private static final long ESCALATION_TIMEOUT_MS = 20 * 60_000L;
 
-  private final Core core;
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final LocalPolicies localPolicies;
   private boolean hasSeenLeader;
   private String lost;
 
   /** When this member campaigns, in ms. View changes may advance this time but not postpone it. */
   private long dueMs = Long.MAX_VALUE;
 
-  public ElectionTimer(Core core) {
-    this.core = core;
+  public ElectionTimer(
+      LocalNode self, Disk disk, MemberView view, Quorum quorum, LocalPolicies localPolicies) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.localPolicies = localPolicies;
   }
 
   /** Records that a leader has been found. */
@@ -45,41 +56,22 @@ public final class ElectionTimer {
    */
   public long delayMs() {
     long before = 0;
-    for (String member : core.view()) {
-      if (member.equals(core.node())) {
+    for (String member : view.members()) {
+      if (member.equals(self.name())) {
         break;
       }
       if (!member.equals(lost)) {
         before++;
       }
     }
-    if (core.policyProblem() != null) {
-      before += core.view().size(); // a member that can use the policies should lead
+    if (localPolicies.loaded().problem() != null) {
+      before += view.members().size(); // a member that can use the policies should lead
     }
-    long waitMs = before * core.leaseMs() / 2;
-    if (!hasSeenLeader && !core.view().containsAll(core.votes.established())) {
-      waitMs += core.remainingDeadtimeMs();
+    long waitMs = before * self.leaseMs() / 2;
+    if (!hasSeenLeader && !view.members().containsAll(quorum.counter().established())) {
+      waitMs += self.remainingDeadtimeMs(disk.durable().cib());
     }
-    dueMs = Math.min(dueMs, core.nowMs() + waitMs);
-    return Math.max(0, dueMs - core.nowMs());
-  }
-
-  /**
-   * Returns the maximum time that a node waits for its resources to stop during shutdown, in ms.
-   */
-  public long escalationMs() {
-    return options().durationMs("shutdown-escalation", ESCALATION_TIMEOUT_MS);
-  }
-
-  /**
-   * Returns whether {@code no-quorum-policy=ignore} lets a node without quorum act as if it had
-   * quorum.
-   */
-  public boolean ignoresQuorum() {
-    return options().text("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isPresent();
-  }
-
-  private ClusterProperties options() {
-    return core.options(core.disk.durable().cib());
+    dueMs = Math.min(dueMs, self.nowMs() + waitMs);
+    return Math.max(0, dueMs - self.nowMs());
   }
 }

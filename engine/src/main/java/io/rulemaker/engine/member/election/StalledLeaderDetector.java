@@ -1,8 +1,10 @@
 package io.rulemaker.engine.member.election;
 
-import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Heartbeat;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Quorum;
 import java.util.List;
 
 /**
@@ -17,13 +19,19 @@ public final class StalledLeaderDetector {
   /** The wait doubles with each attempt, because connected members may be unable to vote. */
   private static final int MAX_DOUBLINGS = 5;
 
-  private final Core core;
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
   private Heartbeat stalledAt;
   private long sinceMs;
   private int attempts;
 
-  public StalledLeaderDetector(Core core) {
-    this.core = core;
+  public StalledLeaderDetector(LocalNode self, Disk disk, MemberView view, Quorum quorum) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
   }
 
   /** Processes a heartbeat of the leader, and returns whether this member should campaign now. */
@@ -37,10 +45,10 @@ public final class StalledLeaderDetector {
         || stalledAt.epoch() != beat.epoch()
         || !stalledAt.document().equals(beat.document())) {
       stalledAt = beat;
-      sinceMs = core.nowMs();
+      sinceMs = self.nowMs();
     }
-    long waitMs = (WAIT_LEASES * core.leaseMs()) << Math.min(attempts, MAX_DOUBLINGS);
-    if (core.nowMs() - sinceMs < waitMs) {
+    long waitMs = (WAIT_LEASES * self.leaseMs()) << Math.min(attempts, MAX_DOUBLINGS);
+    if (self.nowMs() - sinceMs < waitMs) {
       return false;
     }
     attempts++;
@@ -48,14 +56,16 @@ public final class StalledLeaderDetector {
   }
 
   private boolean canReplaceLeader(String leader, Heartbeat beat) {
-    if (beat.followers().containsAll(core.view()) || core.isRecovering() || !core.isMember()) {
+    if (beat.followers().containsAll(view.members())
+        || disk.isRecovering()
+        || !quorum.includesSelf()) {
       return false;
     }
     if (!beat.quorate()) {
-      return !core.enough(beat.followers()) && core.enough(core.view());
+      return !quorum.isQuorum(beat.followers()) && quorum.isConnected();
     }
-    boolean uncommitted = DocumentOrder.of(core.disk.durable()).compareTo(beat.document()) > 0;
-    List<String> rest = core.view().stream().filter(member -> !member.equals(leader)).toList();
-    return uncommitted && core.enough(rest);
+    boolean uncommitted = disk.version().compareTo(beat.document()) > 0;
+    List<String> rest = view.members().stream().filter(member -> !member.equals(leader)).toList();
+    return uncommitted && quorum.isQuorum(rest);
   }
 }

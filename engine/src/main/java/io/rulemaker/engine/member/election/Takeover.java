@@ -5,13 +5,17 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.control.TicketRecord;
-import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.NodeCopy;
 import io.rulemaker.engine.member.MemberMessage.Report;
 import io.rulemaker.engine.member.MemberMessage.StatusCopy;
 import io.rulemaker.engine.member.MemberMessage.Taken;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalActions;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.Reports;
 import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.member.status.UndeliveredActions;
 import io.rulemaker.engine.port.MemberDocument;
@@ -33,7 +37,11 @@ import java.util.Set;
  * recently confirmed copy. A follower without a status has just started and is probed.
  */
 public final class Takeover {
-  private final Core core;
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final Reports localReports;
   private final Map<String, Grant> grants;
   private final List<StatusCopy> sources = new ArrayList<>();
   private final Map<String, NodeCopy> absent = new LinkedHashMap<>();
@@ -50,23 +58,36 @@ public final class Takeover {
   private final MemberDocument document;
   private final boolean startupFencing;
 
-  public Takeover(Core core, Map<String, Grant> grants) {
-    this.core = core;
+  public Takeover(
+      LocalNode self,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      StatusReplica replica,
+      Reports localReports,
+      LocalActions localActions,
+      MemberDocument document,
+      Map<String, Grant> grants) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.localReports = localReports;
     this.grants = grants;
-    this.document = newest(core, grants);
-    this.startupFencing = core.options(document.cib()).flag("startup-fencing", true);
-    this.newest = core.status.copy();
+    this.document = document;
+    this.startupFencing = self.options(document.cib()).flag("startup-fencing", true);
+    this.newest = replica.copy();
     sources.add(newest);
     for (Grant grant : grants.values()) {
       take(grant);
     }
     this.executorStatusCopy = newestOfQuorum();
     follower(
-        core.node(),
-        core.settings.instance(),
-        core.status.epoch(),
-        core.underWay,
-        core.reports.open());
+        self.name(),
+        self.instance(),
+        replica.epoch(),
+        localActions.pendingKeys(),
+        localReports.open());
     grants.forEach(
         (node, grant) ->
             follower(
@@ -74,15 +95,9 @@ public final class Takeover {
     findAbsentMembers();
   }
 
-  /** Returns the newest configuration among this member and the members that voted for it. */
-  public static MemberDocument newest(Core core, Map<String, Grant> grants) {
-    MemberDocument newest = core.disk.durable();
-    for (Grant grant : grants.values()) {
-      if (grant.newer() != null && grant.document().compareTo(DocumentOrder.of(newest)) > 0) {
-        newest = new MemberDocument(0, grant.writtenIn(), grant.newer());
-      }
-    }
-    return newest;
+  /** Returns the votes of the followers, by node name. */
+  public Map<String, Grant> grants() {
+    return grants;
   }
 
   private void take(Grant grant) {
@@ -118,10 +133,10 @@ public final class Takeover {
    * has started nothing unless the newest configuration names it, so one that has rebooted into a
    * minority need not be fenced again.
    */
-  public static boolean isIrrelevant(Core core, Element cib, StatusCopy source, String member) {
+  public static boolean isIrrelevant(Quorum quorum, Element cib, StatusCopy source, String member) {
     return !isQuorate(source)
         && !PossiblyActiveNodes.of(cib).contains(member)
-        && core.options(cib).text("no-quorum-policy").filter("ignore"::equalsIgnoreCase).isEmpty();
+        && !quorum.isIgnoredBy(cib);
   }
 
   private static boolean isNewer(StatusCopy one, StatusCopy other) {
@@ -163,9 +178,9 @@ public final class Takeover {
       for (NodeCopy copy : source.nodes()) {
         boolean counts =
             source == executorStatusCopy
-                || (votes(copy.name())
+                || (view.isMember(copy.name())
                     && !(isQuorate(executorStatusCopy)
-                        && isIrrelevant(core, document.cib(), source, copy.name())));
+                        && isIrrelevant(quorum, document.cib(), source, copy.name())));
         if (counts && !follows(copy.name())) {
           absent.merge(copy.name(), copy, Takeover::moreReliableCopy);
         }
@@ -188,10 +203,10 @@ public final class Takeover {
   private void findRegisteredNodes() {
     boolean feared = remembered() || startupFencing;
     for (String name : PossiblyActiveNodes.of(document.cib())) {
-      if (!votes(name)) {
+      if (!view.isMember(name)) {
         registeredExecutors.add(name);
       }
-      if (!votes(name) && !core.executors().contains(name)) {
+      if (!view.isMember(name) && !view.executors().contains(name)) {
         lostExecutors.add(name);
         if (startupFencing) {
           // The status may show that it left even though it rejoined later. Drop the entry: a node
@@ -199,7 +214,7 @@ public final class Takeover {
           forgotten.add(name);
         }
       }
-      if (votes(name) && !follows(name)) {
+      if (view.isMember(name) && !follows(name)) {
         left.remove(name);
         List<String> where = feared ? lost : assumedDown;
         if (!where.contains(name)) {
@@ -239,7 +254,9 @@ public final class Takeover {
    * the remainder of {@code dc-deadtime}.
    */
   public long patienceMs() {
-    return remembered() ? core.leaseMs() : Math.max(core.leaseMs(), core.remainingDeadtimeMs());
+    return remembered()
+        ? self.leaseMs()
+        : Math.max(self.leaseMs(), self.remainingDeadtimeMs(disk.durable().cib()));
   }
 
   /**
@@ -257,12 +274,8 @@ public final class Takeover {
     return one.stampNumber() >= other.stampNumber() ? one : other;
   }
 
-  private boolean votes(String node) {
-    return core.votes(node);
-  }
-
   private boolean follows(String node) {
-    return node.equals(core.node()) || grants.containsKey(node);
+    return node.equals(self.name()) || grants.containsKey(node);
   }
 
   /** Returns the newest configuration, with the epoch in which it was written. */
@@ -300,7 +313,7 @@ public final class Takeover {
         .forEach(
             copy ->
                 status.add(
-                    votes(copy.name())
+                    view.isMember(copy.name())
                         ? StatusReplica.stateOf(copy)
                         : UndeliveredActions.without(copy, key -> false)));
     if (newest.tickets() != null) {
@@ -312,7 +325,7 @@ public final class Takeover {
 
   /** Returns the committed tickets. Grants expire if all their holders were restarted or lost. */
   public TicketRecord tickets() {
-    Set<String> instances = new HashSet<>(Set.of(core.settings.instance()));
+    Set<String> instances = new HashSet<>(Set.of(self.instance()));
     grants.values().forEach(grant -> instances.add(grant.instance()));
     return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
   }
@@ -320,15 +333,15 @@ public final class Takeover {
   /** Returns the event that reports joined, lost and departed nodes to the controller. */
   public Event.MembershipChanged membership(boolean quorate) {
     List<String> joined = new ArrayList<>();
-    core.view().stream().filter(this::follows).forEach(joined::add);
-    return new Event.MembershipChanged(core.node(), joined, lost, left, quorate, histories);
+    view.members().stream().filter(this::follows).forEach(joined::add);
+    return new Event.MembershipChanged(self.name(), joined, lost, left, quorate, histories);
   }
 
   /**
    * Returns, for each executor, the number of its last report acknowledged by an earlier leader.
    */
   public List<Taken> acknowledgedExecutorReports() {
-    return executorStatusCopy.taken().stream().filter(each -> !votes(each.node())).toList();
+    return executorStatusCopy.taken().stream().filter(each -> !view.isMember(each.node())).toList();
   }
 
   /**
@@ -341,7 +354,7 @@ public final class Takeover {
   /** Returns the reports that no leader has acknowledged yet, by follower, oldest first. */
   public Map<String, List<Report>> reports() {
     Map<String, List<Report>> reports = new LinkedHashMap<>();
-    reports.put(core.node(), core.reports.open());
+    reports.put(self.name(), localReports.open());
     grants.forEach((node, grant) -> reports.put(node, grant.reports()));
     return reports;
   }

@@ -174,9 +174,10 @@ public final class ExecutorNode implements Participant {
         heard(heard.sender(), heard.message());
       }
     } else if (input instanceof MemberInput.Stored stored) {
-      disk.answered(stored.ticket(), null);
+      disk.complete(stored.ticket(), null).forEach(callback -> callback.done(null));
     } else if (input instanceof MemberInput.NotStored refused) {
-      disk.answered(refused.ticket(), refused.why());
+      disk.complete(refused.ticket(), refused.why())
+          .forEach(callback -> callback.done(refused.why()));
     } else if (input instanceof MemberInput.Happened happened) {
       happened(happened.event());
     } else if (input instanceof MemberInput.Asked asked) {
@@ -307,7 +308,7 @@ public final class ExecutorNode implements Participant {
         String what =
             "this executor cannot obey a leader, because it could not store the promise: "
                 + problem;
-        out.add(new MemberOutput.Tell(new Effect.Note(what)));
+        out.note(what);
       }
       promiseFailed = true;
       return;
@@ -375,14 +376,12 @@ public final class ExecutorNode implements Participant {
 
   /** Applies {@code no-quorum-policy} after the timeout without a leader has expired (08). */
   private void applyNoQuorumPolicy() {
-    out.add(
-        new MemberOutput.Tell(
-            new Effect.Note(
-                "no quorate leader was in touch for ["
-                    + patienceMs / 1000
-                    + " s]: this executor follows no-quorum-policy ["
-                    + noQuorumPolicy
-                    + "]")));
+    out.note(
+        "no quorate leader was in touch for ["
+            + patienceMs / 1000
+            + " s]: this executor follows no-quorum-policy ["
+            + noQuorumPolicy
+            + "]");
     switch (noQuorumPolicy) {
       case "stop" -> here.stopAllLocalResources();
       case "demote" -> here.end(Ending.PROMOTED);

@@ -1,4 +1,2 @@
-/**
- * Executors (non-voting nodes), and how a new leader learns their state before starting resources.
- */
+/** The state machine of an executor, which is a node without a vote. */
 package io.rulemaker.engine.member.executor;

@@ -6,7 +6,11 @@ import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Reply.Fencing;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalActions;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.port.FencingRequest;
 import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.FencingResult.Outcome;
@@ -21,12 +25,14 @@ import java.util.function.Consumer;
 
 /** Tracks the fencings that a leader initiated: which node executes each, and its result (L-18). */
 public final class FencingCoordinator {
-  /** A second restart within this time, in ms, indicates a crash loop. */
-  private static final long CRASH_LOOP_MS = 30 * 60_000L;
 
-  private final Core core;
-  private final List<Running> running = new ArrayList<>();
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final LocalActions localActions;
+  private final List<PendingFencing> running = new ArrayList<>();
   private final FencingHistory history;
+  private final Quarantine quarantine = new Quarantine();
 
   /** The last fenced instance of each executor. */
   private final Map<String, String> fenced = new HashMap<>();
@@ -34,113 +40,21 @@ public final class FencingCoordinator {
   /** The executors that were fenced and have not registered since. */
   private final Set<String> down = new HashSet<>();
 
-  /** When each node last invalidated a wait for its watchdog by restarting its service, in ms. */
-  private final Map<String, Long> restartedMs = new HashMap<>();
-
   /** The last failed fencing of each node that has neither been fenced nor come up since. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
-  /** A fencing in progress. */
-  public final class Running {
-    public final FenceNode order;
-    final String targetInstance;
-    private final String origin;
-    private final Consumer<FencingResult> client;
-    private final Set<String> tried = new HashSet<>();
-    private final long beganMs = core.nowMs();
-    private final long startWallMs = core.wallMs();
-    private String fencer;
-    private FencingResult worst;
-    private boolean forOneOnly;
-    private boolean outlived;
-
-    /** The CIB whose devices are used; null for the stored one. */
-    private Element proposed;
-
-    /** The request as sent to the current fencer. */
-    private FencingRequest sent;
-
-    /** The devices that the previous fencers left to other nodes. */
-    private List<String> remaining = List.of();
-
-    /** Later fencing actions that this fencing also satisfies. */
-    private final List<FenceNode> joined = new ArrayList<>();
-
-    /** Returns whether this result proves that the target is running nothing. */
-    public boolean confirmsTargetDown(FencingResult result) {
-      return new FencingFinished(order.key(), order.request(), result).confirmsTargetDown();
-    }
-
-    private Running(
-        FenceNode order, String origin, String targetInstance, Consumer<FencingResult> client) {
-      this.order = order;
-      this.origin = origin;
-      this.targetInstance = targetInstance;
-      this.client = client;
-    }
-
-    /**
-     * Records a fencer's failure, preferring an agent error over a missing device as the reason.
-     */
-    private void failed(FencingResult result) {
-      if (worst == null || worst.outcome() == Outcome.NO_DEVICE) {
-        worst = result;
-      }
-      if (!result.remaining().isEmpty()) {
-        remaining = result.remaining();
-      }
-    }
-
-    /**
-     * Returns the callback of the client that requested this fencing, or null if the controller
-     * did.
-     */
-    public Consumer<FencingResult> client() {
-      return client;
-    }
-
-    /** Returns whether a different instance than the targeted one has started on the node. */
-    public boolean isOutlived() {
-      return outlived;
-    }
-
-    /** Returns the events that report the result to the controller. */
-    public List<Event> answers(FencingResult result) {
-      List<Event> answers = awaitedEvents(result);
-      return answers.isEmpty()
-          ? List.of(new FencingFinished(order.key(), order.request(), result))
-          : answers;
-    }
-
-    /**
-     * Returns the events that the controller is waiting for; empty if only a client requested this
-     * fencing.
-     */
-    public List<Event> awaitedEvents(FencingResult result) {
-      List<Event> answers = new ArrayList<>();
-      if (client == null) {
-        answers.add(new FencingFinished(order.key(), order.request(), result));
-      }
-      joined.forEach(each -> answers.add(new FencingFinished(each.key(), each.request(), result)));
-      return answers;
-    }
-
-    /** Returns whether this is a client-requested fencing that also satisfies the given action. */
-    private boolean fulfils(FenceNode other, String instance) {
-      String action = order.request().action();
-      return client != null
-          && core.nowMs() - beganMs < order.request().timeoutMs()
-          && order.request().target().equals(other.request().target())
-          && (action.equals(other.request().action())
-              || (action.equals("off") && other.request().action().equals("reboot")))
-          && instance != null
-          && instance.equals(targetInstance);
-    }
-  }
-
-  public FencingCoordinator(Core core, List<Fencing> before) {
-    this.core = core;
-    this.history = new FencingHistory(core, before);
+  public FencingCoordinator(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      LocalActions localActions,
+      List<Fencing> before) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.localActions = localActions;
+    this.history = new FencingHistory(self, disk, before);
   }
 
   /**
@@ -155,8 +69,8 @@ public final class FencingCoordinator {
       Collection<String> able,
       Consumer<FencingResult> client) {
     if (client == null) {
-      for (Running asked : running) {
-        if (asked.fulfils(order, targetInstance)) {
+      for (PendingFencing asked : running) {
+        if (asked.fulfils(order, targetInstance, self.nowMs())) {
           asked.joined.add(order);
           return;
         }
@@ -165,7 +79,7 @@ public final class FencingCoordinator {
     if (!order.request().unfences()) {
       stopUnfencing(order.request().target());
     }
-    Running one = new Running(order, origin, targetInstance, client);
+    PendingFencing one = new PendingFencing(self, order, origin, targetInstance, client);
     running.add(one);
     history.changed();
     next(one, able);
@@ -179,11 +93,12 @@ public final class FencingCoordinator {
   /** Retries a failed fencing from this node, using the devices of an uncommitted CIB. */
   public void retry(
       FenceNode order, Element proposed, String targetInstance, Consumer<FencingResult> client) {
-    Running one = new Running(order, "a configuration change", targetInstance, client);
+    PendingFencing one =
+        new PendingFencing(self, order, "a configuration change", targetInstance, client);
     one.proposed = proposed;
     running.add(one);
     history.changed();
-    next(one, List.of(core.node()));
+    next(one, List.of(self.name()));
     one.forOneOnly = true;
   }
 
@@ -192,7 +107,7 @@ public final class FencingCoordinator {
    * later fencing.
    */
   private void stopUnfencing(String target) {
-    for (Running one : running) {
+    for (PendingFencing one : running) {
       FencingRequest request = one.order.request();
       one.forOneOnly |= request.unfences() && request.target().equals(target);
     }
@@ -202,16 +117,16 @@ public final class FencingCoordinator {
    * Dispatches the fencing to the next candidate: this node first, the target itself last. Returns
    * false if no candidate remains.
    */
-  private boolean next(Running one, Collection<String> able) {
+  private boolean next(PendingFencing one, Collection<String> able) {
     if (one.forOneOnly) {
       return false;
     }
-    String target = one.order.request().target();
+    String target = one.target();
     List<String> candidates = new ArrayList<>();
-    if (able.contains(core.node())) {
-      candidates.add(core.node());
+    if (able.contains(self.name())) {
+      candidates.add(self.name());
     }
-    able.stream().filter(name -> !name.equals(core.node())).forEach(candidates::add);
+    able.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
     boolean unfences = one.order.request().unfences();
     // A node fences itself only as the sole member, or if the agent requires it.
     if (candidates.remove(target)
@@ -226,10 +141,10 @@ public final class FencingCoordinator {
     one.tried.add(one.fencer);
     one.sent = unfences ? one.order.request().limitedTo(one.remaining) : one.order.request();
     FenceNode order = new FenceNode(one.order.key(), one.order.epoch(), one.sent);
-    if (one.fencer.equals(core.node())) {
-      core.fence(order, one.proposed);
+    if (one.fencer.equals(self.name())) {
+      localActions.fence(order, one.proposed);
     } else {
-      core.out.send(one.fencer, order);
+      out.send(one.fencer, order);
     }
     return true;
   }
@@ -240,7 +155,7 @@ public final class FencingCoordinator {
    * it.
    */
   public FencingFinished proven(String fencer, FencingFinished event) {
-    Running one = find(fencer, event);
+    PendingFencing one = find(fencer, event);
     String target = event.request().target();
     boolean alive = fencer.equals(target) || (one != null && one.outlived);
     if (!alive || !event.result().byWatchdog() || !event.confirmsTargetDown()) {
@@ -248,7 +163,7 @@ public final class FencingCoordinator {
     }
     if (one != null) {
       one.forOneOnly = true; // waiting on another fencer would be futile too
-      restartedMs.put(target, core.nowMs());
+      quarantine.recordRestart(target, self.nowMs());
     }
     String why =
         "[" + target + "] came back, or was up all the time: its watchdog did not reset it";
@@ -263,8 +178,8 @@ public final class FencingCoordinator {
    *
    * @return the completed fencing; null if it is being retried on another fencer or is unknown
    */
-  public Running finished(String fencer, FencingFinished event, Collection<String> able) {
-    Running one = find(fencer, event);
+  public PendingFencing finished(String fencer, FencingFinished event, Collection<String> able) {
+    PendingFencing one = find(fencer, event);
     if (one == null) {
       return null;
     }
@@ -280,7 +195,7 @@ public final class FencingCoordinator {
         one.order.request(),
         one.origin,
         result,
-        core.nowMs() - one.beganMs,
+        self.nowMs() - one.beganMs,
         one.proposed,
         one.targetInstance);
     FencingRequest request = one.order.request();
@@ -289,14 +204,14 @@ public final class FencingCoordinator {
     } else if (!request.unfences() && !one.outlived) {
       lastFailed.put(request.target(), request);
     }
-    if (one.confirmsTargetDown(result) && !core.votes(one.order.request().target())) {
+    if (one.confirmsTargetDown(result) && !view.isMember(one.target())) {
       isDown(one);
     }
     return one;
   }
 
-  private void isDown(Running one) {
-    String executor = one.order.request().target();
+  private void isDown(PendingFencing one) {
+    String executor = one.target();
     fenced.put(executor, one.targetInstance);
     if (!one.outlived) {
       down.add(executor);
@@ -306,60 +221,39 @@ public final class FencingCoordinator {
   /** Returns the nodes being fenced, except those on which another instance has started. */
   public List<String> targets() {
     return running.stream()
-        .filter(one -> !one.outlived)
-        .map(one -> one.order.request())
-        .filter(request -> !request.unfences())
-        .map(FencingRequest::target)
+        .filter(one -> !one.outlived && !one.order.request().unfences())
+        .map(PendingFencing::target)
         .distinct()
         .toList();
   }
 
   /** Returns the nodes being fenced that may be reset by their watchdogs. */
   public List<String> watchdogTargets() {
-    return running.stream()
-        .filter(one -> !one.outlived)
-        .map(one -> one.order.request())
-        .filter(request -> request.watchdogMs() > 0 && !request.unfences())
-        .map(FencingRequest::target)
-        .toList();
+    return watchdogWaits().stream().map(PendingFencing::target).toList();
   }
 
-  /**
-   * Returns whether a node must not join until its watchdog has reset it. A service that restarts
-   * once may rejoin and keep its resources, unless an operator requested the fencing. One that
-   * keeps crashing would void every wait in this way, and block all recovery.
-   */
+  private List<PendingFencing> watchdogWaits() {
+    return running.stream().filter(one -> !one.outlived && one.waitsForWatchdog()).toList();
+  }
+
+  /** Returns whether a node must not join until its watchdog has reset it. */
   public boolean isQuarantined(String node) {
-    Long lastMs = restartedMs.get(node);
-    boolean crashLoop = lastMs != null && core.nowMs() - lastMs < CRASH_LOOP_MS;
-    // Two crashing nodes would otherwise take turns, so a crash loop sits out all waits.
-    return running.stream()
-        .filter(one -> !one.outlived)
-        .anyMatch(
-            one ->
-                crashLoop
-                    ? waitsForWatchdog(one, one.order.request().target())
-                    : waitsForWatchdog(one, node) && one.client != null);
+    return quarantine.excludes(node, watchdogWaits(), self.nowMs());
   }
 
   /** Records the instance running on a node; fencings of earlier instances do not apply to it. */
   public void recordInstanceUp(String node, String instance) {
     down.remove(node);
     lastFailed.remove(node);
-    for (Running one : running) {
+    for (PendingFencing one : running) {
       boolean other = !instance.equals(one.targetInstance);
-      one.outlived |= other && one.order.request().target().equals(node);
-      if (other && waitsForWatchdog(one, node)) {
+      one.outlived |= other && one.target().equals(node);
+      if (other && one.target().equals(node) && one.waitsForWatchdog()) {
         one.forOneOnly = true;
-        restartedMs.put(node, core.nowMs());
-        core.out.add(new MemberOutput.EndWatchdogWait(node));
+        quarantine.recordRestart(node, self.nowMs());
+        out.add(new MemberOutput.EndWatchdogWait(node));
       }
     }
-  }
-
-  private static boolean waitsForWatchdog(Running one, String node) {
-    FencingRequest request = one.order.request();
-    return request.target().equals(node) && request.watchdogMs() > 0 && !request.unfences();
   }
 
   /**
@@ -384,12 +278,12 @@ public final class FencingCoordinator {
   }
 
   /** Returns the overall result of a fencing that several nodes may have attempted. */
-  public static FencingResult resultOf(Running one, FencingFinished event) {
+  public static FencingResult resultOf(PendingFencing one, FencingFinished event) {
     return event.result().succeeded() ? event.result() : one.worst;
   }
 
-  private Running find(String fencer, FencingFinished event) {
-    for (Running one : running) {
+  private PendingFencing find(String fencer, FencingFinished event) {
+    for (PendingFencing one : running) {
       boolean same =
           one.order.key() == null
               ? event.key() == null && event.request().equals(one.sent)
@@ -408,12 +302,12 @@ public final class FencingCoordinator {
    */
   public List<Event> abandon(String fencer, Collection<String> able) {
     List<Event> failed = new ArrayList<>();
-    for (Running one : List.copyOf(running)) {
+    for (PendingFencing one : List.copyOf(running)) {
       if (fencer.equals(one.fencer) && !next(one, able)) {
         FencingResult lost =
             new FencingResult(Outcome.FAILED, fencer + " was lost while it fenced", null);
         running.remove(one);
-        history.ended(one.order.request(), one.origin, lost, core.nowMs() - one.beganMs);
+        history.ended(one.order.request(), one.origin, lost, self.nowMs() - one.beganMs);
         failed.addAll(one.answers(lost));
         if (one.client != null) {
           one.client.accept(lost);
@@ -432,15 +326,15 @@ public final class FencingCoordinator {
   }
 
   /** Ends all fencings of a node because the operator has confirmed that it is down. */
-  public List<Running> confirmed(String target) {
-    List<Running> over = new ArrayList<>();
-    for (Running one : List.copyOf(running)) {
-      if (one.order.request().target().equals(target)) {
+  public List<PendingFencing> confirmed(String target) {
+    List<PendingFencing> over = new ArrayList<>();
+    for (PendingFencing one : List.copyOf(running)) {
+      if (one.target().equals(target)) {
         running.remove(one);
         over.add(one);
       }
     }
-    if (!core.votes(target)) {
+    if (!view.isMember(target)) {
       down.add(target);
     }
     lastFailed.remove(target);
@@ -458,10 +352,10 @@ public final class FencingCoordinator {
       return null;
     }
     List<Fencing> all = history.all();
-    for (Running one : running) {
+    for (PendingFencing one : running) {
       all.add(
           new Fencing(
-              one.order.request().target(),
+              one.target(),
               one.order.request().action(),
               one.origin,
               one.startWallMs,

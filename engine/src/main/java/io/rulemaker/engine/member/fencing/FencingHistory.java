@@ -4,7 +4,8 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.fence.FencingDigest;
 import io.rulemaker.engine.member.Reply.Fencing;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.port.FencingRequest;
 import io.rulemaker.engine.port.FencingResult;
 import java.util.ArrayDeque;
@@ -29,12 +30,14 @@ public final class FencingHistory {
   public static final String CLUSTER = "the cluster";
   private static final String EARLIER_LEADER = "a leader before";
 
-  private final Core core;
+  private final LocalNode self;
+  private final Disk disk;
   private final Deque<Fencing> fencings = new ArrayDeque<>();
   private boolean changed;
 
-  FencingHistory(Core core, List<Fencing> before) {
-    this.core = core;
+  FencingHistory(LocalNode self, Disk disk, List<Fencing> before) {
+    this.self = self;
+    this.disk = disk;
     before.stream().filter(fencing -> !fencing.outcome().equals("pending")).forEach(fencings::add);
   }
 
@@ -77,14 +80,14 @@ public final class FencingHistory {
       long tookMs,
       Element proposed,
       String instance) {
-    Element cib = proposed != null ? proposed : core.disk.wanted().cib();
+    Element cib = proposed != null ? proposed : disk.wanted().cib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     add(
         new Fencing(
             request.target(),
             request.action(),
             origin,
-            core.wallMs(),
+            self.wallMs(),
             result.succeeded() ? "done" : "failed",
             result.reason(),
             tookMs,
@@ -99,7 +102,7 @@ public final class FencingHistory {
 
   /** Adds the operator's confirmation that a node is down. */
   void confirmed(String target) {
-    add(new Fencing(target, "off", "operator", core.wallMs(), "confirmed", "", 0));
+    add(new Fencing(target, "off", "operator", self.wallMs(), "confirmed", "", 0));
   }
 
   private void add(Fencing fencing) {
@@ -125,7 +128,7 @@ public final class FencingHistory {
       }
       if (!one.origin().equals(CLUSTER) && !one.origin().equals(EARLIER_LEADER)) {
         rounds = 0; // requested by a client or operator
-      } else if (core.wallMs() - one.atMs() < FENCING_ROUNDS_WINDOW_MS && !isSame(last, one)) {
+      } else if (self.wallMs() - one.atMs() < FENCING_ROUNDS_WINDOW_MS && !isSame(last, one)) {
         rounds++;
       }
       last = one;

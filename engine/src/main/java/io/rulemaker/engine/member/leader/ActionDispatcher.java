@@ -1,152 +1,221 @@
 package io.rulemaker.engine.member.leader;
 
-import io.rulemaker.engine.control.ControllerTimer;
-import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.MemberOutput;
-import io.rulemaker.engine.member.core.Core;
 import io.rulemaker.engine.member.core.Invariant;
+import io.rulemaker.engine.member.core.LocalActions;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.fencing.FencingHistory;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.executors.StartBarrier;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.replication.Replication;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.model.Node;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.rulemaker.engine.port.FencingResult;
+import io.rulemaker.engine.port.OperationResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
-/** Executes the effects of a leader's controller, or dispatches them to the responsible node. */
-final class ActionDispatcher implements DeferredActionDispatcher {
-  private static final String TIMER = "control ";
+/**
+ * Passes the controller's actions through the barriers and sends them to their nodes. Generates the
+ * results of actions that are never sent; the controller receives them after its step.
+ */
+final class ActionDispatcher {
+  private static final String NOT_REGISTERED = "no quorum has stored that this node is up";
 
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final LocalActions localActions;
   private final Term term;
-  private final ControlLoop control;
+  private final LeaderController control;
+  private final Replication replication;
   private final NodeRegistry registry;
-  private final Executors executors;
-  private final FencingHandler fencings;
-  private final VoterChanges voterChanges;
-  private final Map<String, ControllerTimer> timers = new LinkedHashMap<>();
-  private final ProbedExecutors probed;
+  private final RegisteredExecutors registered;
+  private final StartBarrier startBarrier;
+  private final ExecutorActionRouter router;
+  private final FencingCoordinator fencings;
+  private final List<Event> results = new ArrayList<>();
 
   ActionDispatcher(
-      Core core,
+      LocalNode self,
+      Outbox out,
+      MemberView view,
+      LocalActions localActions,
       Term term,
-      ControlLoop control,
+      LeaderController control,
+      Replication replication,
       NodeRegistry registry,
-      Executors executors,
-      FencingHandler fencings,
-      VoterChanges voterChanges,
-      ProbedExecutors probed) {
-    this.core = core;
+      RegisteredExecutors registered,
+      StartBarrier startBarrier,
+      ExecutorActionRouter router,
+      FencingCoordinator fencings) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.localActions = localActions;
     this.term = term;
     this.control = control;
+    this.replication = replication;
     this.registry = registry;
-    this.executors = executors;
+    this.registered = registered;
+    this.startBarrier = startBarrier;
+    this.router = router;
     this.fencings = fencings;
-    this.voterChanges = voterChanges;
-    this.probed = probed;
   }
 
-  /** Executes one effect. */
-  void carryOut(Effect effect) {
-    if (effect instanceof PerformOperation order) {
-      if (!executors.startBarrier().holds(order)
-          && registry.barrier().admits(order, executorOf(order))) {
-        dispatchAction(order);
-      }
-    } else if (effect instanceof Effect.FenceNode order) {
-      fencings.order(order);
-    } else if (effect instanceof Effect.LetLeave order) {
-      releaseLeavingNodes(order);
-    } else if (effect instanceof Effect.SetTimer wish) {
-      String name = TIMER + wish.timer().kind() + " " + wish.timer().number();
-      name += " " + wish.timer().action();
-      timers.put(name, wish.timer());
-      core.out.timer(name, wish.delayMs());
-    } else if (effect instanceof Effect.Note one) {
-      control.note(one.text());
-    } else if (effect instanceof Effect.Decided decided) {
-      core.out.add(new MemberOutput.Tell(decided));
-      control.inputs().keep(decided.transition());
-      probed.begun();
-    } else if (effect instanceof Effect.TransitionEnded ended) {
-      core.out.add(new MemberOutput.Tell(ended));
-      probed.ended(ended.outcome());
+  /** Dispatches an action now, or once it has passed all barriers. */
+  void submit(PerformOperation action) {
+    if (startBarrier.holds(action)) {
+      return;
+    }
+    Node target = targetOf(action);
+    String node = target != null && target.isRemoteNode() ? action.request().node() : action.node();
+    if (!control.fences() || replication.isNamed(node)) {
+      dispatch(action);
+      return;
+    }
+    switch (registry.barrier().checkUnlisted(action, node)) {
+      case DISPATCH -> dispatch(action);
+      case REJECT -> reject(action, NOT_REGISTERED);
+      case DEFERRED -> {}
     }
   }
 
-  @Override
-  public void dispatchDeferred(PerformOperation order) {
-    late(order, () -> dispatchAction(order));
+  private void dispatch(PerformOperation action) {
+    Invariant.holds(
+        term.isActive() && !term.guard().isLeaseInDoubt(),
+        "only a leader with a valid lease dispatches actions");
+    if (router.takes(action, targetOf(action))) {
+      return;
+    }
+    if (action.node().equals(self.name())) {
+      localActions.perform(action);
+    } else {
+      out.send(action.node(), action);
+    }
   }
 
-  @Override
-  public void resubmitDeferred(PerformOperation order) {
-    late(order, () -> carryOut(order));
+  private Node targetOf(PerformOperation action) {
+    return control.controller().decision().cluster().nodes.named(action.request().node());
+  }
+
+  /** Resubmits the actions released by the start barrier, unless a new decision is due. */
+  void releaseStarts() {
+    if (!control.controller().waits()) {
+      resume(startBarrier.release(), this::submit);
+    }
+  }
+
+  /** Dispatches the actions whose nodes the CIB now lists. */
+  void releaseRegistered() {
+    resume(registry.barrier().release(replication::isNamed), this::dispatch);
+  }
+
+  /** Resubmits the actions queued for an executor that has just registered. */
+  void releaseQueuedFor(String executor) {
+    resume(router.drainQueuedFor(executor), this::submit);
+  }
+
+  /** Dispatches the deferred connection attempts for executors that are now connected. */
+  void releaseConnectionAttempts() {
+    view.executors()
+        .forEach(executor -> resume(router.drainConnectionAttempts(executor), this::dispatch));
   }
 
   /**
-   * Runs a callback once the leader's lease is known to be valid, if the controller still awaits
-   * the action.
+   * Continues with deferred actions once the lease is valid, if the controller still needs them.
    */
-  private void late(PerformOperation order, Runnable work) {
-    term.whenSure(
-        () -> {
-          if (control.controller().isAwaitingResult(order)) {
-            work.run();
-          }
-        });
+  private void resume(List<PerformOperation> actions, Consumer<PerformOperation> next) {
+    for (PerformOperation action : actions) {
+      term.whenLeaseValid(
+          () -> {
+            if (control.controller().isAwaitingResult(action)) {
+              next.accept(action);
+            }
+          });
+    }
   }
 
-  /** Sends an action to the node that executes it. */
-  void dispatchAction(PerformOperation order) {
-    Invariant.holds(
-        term.lasts() && !term.guard().waits(), "only a leader that is sure to lead gives orders");
-    if (executors.orders().takes(order, known(order.request().node()))) {
-      return;
+  /**
+   * Rejects all deferred actions because a new decision is due. An absent executor is instead
+   * reported as having left: after a rejection its resources would be probed, which is impossible
+   * there, and then started elsewhere although they may still be running.
+   */
+  void withdrawDeferred() {
+    List<PerformOperation> actions = router.takeBack();
+    actions.addAll(startBarrier.takeBack());
+    actions.addAll(registry.barrier().takeBack());
+    Set<String> absent = new TreeSet<>();
+    for (PerformOperation action : actions) {
+      String node = action.request().node();
+      if (!view.isMember(node) && registered.isAway(node)) {
+        absent.add(node);
+      } else {
+        reject(action, "the cluster changed before this was begun");
+      }
     }
-    if (order.node().equals(core.node())) {
-      core.perform(order);
+    absent.forEach(node -> results.add(new Event.RemoteLeft(node)));
+  }
+
+  /** Rejects the actions whose nodes could become listed before the controller withdraws them. */
+  void handleQuorumLoss() {
+    registry.barrier().takeBack().forEach(action -> reject(action, NOT_REGISTERED));
+  }
+
+  private void reject(PerformOperation action, String reason) {
+    OperationResult result = OperationResult.untold(reason);
+    results.add(new Event.OperationFinished(action.key(), action.node(), action.request(), result));
+  }
+
+  /** Starts a fencing, unless the node is already down or repeated fencing has not helped. */
+  void fence(FenceNode action) {
+    String target = action.request().target();
+    boolean unfences = action.request().unfences();
+    boolean connected = term.followers().has(target) || registered.has(target);
+    if (!registry.mayRunResources(target)) {
+      skip(
+          action,
+          FencingResult.Outcome.DONE,
+          target + " runs nothing of this cluster: it is not fenced");
+    } else if (!unfences && fencings.isDown(target)) {
+      skip(
+          action,
+          FencingResult.Outcome.DONE,
+          target + " was fenced, and did not come up since: it is not fenced again");
+    } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
+      skip(
+          action,
+          FencingResult.Outcome.HELD,
+          target
+              + " was fenced several times, and its failure came back: it is not fenced again, and"
+              + " its other resources go on. Repair the failed resource and clean it up, or fence"
+              + " the node yourself");
     } else {
-      core.out.send(order.node(), order);
+      fencings.begin(
+          action, FencingHistory.CLUSTER, term.instance(target), term.followers().names(), null);
     }
   }
 
-  private String executorOf(PerformOperation order) {
-    Node node = known(order.request().node());
-    return node != null && node.isRemoteNode() ? order.request().node() : order.node();
+  private void skip(FenceNode action, FencingResult.Outcome outcome, String reason) {
+    FencingResult result = new FencingResult(outcome, reason, null);
+    results.add(new Event.FencingFinished(action.key(), action.request(), result));
+    control.note(reason);
   }
 
-  /** Looks up a node in the last decision. */
-  private Node known(String name) {
-    return control.controller().decision().cluster().nodes.named(name);
-  }
-
-  private void releaseLeavingNodes(Effect.LetLeave order) {
-    voterChanges.whenSettled(() -> leaveNow(order));
-  }
-
-  private void leaveNow(Effect.LetLeave order) {
-    if (order.node().equals(core.node())) {
-      registry.handleLeaveRequest(core.node(), core.settings.instance());
-    } else {
-      core.out.send(order.node(), order);
-    }
-  }
-
-  /** Handles a timer; returns false if the timer does not belong to this class. */
-  boolean timer(String name) {
-    if (probed.timer(name)) {
-      return true;
-    }
-    ControllerTimer timer = timers.remove(name);
-    if (timer != null) {
-      control.take(new Event.TimerFired(timer));
-    }
-    return timer != null;
-  }
-
-  /** Cancels all controller timers. */
-  void end() {
-    timers.keySet().forEach(core.out::cancel);
-    timers.clear();
+  /** Returns the results generated since the last call. */
+  List<Event> drainResults() {
+    List<Event> events = List.copyOf(results);
+    results.clear();
+    return events;
   }
 }

@@ -2,10 +2,12 @@ package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.control.Effect.FenceNode;
 import io.rulemaker.engine.fence.FencingDigest;
-import io.rulemaker.engine.member.configuration.BlockedChange;
-import io.rulemaker.engine.member.configuration.Replication;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Quorum;
 import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.replication.BlockedChange;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.lease.CommittedCib;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.port.FencingRequest;
 import java.util.List;
@@ -20,22 +22,28 @@ import java.util.List;
  * this member is the only writer and commits the change as usual; otherwise the change is rejected.
  */
 final class BlockedChangeResolver {
-  private final Core core;
+  private final Quorum quorum;
   private final Term term;
-  private final ControlLoop control;
+  private final CommittedCib committed;
+  private final LeaderController control;
+  private final ControlLoop loop;
   private final Replication replication;
   private final FencingCoordinator fencings;
   private boolean retrying;
 
   BlockedChangeResolver(
-      Core core,
+      Quorum quorum,
       Term term,
-      ControlLoop control,
+      CommittedCib committed,
+      LeaderController control,
+      ControlLoop loop,
       Replication replication,
       FencingCoordinator fencings) {
-    this.core = core;
+    this.quorum = quorum;
     this.term = term;
+    this.committed = committed;
     this.control = control;
+    this.loop = loop;
     this.replication = replication;
     this.fencings = fencings;
   }
@@ -45,7 +53,7 @@ final class BlockedChangeResolver {
     if (retrying || replication.idle() || replication.isSoleWriter()) {
       return;
     }
-    for (String peer : core.votes.established()) {
+    for (String peer : quorum.counter().established()) {
       FencingRequest failed = fencings.lastFailed(peer);
       if (!term.followers().has(peer) && (failed != null || isNoFencingExpected())) {
         replication.blocked().ifPresent(change -> resolve(change, peer, failed));
@@ -73,8 +81,7 @@ final class BlockedChangeResolver {
       change
           .refusal()
           .accept(blocked + "Run 'rulemaker fence node " + peer + "' first; or, " + confirm);
-    } else if (FencingDigest.of(change.proposed())
-        .equals(FencingDigest.of(replication.inForce()))) {
+    } else if (FencingDigest.of(change.proposed()).equals(FencingDigest.of(committed.cib()))) {
       change.refusal().accept(blocked + "Fix its fence device first; or, " + confirm);
     } else {
       retrying = true;
@@ -89,7 +96,7 @@ final class BlockedChangeResolver {
               change.refusal().accept(blocked + reason + ". Correct the change; or, " + confirm);
             }
           });
-      control.take(List.of());
+      loop.submit(List.of());
     }
   }
 }

@@ -7,8 +7,17 @@ import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Reply.Kind;
 import io.rulemaker.engine.member.configuration.Access;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.fencing.PendingFencing;
+import io.rulemaker.engine.member.leader.control.Attributes;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.control.PolicySetSelector;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.replication.MemberChanges;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.port.FencingRequest;
 import io.rulemaker.engine.port.FencingResult;
 import io.rulemaker.engine.port.FencingResult.Outcome;
@@ -16,13 +25,25 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Executes the commands that clients send to the leader. */
-public record CommandHandler(Core core, Leadership leader) {
+public record CommandHandler(
+    LocalNode self,
+    Term term,
+    LeaderController control,
+    PolicySetSelector policies,
+    RegisteredExecutors registered,
+    NodeRegistry registry,
+    Replication replication,
+    MemberChanges memberChanges,
+    FencingCoordinator fencings,
+    ControlLoop loop,
+    Partition partition,
+    Dampening dampening) {
   /** The default of the option {@code fencing-timeout}, in ms. */
   private static final long FENCING_TIMEOUT_MS = 60_000;
 
   /** Executes a command once the leader's lease is known to be valid, and replies to the client. */
-  void handle(Command command, Consumer<Reply> client) {
-    leader.term().whenSure(() -> executeCommand(command, client));
+  public void handle(Command command, Consumer<Reply> client) {
+    term.whenLeaseValid(() -> executeCommand(command, client));
   }
 
   private void executeCommand(Command command, Consumer<Reply> client) {
@@ -36,27 +57,23 @@ public record CommandHandler(Core core, Leadership leader) {
       return;
     }
     if (command instanceof Command.ChangeConfiguration change) {
-      leader.replication().request(change, null, client);
+      replication.request(change, null, client);
     } else if (command instanceof Command.ConfirmChange) {
-      leader.replication().confirm(client);
+      replication.confirm(client);
     } else if (command instanceof Command.Happen happen) {
       happen(happen.event(), client);
     } else if (command instanceof Command.Dampen wish) {
-      leader.dampening().hold(wish.change(), wish.delayMs(), client);
+      dampening.hold(wish.change(), wish.delayMs(), client);
     } else if (command instanceof Command.FenceNow request) {
       fence(request, client);
     } else if (command instanceof Command.ConfirmDown word) {
       confirm(word.node(), client);
     } else if (command instanceof Command.AddMembers wish) {
-      leader.memberChanges().add(wish.members(), client);
+      memberChanges.add(wish.members(), client);
     } else if (command instanceof Command.RemoveMember wish) {
-      leader.memberChanges().remove(wish.node(), client);
+      memberChanges.remove(wish.node(), client);
     } else if (command instanceof Command.Record record) {
-      client.accept(
-          leader
-              .control()
-              .recorder()
-              .page(record.epoch(), record.after(), leader.control().settled()));
+      client.accept(control.recorder().page(record.epoch(), record.after(), loop.isSettled()));
     } else {
       client.accept(invalid("the leader takes no command [" + command + "]"));
     }
@@ -68,16 +85,16 @@ public record CommandHandler(Core core, Leadership leader) {
    * sufficient, because the machine with that name may belong to another cluster.
    */
   private boolean isKnownClusterNode(String name) {
-    return leader.registry().mayRunResources(name) || leader.control().isLaunchedByResource(name);
+    return registry.mayRunResources(name) || control.isLaunchedByResource(name);
   }
 
   private void restricted(Command.AskedBy asked, Consumer<Reply> client) {
     if (asked.command() instanceof Command.ChangeConfiguration change) {
-      leader.replication().request(change, asked, client); // performs its own access check
+      replication.request(change, asked, client); // performs its own access check
       return;
     }
     try {
-      Access.of(asked, leader.control().cib(), core.wallMs()).check(asked.command());
+      Access.of(asked, control.cib(), self.wallMs()).check(asked.command());
     } catch (Access.CommandDeniedException e) {
       client.accept(e.reply());
       return;
@@ -112,21 +129,21 @@ public record CommandHandler(Core core, Leadership leader) {
     if (event instanceof Event.ShutdownRequested request) {
       // Reply first: a node without resources might otherwise exit before the reply reaches it.
       client.accept(new Reply.Done(request.node() + " leaves when its resources are gone"));
-      if (leader.attending().has(request.node())) {
-        leader.executors().departures().ask(request.node());
+      if (registered.has(request.node())) {
+        loop.requestExecutorShutdown(request.node());
       } else {
-        leader.control().take(event);
+        loop.submit(event);
       }
       return;
     }
     if (event instanceof Event.TicketChanged ticket) {
-      leader.replication().changeTicket(ticket, client);
+      replication.changeTicket(ticket, client);
       return;
     }
     if (event instanceof Event.HistoryCleared cleared && cleared.appliesToAll()) {
-      leader.policies().retryNewest();
+      policies.retryNewest();
     }
-    leader.control().take(Attributes.evaluated(event, leader.control().cib()));
+    loop.submit(Attributes.evaluated(event, control.cib()));
     client.accept(new Reply.Done(""));
   }
 
@@ -135,22 +152,20 @@ public record CommandHandler(Core core, Leadership leader) {
     FenceNode order =
         new FenceNode(
             null,
-            leader.epoch(),
+            term.epoch(),
             new FencingRequest(
                 node,
                 request.action(),
                 FENCING_TIMEOUT_MS,
                 0,
-                leader.control().controller().watchdogMs(node)));
-    leader
-        .fencings()
-        .begin(
-            order,
-            "a client",
-            leader.term().instance(node),
-            leader.term().followers().names(),
-            result -> client.accept(answer(node, request.action(), result)));
-    leader.control().take(List.of());
+                control.controller().watchdogMs(node)));
+    fencings.begin(
+        order,
+        "a client",
+        term.instance(node),
+        term.followers().names(),
+        result -> client.accept(answer(node, request.action(), result)));
+    loop.submit(List.of());
   }
 
   private static Reply answer(String node, String action, FencingResult result) {
@@ -161,28 +176,28 @@ public record CommandHandler(Core core, Leadership leader) {
   }
 
   private void confirm(String node, Consumer<Reply> client) {
-    if (leader.term().followers().has(node)) {
+    if (term.followers().has(node)) {
       client.accept(
           invalid("[" + node + "] is a member and answers, so it is not down; stop it first"));
       return;
     }
-    if (leader.attending().isExecutorConnected(node)) {
+    if (registered.isExecutorConnected(node)) {
       client.accept(invalid("[" + node + "] is in touch, so it is not down; stop it first"));
       return;
     }
     FencingResult word = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
-    List<FencingCoordinator.Running> over = leader.fencings().confirmed(node);
+    List<PendingFencing> over = fencings.confirmed(node);
     if (over.isEmpty()) {
       FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
-      leader.control().take(new FencingFinished(null, request, word));
+      loop.submit(new FencingFinished(null, request, word));
     }
-    for (FencingCoordinator.Running one : over) {
-      leader.control().take(one.answers(word));
+    for (PendingFencing one : over) {
+      loop.submit(one.answers(word));
       if (one.client() != null) {
         one.client().accept(word);
       }
     }
-    leader.partition().confirmedDown();
+    partition.confirmedDown();
     client.accept(new Reply.Done(node + " counts as down"));
   }
 }

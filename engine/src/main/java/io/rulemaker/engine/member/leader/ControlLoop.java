@@ -1,273 +1,294 @@
 package io.rulemaker.engine.member.leader;
 
-import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Decision;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Controller;
+import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.control.Effect.FenceNode;
+import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.MemberInput;
-import io.rulemaker.engine.member.MemberMessage.StatusCopy;
-import io.rulemaker.engine.member.MemberMessage.StatusUpdate;
 import io.rulemaker.engine.member.MemberOutput;
-import io.rulemaker.engine.member.configuration.Replication;
-import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.Timers;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.executors.ProbedExecutors;
+import io.rulemaker.engine.member.leader.registry.ExecutorShutdowns;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.registry.WatchdogPromises;
+import io.rulemaker.engine.member.leader.replication.MemberChanges;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.leader.replication.VoterChanges;
 import io.rulemaker.engine.member.lease.Term;
-import io.rulemaker.engine.member.status.StatusPublisher;
-import io.rulemaker.engine.model.Node;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /**
- * Passes events to the leader's controller, requests the decisions it needs, and executes its
- * effects. Followers receive a status change before any action that results from it.
+ * Passes events to the leader's controller, executes its effects, and advances everything that
+ * waits for them. The components that it calls return any further events instead of calling back,
+ * so all recursion of a leader is in this class.
  */
 public final class ControlLoop {
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
   private final Term term;
+  private final LeaderController control;
+  private final DerivedEvents derived;
+  private final ActionDispatcher dispatcher;
   private final Replication replication;
-  private final FencingCoordinator fencings;
-  private final StatusPublisher publisher;
-  private final UnaryOperator<List<Event>> complete;
-  private final Consumer<Effects> carryOut;
-  private final Controller controller;
-  private final StreamRecorder recorder;
-  private final DecisionMaker decisions;
-  private final DecisionInputs inputs;
-  private boolean begun;
+  private final NodeRegistry registry;
+  private final WatchdogPromises promises;
+  private final VoterChanges voterChanges;
+  private final MemberChanges memberChanges;
+  private final ExecutorShutdowns shutdowns;
+  private final ProbedExecutors probed;
 
-  /**
-   * Creates the control loop and its controller.
-   *
-   * @param cib the initial configuration and status
-   * @param complete adds the derived events for awaited executors to a list of events
-   * @param carryOut executes the controller's effects
-   */
-  ControlLoop(
-      Core core,
+  /** The permissions to leave that wait until no voter change is due. */
+  private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
+
+  public ControlLoop(
+      LocalNode self,
+      Outbox out,
       Term term,
+      LeaderController control,
+      DerivedEvents derived,
+      ActionDispatcher dispatcher,
       Replication replication,
-      FencingCoordinator fencings,
-      StatusPublisher publisher,
-      PolicySetSelector policies,
-      Element cib,
-      UnaryOperator<List<Event>> complete,
-      Consumer<Effects> carryOut) {
-    this.core = core;
+      NodeRegistry registry,
+      WatchdogPromises promises,
+      VoterChanges voterChanges,
+      MemberChanges memberChanges,
+      ExecutorShutdowns shutdowns,
+      ProbedExecutors probed) {
+    this.self = self;
+    this.out = out;
     this.term = term;
+    this.control = control;
+    this.derived = derived;
+    this.dispatcher = dispatcher;
     this.replication = replication;
-    this.fencings = fencings;
-    this.publisher = publisher;
-    this.complete = complete;
-    this.carryOut = carryOut;
-    String instance = core.settings.instance() + " " + term.epoch();
-    Controller.Identity identity =
-        new Controller.Identity(
-            UUID.nameUUIDFromBytes(instance.getBytes(StandardCharsets.UTF_8)).toString(),
-            core.node(),
-            term.epoch());
-    this.controller = new Controller(this::decide, core.policies, identity, cib);
-    this.recorder = new StreamRecorder(core, controller, policies, term.epoch());
-    this.decisions = new DecisionMaker(core, policies, this::note);
-    this.inputs = new DecisionInputs(core.out, this::note);
+    this.registry = registry;
+    this.promises = promises;
+    this.voterChanges = voterChanges;
+    this.memberChanges = memberChanges;
+    this.shutdowns = shutdowns;
+    this.probed = probed;
   }
 
-  Controller controller() {
-    return controller;
+  /** Runs the controller once the leader's lease is known to be valid. */
+  void submit(Event event) {
+    submit(List.of(event));
   }
 
-  StreamRecorder recorder() {
-    return recorder;
+  void submit(List<Event> events) {
+    term.whenLeaseValid(() -> run(events));
   }
 
-  /** Returns the component that stores decision inputs. */
-  DecisionInputs inputs() {
-    return inputs;
-  }
-
-  /** Returns the CIB, with configuration and status. */
-  Element cib() {
-    return controller.cib();
-  }
-
-  /** Returns whether the controller has the status of every follower. */
-  boolean hasStarted() {
-    return begun;
-  }
-
-  /**
-   * Starts publishing status changes to the followers, now that the status is complete.
-   *
-   * @param before the status that this member had as a follower
-   * @return the full status, as the followers' initial copy
-   */
-  StatusCopy startPublishing(StatusCopy before) {
-    begun = true;
-    controller.drainModifiedStates();
-    return publisher.begin(cib(), before, settled());
-  }
-
-  /** Returns whether nothing is in progress. A write that cannot reach a quorum is ignored. */
-  boolean settled() {
-    return controller.idle()
-        && !controller.needsDecisionRetry()
-        && (replication.idle() || !term.quorate() || replication.isBlockedByDisks())
-        && term.guard().hasNoDeferredWork();
-  }
-
-  /** Returns whether fencing is enabled, as of the last decision. */
-  boolean fences() {
-    return controller.decision() == null
-        || controller.decision().cluster().options().fencingEnabled;
-  }
-
-  /** Returns the policy that executors apply without a leader; null before the first decision. */
-  String noQuorumPolicy() {
-    return controller.decision() == null
-        ? null
-        : controller.decision().cluster().noQuorumPolicy().name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Returns whether nodes are unfenced when they join; null before the first decision. */
-  Boolean usesStorageFencing() {
-    Decision last = controller.decision();
-    return last == null ? null : fences() && last.cluster().unfencingInUse();
-  }
-
-  /** Returns whether a resource brings up the named node, as of the last decision. */
-  boolean isLaunchedByResource(String name) {
-    Decision last = controller.decision();
-    Node node = last == null ? null : last.cluster().nodes.named(name);
-    return node != null && node.connection() != null;
-  }
-
-  /** Passes events to the controller and executes the effects. */
+  /** Runs the controller now; the lease must be valid. */
   void run(List<Event> events) {
-    run(events, () -> {});
+    publishAndExecute(step(events));
   }
 
   /**
-   * Passes events to the controller and executes the effects.
-   *
-   * @param whenKnown runs after the status change is published and before the effects are executed
+   * Passes events to the controller; the caller must publish the status and execute the effects.
    */
-  void run(List<Event> events, Runnable whenKnown) {
-    carryOut(step(events), whenKnown);
+  Effects step(List<Event> events) {
+    return control.step(derived.addTo(events));
   }
 
-  /** Passes events to the controller; the caller executes the effects. */
-  Effects step(List<Event> news) {
-    List<Event> events = complete.apply(news);
-    recorder.recordStepStart(events);
-    Effects effects = controller.step(events, core.wallMs());
-    recorder.stepped();
-    return effects;
-  }
-
-  /** Requests a decision. The status is frozen until the decision arrives. */
-  private Decision decide(ClusterSnapshot snapshot) {
-    inputs.deciding(snapshot);
-    recorder.deciding();
-    term.guard().deciding();
-    decisions.ask(snapshot);
-    return null;
-  }
-
-  /** Checks the duration of the decision in progress, if there is one. */
-  void beat() {
-    if (controller.decides()) {
-      decisions.lasts();
+  /** Runs the work that was deferred, if the lease is valid. */
+  void catchUp() {
+    if (!term.guard().isLeaseInDoubt()) {
+      out.cancel(Timers.CONFIRM_LEASE);
+      if (term.guard().catchUp(this::run)) {
+        publish();
+      }
     }
   }
 
-  /** Checks whether a different policy set should be used from now on. */
-  public void policiesChanged() {
-    decisions.policiesChanged().ifPresent(this::take);
+  public void handleDecision(MemberInput.Decided result) {
+    if (control.isAwaitingDecision(result.question())) {
+      control.recordDecisionSuccess();
+      term.guard().endDecision(() -> publishAndExecute(control.resumeWith(result.decision())));
+      catchUp();
+    }
+  }
+
+  public void handleFailedDecision(MemberInput.Undecided result) {
+    if (!control.isAwaitingDecision(result.question())) {
+      return;
+    }
+    if (control.retryFailedDecision(result.why())) {
+      updateRegistry();
+    } else {
+      term.guard().endDecision(() -> publishAndExecute(control.resumeWithoutDecision()));
+      catchUp();
+    }
+  }
+
+  public void handlePoliciesLoaded() {
+    control.policyChange().ifPresent(this::submit);
   }
 
   /** Schedules again, because date rules may apply differently after the clock was set. */
-  public void clockStepped() {
-    take(new Event.ClockStepped());
-  }
-
-  /** Handles a completed decision. */
-  public void decided(MemberInput.Decided answer) {
-    if (decisions.isAwaitingResult(answer.question())) {
-      decisions.decided();
-      term.guard().decided(() -> resumeControl(answer.decision()));
-    }
-  }
-
-  /** Handles a failed decision; returns whether it is retried with an earlier policy set. */
-  boolean undecided(MemberInput.Undecided answer) {
-    if (!decisions.isAwaitingResult(answer.question())) {
-      return false;
-    }
-    boolean again = decisions.undecided(answer.why());
-    if (!again) {
-      term.guard().decided(this::continueWithoutDecision);
-    }
-    return again;
-  }
-
-  private void resumeControl(Decision decision) {
-    inputs.decided(decision);
-    Effects effects = controller.decided(decision);
-    recorder.decided(decision, effects);
-    carryOut(effects, () -> {});
-  }
-
-  /** Continues without a new decision; the results of the previous one remain in effect. */
-  private void continueWithoutDecision() {
-    recorder.undecided();
-    carryOut(controller.undecided(), () -> {});
-  }
-
-  private void carryOut(Effects effects, Runnable whenKnown) {
-    publish();
-    whenKnown.run();
-    carryOut.accept(effects);
-  }
-
-  /** Passes an event to the controller once the leader's lease is known to be valid. */
-  void take(Event event) {
-    take(List.of(event));
-  }
-
-  /** Passes events to the controller in one step, once the leader's lease is known to be valid. */
-  void take(List<Event> events) {
-    term.whenSure(() -> run(events));
-  }
-
-  /** Updates the configuration entries that the leader itself maintains. */
-  void complete() {
-    term.whenSure(replication::settle);
-  }
-
-  /** Shows a message to the operator, in the status and in the log. */
-  void note(String text) {
-    publisher.note(text);
-    core.out.add(new MemberOutput.Tell(new Effect.Note(text)));
+  public void handleClockStep() {
+    submit(new Event.ClockStepped());
   }
 
   /** Sends status changes to the followers. */
   void publish() {
-    if (!begun) {
-      return; // startPublishing will return the full status
+    control.publish(replication.isSettled());
+  }
+
+  /** Returns whether nothing is in progress. */
+  public boolean isSettled() {
+    return control.isIdle() && replication.isSettled();
+  }
+
+  /** Followers receive a status change before any action that results from it. */
+  private void publishAndExecute(Effects effects) {
+    publish();
+    execute(effects);
+  }
+
+  /** Executes effects, and then whatever they have unblocked. */
+  void execute(Effects effects) {
+    effects.all().forEach(this::executeEffect);
+    promises.releaseIfUnused();
+    dispatcher.releaseStarts();
+    for (String executor : shutdowns.deferred()) {
+      if (shutdowns.resumeIfReady(executor)) {
+        beginExecutorShutdown(executor);
+      }
     }
-    publisher.fencings(fencings.news());
-    StatusUpdate update =
-        publisher.changes(
-            cib(), controller.drainModifiedStates(), controller.drainRemovedStates(), settled());
-    if (update != null) {
-      core.out.sendAll(core.others(), update);
-      core.reports.taken(update.taken());
+    shutdowns.releaseStopped();
+    publish();
+    advanceReplication();
+    updateRegistry();
+    if (control.controller().waits()) {
+      dispatcher.withdrawDeferred();
     }
+    List<Event> results = dispatcher.drainResults();
+    if (!results.isEmpty()) {
+      submit(results);
+    }
+  }
+
+  void executeEffect(Effect effect) {
+    if (effect instanceof PerformOperation action) {
+      dispatcher.submit(action);
+    } else if (effect instanceof FenceNode action) {
+      dispatcher.fence(action);
+    } else if (effect instanceof Effect.LetLeave permission) {
+      pendingLeaves.add(permission);
+      advanceMembership();
+    } else if (effect instanceof Effect.SetTimer timer) {
+      control.setTimer(timer.timer(), timer.delayMs());
+    } else if (effect instanceof Effect.Note note) {
+      control.note(note.text());
+    } else if (effect instanceof Effect.Decided decided) {
+      out.add(new MemberOutput.Tell(decided));
+      control.inputs().keep(decided.transition());
+      probed.begun();
+    } else if (effect instanceof Effect.TransitionEnded ended) {
+      out.add(new MemberOutput.Tell(ended));
+      probed.ended(ended.outcome());
+    }
+  }
+
+  /** Makes whatever progress is possible after followers, votes or acknowledgements changed. */
+  void advanceReplication() {
+    commitIfStored();
+    replication.proceed();
+  }
+
+  /** Commits the configuration change in progress if enough members have persisted it. */
+  void commitIfStored() {
+    Replication.Commit commit = replication.commitIfStored();
+    if (commit == null) {
+      return;
+    }
+    commit.events().forEach(this::submit);
+    if (commit.reply() != null) {
+      term.whenLeaseValid(commit.reply()); // the client must be able to read its change
+    }
+    replication.startNext();
+    term.whenLeaseValid(this::applyFailureTimeout);
+    advanceMembership();
+    updateRegistry();
+    publish();
+  }
+
+  /** Runs after the controller has the new configuration, from which it derives watchdog waits. */
+  private void applyFailureTimeout() {
+    FailureTimeout timeout = self.failureTimeout(control.cib());
+    if (!timeout.equals(self.lease().timeout())) {
+      self.lease().use(timeout, self.nowMs());
+      out.timer(Timers.HEARTBEAT, 0);
+    }
+  }
+
+  /** Updates the configuration entries that the leader itself maintains. */
+  void requestHousekeeping() {
+    term.whenLeaseValid(replication::settle);
+  }
+
+  /** Records a changed watchdog promise in the status, and have-watchdog in the configuration. */
+  void submitPromise(Event change) {
+    submit(change);
+    requestHousekeeping();
+  }
+
+  /** Performs the next voter change. If none is due, advances removals and lets nodes leave. */
+  void advanceMembership() {
+    if (voterChanges.advance()) {
+      return;
+    }
+    if (term.hasConfirmedQuorum()) {
+      for (String member : memberChanges.removals()) {
+        memberChanges.advanceRemoval(member).ifPresent(this::submit);
+      }
+    }
+    List<Effect.LetLeave> due = List.copyOf(pendingLeaves);
+    pendingLeaves.clear();
+    for (Effect.LetLeave permission : due) {
+      if (permission.node().equals(self.name())) {
+        handleLeaveRequest(self.name(), self.instance());
+      } else {
+        out.send(permission.node(), permission);
+      }
+    }
+  }
+
+  /** Handles a follower's request to leave, which it repeats until it gets a response. */
+  void handleLeaveRequest(String node, String instance) {
+    if (instance.equals(term.followers().instance(node))) {
+      registry.leaveRequests().add(node);
+      updateRegistry();
+    }
+  }
+
+  /** Updates the node list in the CIB, and releases whatever was waiting for it. */
+  void updateRegistry() {
+    if (term.hasConfirmedQuorum()) {
+      replication.writeNodes();
+    }
+    dispatcher.releaseRegistered();
+    registry.leaveRequests().dismiss(replication.isSoleWriter(), replication.idle());
+  }
+
+  void requestExecutorShutdown(String executor) {
+    if (!shutdowns.deferUnlessReady(executor)) {
+      beginExecutorShutdown(executor);
+    }
+  }
+
+  private void beginExecutorShutdown(String executor) {
+    String now = Long.toString(Math.floorDiv(self.wallMs(), 1000L));
+    term.whenLeaseValid(
+        () -> {
+          shutdowns.recordLeaving(executor);
+          run(List.of(new Event.AttributeChanged(executor, "shutdown", now)));
+        });
   }
 }

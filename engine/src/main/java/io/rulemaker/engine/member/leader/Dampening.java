@@ -3,7 +3,10 @@ package io.rulemaker.engine.member.leader;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.AttributeChanged;
 import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.leader.control.Attributes;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.simulate.StatusDocument;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,22 +26,19 @@ import java.util.function.Consumer;
 final class Dampening {
   private static final String TIMER = "dampen ";
 
-  private final Core core;
-  private final ControlLoop control;
-  private final Consumer<Runnable> whenSure;
+  private final Outbox out;
+  private final Term term;
+  private final LeaderController control;
+  private final ControlLoop loop;
   private final Map<String, Map<String, Waiting>> byName = new LinkedHashMap<>();
 
   private record Waiting(AttributeChanged change, Consumer<Reply> client) {}
 
-  /**
-   * Creates an instance with no pending changes.
-   *
-   * @param whenSure runs a callback once this member's lease is known to be valid
-   */
-  Dampening(Core core, ControlLoop control, Consumer<Runnable> whenSure) {
-    this.core = core;
+  Dampening(Outbox out, Term term, LeaderController control, ControlLoop loop) {
+    this.out = out;
+    this.term = term;
     this.control = control;
-    this.whenSure = whenSure;
+    this.loop = loop;
   }
 
   /** Delays a change, replacing any pending change of the same attribute on the same node. */
@@ -50,19 +50,18 @@ final class Dampening {
     if (older != null) {
       older.client().accept(new Reply.Done("a later change took its place"));
     }
-    core.out.timer(TIMER + change.name(), delayMs);
+    out.timer(TIMER + change.name(), delayMs);
   }
 
-  /** Handles a timer; returns false if it is not a dampening timer. */
-  boolean timer(String timer) {
+  /** Handles a timer; ignores one that belongs to another class. */
+  void timer(String timer) {
     if (!timer.startsWith(TIMER)) {
-      return false;
+      return;
     }
     Map<String, Waiting> due = byName.remove(timer.substring(TIMER.length()));
     if (due != null) {
-      whenSure.accept(() -> write(due));
+      term.whenLeaseValid(() -> write(due));
     }
-    return true;
   }
 
   private void write(Map<String, Waiting> due) {
@@ -74,7 +73,7 @@ final class Dampening {
       }
     }
     if (!events.isEmpty()) {
-      control.run(events);
+      loop.run(events);
     }
     due.values().forEach(one -> one.client().accept(new Reply.Done("")));
   }
@@ -89,12 +88,9 @@ final class Dampening {
     return null;
   }
 
-  /**
-   * Drops all pending changes; {@link PendingCommands} notifies the clients that the leader was
-   * lost.
-   */
+  /** Drops all pending changes; their clients are told that the leader was lost. */
   void end() {
-    byName.keySet().forEach(name -> core.out.cancel(TIMER + name));
+    byName.keySet().forEach(name -> out.cancel(TIMER + name));
     byName.clear();
   }
 }

@@ -3,8 +3,11 @@ package io.rulemaker.engine.member.leader;
 import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.OperationFinished;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.member.executor.ConnectionAgent;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.registry.RegistrationBarrier;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.port.ExecutionStatus;
 import io.rulemaker.engine.port.ExitCode;
@@ -13,6 +16,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -23,11 +28,10 @@ import java.util.TreeSet;
 final class ExecutorActionRouter {
   private static final String TIMER = "executor ";
 
-  private final Core core;
-  private final RegisteredExecutors executors;
-  private final ControlLoop control;
+  private final LocalNode self;
+  private final Outbox out;
+  private final RegisteredExecutors registered;
   private final RegistrationBarrier barrier;
-  private final DeferredActionDispatcher late;
 
   /** The actions queued for each executor until it registers. */
   private final Map<String, List<PerformOperation>> deferredWork = new HashMap<>();
@@ -36,22 +40,17 @@ final class ExecutorActionRouter {
   private final Map<String, List<PerformOperation>> attempts = new HashMap<>();
 
   ExecutorActionRouter(
-      Core core,
-      RegisteredExecutors executors,
-      ControlLoop control,
-      RegistrationBarrier barrier,
-      DeferredActionDispatcher late) {
-    this.core = core;
-    this.executors = executors;
-    this.control = control;
+      LocalNode self, Outbox out, RegisteredExecutors registered, RegistrationBarrier barrier) {
+    this.self = self;
+    this.out = out;
+    this.registered = registered;
     this.barrier = barrier;
-    this.late = late;
   }
 
   /** Sends or queues an action if it is for an executor; returns whether it was. */
   boolean takes(PerformOperation order, Node node) {
     String connection = order.request().resource();
-    if (executors.isUnseen(connection) && ConnectionAgent.requiresConnection(order.request())) {
+    if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(order.request())) {
       attempts.computeIfAbsent(connection, n -> new ArrayList<>()).add(order);
       return true;
     }
@@ -59,35 +58,28 @@ final class ExecutorActionRouter {
       return false;
     }
     String name = order.request().node();
-    if (executors.has(name)) {
-      core.out.send(name, order);
+    if (registered.has(name)) {
+      out.send(name, order);
     } else {
       deferredWork.computeIfAbsent(name, n -> new ArrayList<>()).add(order);
-      if (executors.isAway(name)) {
+      if (registered.isAway(name)) {
         deferResponse(name);
       }
     }
     return true;
   }
 
-  /** Dispatches the actions queued for an executor that has just registered. */
-  void attends(String node) {
-    List<PerformOperation> waiting = deferredWork.remove(node);
-    if (waiting != null) {
-      waiting.forEach(late::resubmitDeferred);
-    }
-  }
-
-  /** Dispatches the deferred connection attempts for executors that are now connected. */
-  void connect(Iterable<String> inTouch) {
-    inTouch.forEach(node -> drainConnectionAttempts(node).forEach(late::dispatchDeferred));
+  /** Removes and returns the actions queued for an executor. */
+  List<PerformOperation> drainQueuedFor(String node) {
+    return Objects.requireNonNullElse(deferredWork.remove(node), List.of());
   }
 
   /**
    * Drops the actions for an executor that is no longer awaited; returns failure events for its
    * connection attempts.
    */
-  List<Event> abandonActions(String node) {
+  List<Event> abandon(String node) {
+    registered.recordLost(node);
     deferredWork.remove(node);
     OperationResult failed =
         OperationResult.failed(
@@ -99,9 +91,8 @@ final class ExecutorActionRouter {
     return news;
   }
 
-  private List<PerformOperation> drainConnectionAttempts(String node) {
-    List<PerformOperation> orders = attempts.remove(node);
-    return orders == null ? List.of() : orders;
+  List<PerformOperation> drainConnectionAttempts(String node) {
+    return Objects.requireNonNullElse(attempts.remove(node), List.of());
   }
 
   /** Removes and returns all queued actions, none of which has been sent to a node. */
@@ -120,7 +111,7 @@ final class ExecutorActionRouter {
   void viewed() {
     Set<String> waitedFor = new TreeSet<>(deferredWork.keySet());
     waitedFor.addAll(barrier.executorsWithDeferredActions());
-    waitedFor.stream().filter(executors::isAway).forEach(this::deferResponse);
+    waitedFor.stream().filter(registered::isAway).forEach(this::deferResponse);
   }
 
   /**
@@ -128,20 +119,17 @@ final class ExecutorActionRouter {
    * action.
    */
   private void deferResponse(String node) {
-    core.out.timer(TIMER + node, core.leaseMs() / 2);
+    out.timer(TIMER + node, self.leaseMs() / 2);
   }
 
-  /** Drops the actions for an executor that is still absent; returns false for unrelated timers. */
-  boolean timer(String name) {
-    if (!name.startsWith(TIMER)) {
-      return false;
+  /** Drops the actions for an executor that is still absent, and returns the resulting event. */
+  Optional<Event> handleTimer(String name) {
+    String node = name.startsWith(TIMER) ? name.substring(TIMER.length()) : null;
+    if (node == null || !registered.isAway(node)) {
+      return Optional.empty();
     }
-    String node = name.substring(TIMER.length());
-    if (executors.isAway(node)) {
-      deferredWork.remove(node);
-      barrier.forget(node);
-      control.take(new Event.RemoteLeft(node));
-    }
-    return true;
+    deferredWork.remove(node);
+    barrier.forget(node);
+    return Optional.of(new Event.RemoteLeft(node));
   }
 }

@@ -1,50 +1,75 @@
 package io.rulemaker.engine.member.leader;
 
+import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberMessage.Grant;
-import io.rulemaker.engine.member.configuration.Replication;
-import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.election.Takeover;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
 import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.registry.WatchdogPromises;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.lease.CommittedCib;
 import io.rulemaker.engine.member.lease.Followers;
 import io.rulemaker.engine.member.lease.Term;
+import io.rulemaker.engine.member.status.StatusReplica;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Admits a node as a follower of an established leader. */
 public final class FollowerAdmission {
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final Quorum quorum;
+  private final StatusReplica replica;
   private final Term term;
-  private final ControlLoop control;
+  private final CommittedCib committed;
   private final Replication replication;
   private final FencingCoordinator fencings;
   private final NodeRegistry registry;
-  private final boolean assumes;
+  private final WatchdogPromises promises;
+  private final ControlLoop loop;
   private final Partition partition;
   private final ReportHandler reports;
 
-  FollowerAdmission(
-      Core core,
+  /** Whether a node is assumed to be down only because of {@code startup-fencing=false}. */
+  private final boolean assumesNodesDown;
+
+  public FollowerAdmission(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      Quorum quorum,
+      StatusReplica replica,
       Term term,
-      ControlLoop control,
+      CommittedCib committed,
       Replication replication,
       FencingCoordinator fencings,
       NodeRegistry registry,
+      WatchdogPromises promises,
+      ControlLoop loop,
       Partition partition,
       ReportHandler reports,
-      Takeover start) {
-    this.core = core;
+      boolean assumesNodesDown) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.quorum = quorum;
+    this.replica = replica;
     this.term = term;
-    this.control = control;
+    this.committed = committed;
     this.replication = replication;
     this.fencings = fencings;
     this.registry = registry;
-    // If a node is assumed to be down only because of startup-fencing=false, a joining node with
-    // more information takes precedence.
-    this.assumes = !start.assumedDown().isEmpty();
+    this.promises = promises;
+    this.loop = loop;
     this.partition = partition;
     this.reports = reports;
+    this.assumesNodesDown = assumesNodesDown;
   }
 
   /**
@@ -60,31 +85,31 @@ public final class FollowerAdmission {
       return; // each heartbeat prompts it to try again
     }
     JoinEvaluation joining =
-        new JoinEvaluation(core, term, replication.order(), assumes, node, grant);
+        new JoinEvaluation(
+            self, disk, quorum, replica, term, committed.version(), assumesNodesDown, node, grant);
     if (joining.lacksStatus()) {
-      partition.sees(node, grant.instance());
+      term.heartbeats().invite(node, grant.instance());
       return;
     }
     if (joining.needsNewEpoch(fencings.targets())
         || replication.holdsExpiredGrants(grant.instance())) {
-      partition.claimAgain().run();
+      partition.campaign().run();
       return;
     }
     if (term.followers().has(node)) {
-      fencings.abandon(node, term.followers().names()).forEach(control::take);
+      fencings.abandon(node, term.followers().names()).forEach(loop::submit);
     }
     term.followers().add(node, grant.instance(), Followers.LONG_AGO_MS);
     fencings.recordInstanceUp(node, grant.instance());
     registry.forget(node);
     if (grant.sawAll()) {
-      core.votes.recordAllMembersSeen();
+      quorum.counter().recordAllMembersSeen();
     }
     partition.count();
-    partition
-        .checkLeaseValid(); // a quorum that needs this node waits for its first heartbeat response
+    term.checkLease(); // a quorum that needs this node waits for its first heartbeat response
     reports.recordProcessedReports(node, grant);
-    core.out.send(node, term.followers().sign(term.hasConfirmedQuorum(), replication.order()));
-    term.whenSure(() -> begins(node, joining, grant));
+    out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
+    term.whenLeaseValid(() -> begins(node, joining, grant));
   }
 
   private void begins(String node, JoinEvaluation joining, Grant grant) {
@@ -97,7 +122,10 @@ public final class FollowerAdmission {
       events.add(new Event.ShutdownRequested(node));
     }
     events.addAll(reports.fresh(node, grant.reports()));
-    control.run(events, () -> introduce(node));
+    Effects effects = loop.step(events);
+    loop.publish();
+    introduce(node);
+    loop.execute(effects);
     replication.copies().sendCibIfStale(node, grant.document());
     replication.settle();
   }
@@ -109,14 +137,14 @@ public final class FollowerAdmission {
    */
   private void introduce(String node) {
     term.followers().introduce(node);
-    WatchdogPromises.collectNewPromises(core);
+    promises.collectFromNewFollowers();
     sendStatus(node);
   }
 
   /** Sends the full status to a follower. */
   void sendStatus(String node) {
     if (term.followers().isIntroduced(node)) {
-      core.out.send(node, new MemberMessage.StatusFull(core.status.copy()));
+      out.send(node, new MemberMessage.StatusFull(replica.copy()));
     }
   }
 }

@@ -1,81 +1,87 @@
 package io.rulemaker.engine.member.leader;
 
-import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.DuplicateFilter;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.leader.control.PolicySetSelector;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.registry.WatchdogPromises;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.port.Message;
 
-/** Handles the messages that a leader receives from its followers and executors. */
-public record FollowerMessageHandler(Core core, PendingCommands commands, Leadership leader) {
-  /**
-   * Handles a message, unless it is for another epoch or its sender is not a follower or executor.
-   */
-  public void take(String sender, Message message) {
-    if (message instanceof MemberMessage.Alive alive) {
-      if (alive.epoch() == leader.epoch()) {
-        leader.alive(sender, alive);
+/**
+ * Handles the messages that a leader receives from its followers and executors.
+ *
+ * @param forwarded the commands that this member has executed, in this term or an earlier one
+ */
+public record FollowerMessageHandler(
+    Outbox out,
+    MemberView view,
+    DuplicateFilter forwarded,
+    Term term,
+    PolicySetSelector policies,
+    WatchdogPromises promises,
+    RegisteredExecutors registered,
+    Replication replication,
+    ControlLoop loop,
+    Executors executors,
+    Partition partition,
+    ReportHandler reports,
+    FollowerAdmission admission,
+    Readmission readmission,
+    CommandHandler commands) {
+  /** Handles a message, unless it is for another term or its sender is unknown. */
+  public void handle(String sender, Message message) {
+    if (message instanceof MemberMessage.Alive response) {
+      if (response.epoch() == term.epoch()) {
+        handleHeartbeatResponse(sender, response);
       }
     } else if (message instanceof MemberMessage.Report report) {
-      leader.reports().take(sender, report);
-    } else if (message instanceof MemberMessage.Attend attendance) {
-      if (attendance.epoch() > leader.epoch()) {
-        isBound(attendance.epoch());
+      reports.take(sender, report);
+    } else if (message instanceof MemberMessage.Attend registration) {
+      if (registration.epoch() > term.epoch()) {
+        view.observeTerm(registration.epoch()); // it has accepted a term that has no leader
+        partition.campaign().run();
       } else {
-        leader.executors().registerExecutor(sender, attendance);
+        executors.registerExecutor(sender, registration);
       }
-    } else if (message instanceof MemberMessage.Forward forward && leader.attending().has(sender)) {
-      handleExecutorCommand(sender, forward);
-    } else if (leader.term().followers().has(sender)) {
+    } else if (message instanceof MemberMessage.Forward request) {
+      if ((registered.has(sender) || term.followers().has(sender))
+          && forwarded.isNew(sender, request)) {
+        commands.handle(
+            request.command(),
+            reply -> out.send(sender, new MemberMessage.Answered(request.id(), reply)));
+      }
+    } else if (term.followers().has(sender)) {
       handleFollowerMessage(sender, message);
     }
   }
 
-  /** Starts a new election, because an executor has promised a higher epoch that has no leader. */
-  private void isBound(long promised) {
-    core.observeEpoch(promised);
-    leader.partition().claimAgain().run();
+  private void handleHeartbeatResponse(String sender, MemberMessage.Alive response) {
+    term.followers().alive(sender, response);
+    readmission.reported(sender, response);
+    if (term.resumeIfConfirmed()) {
+      loop.catchUp();
+    }
+    promises.recordResponse(sender, response).ifPresent(loop::submitPromise);
+    policies.usableBy(sender, response.policyProblem());
   }
 
   private void handleFollowerMessage(String sender, Message message) {
-    if (message instanceof MemberMessage.StoredBy stored) {
-      if (stored.epoch() == leader.epoch()) {
-        leader.replication().copies().storedBy(sender, stored.number(), stored.problem());
+    if (message instanceof MemberMessage.StoredBy response && response.epoch() == term.epoch()) {
+      if (replication.copies().storedBy(sender, response.number(), response.problem())) {
+        loop.commitIfStored();
       }
-    } else if (message instanceof MemberMessage.PoliciesChecked answer) {
-      if (answer.epoch() == leader.epoch()) {
-        leader.replication().agreement().answered(sender, answer);
-      }
-    } else if (message instanceof MemberMessage.Farewell word) {
-      if (word.epoch() == leader.epoch()) {
-        leader.registry().handleLeaveRequest(sender, word.instance());
-      }
+    } else if (message instanceof MemberMessage.PoliciesChecked response
+        && response.epoch() == term.epoch()) {
+      replication.agreement().answered(sender, response);
+    } else if (message instanceof MemberMessage.Farewell request
+        && request.epoch() == term.epoch()) {
+      loop.handleLeaveRequest(sender, request.instance());
     } else if (message instanceof MemberMessage.Resync) {
-      leader.admission().sendStatus(sender);
-    } else if (message instanceof MemberMessage.Forward forward) {
-      executeCommand(sender, forward);
+      admission.sendStatus(sender);
     }
-  }
-
-  /**
-   * Handles a command forwarded by an executor, including queries, since executors have no status.
-   */
-  private void handleExecutorCommand(String sender, MemberMessage.Forward forward) {
-    if (forward.command() instanceof Command.Query) {
-      Reply state = commands.state(leader, null);
-      core.out.send(sender, new MemberMessage.Answered(forward.id(), state));
-    } else {
-      executeCommand(sender, forward);
-    }
-  }
-
-  private void executeCommand(String sender, MemberMessage.Forward forward) {
-    if (!commands.isNew(sender, forward)) {
-      return;
-    }
-    new CommandHandler(core, leader)
-        .handle(
-            forward.command(),
-            reply -> core.out.send(sender, new MemberMessage.Answered(forward.id(), reply)));
   }
 }

@@ -5,7 +5,9 @@ import io.rulemaker.engine.control.Event.MembershipChanged;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.NodeCopy;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Quorum;
 import io.rulemaker.engine.member.election.Takeover;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusReplica;
@@ -19,7 +21,15 @@ import java.util.List;
  * @param assumes whether the leader assumes that a node no member has seen is down
  */
 record JoinEvaluation(
-    Core core, Term term, DocumentOrder order, boolean assumes, String node, Grant grant) {
+    LocalNode self,
+    Disk disk,
+    Quorum quorum,
+    StatusReplica replica,
+    Term term,
+    DocumentOrder order,
+    boolean assumes,
+    String node,
+    Grant grant) {
   /**
    * Whether the node knows what the leader should have begun with: a newer configuration, or a
    * surer status of a node that does not follow and is not being fenced anyway.
@@ -40,8 +50,8 @@ record JoinEvaluation(
           term.quorate()
               && (beingFenced.contains(copy.name())
                   || Takeover.isIrrelevant(
-                      core, core.disk.durable().cib(), grant.status(), copy.name()));
-      if (absent && !irrelevant && moreReliableCopy(copy, core.status.node(copy.name()))) {
+                      quorum, disk.durable().cib(), grant.status(), copy.name()));
+      if (absent && !irrelevant && moreReliableCopy(copy, replica.node(copy.name()))) {
         return true;
       }
     }
@@ -67,7 +77,7 @@ record JoinEvaluation(
   MembershipChanged membership(boolean quorate) {
     Element history = history();
     return new MembershipChanged(
-        core.node(),
+        self.name(),
         List.of(node),
         List.of(),
         List.of(),
@@ -82,7 +92,7 @@ record JoinEvaluation(
     if (grant.statusEpoch() == term.epoch()) {
       // It followed this leader before, so its status is known unless it has since been considered
       // down.
-      StatusReplica.NodeEntry known = core.status.node(node);
+      StatusReplica.NodeEntry known = replica.node(node);
       boolean lost = known != null && "member".equals(known.head().get("expected"));
       return lost ? delivered(known.copy()) : null;
     }

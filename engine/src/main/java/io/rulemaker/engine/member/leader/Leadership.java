@@ -1,13 +1,11 @@
 package io.rulemaker.engine.member.leader;
 
+import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.control.Effect.PerformOperation;
 import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.control.PolicyRecord;
-import io.rulemaker.engine.control.WatchdogPromise;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.control.Members;
+import io.rulemaker.engine.control.UnconfirmedChange;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberMessage.Grant;
@@ -15,139 +13,403 @@ import io.rulemaker.engine.member.MemberMessage.StatusCopy;
 import io.rulemaker.engine.member.MemberMessage.Taken;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Timers;
-import io.rulemaker.engine.member.configuration.Replication;
-import io.rulemaker.engine.member.configuration.WritingLeader;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.AlertSource;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.DuplicateFilter;
+import io.rulemaker.engine.member.core.LocalActions;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.LocalPolicies;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.Reports;
+import io.rulemaker.engine.member.core.Watchdogs;
+import io.rulemaker.engine.member.core.WitnessVote;
 import io.rulemaker.engine.member.election.Election;
 import io.rulemaker.engine.member.election.Takeover;
-import io.rulemaker.engine.member.executor.AwaitedExecutors;
 import io.rulemaker.engine.member.fencing.FencingCoordinator;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.control.PolicySetSelector;
+import io.rulemaker.engine.member.leader.executors.Acknowledgements;
+import io.rulemaker.engine.member.leader.executors.ProbedExecutors;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.executors.StartBarrier;
+import io.rulemaker.engine.member.leader.executors.UnprobedExecutors;
+import io.rulemaker.engine.member.leader.registry.ExecutorShutdowns;
+import io.rulemaker.engine.member.leader.registry.LeaveRequestTracker;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.registry.RegistrationBarrier;
+import io.rulemaker.engine.member.leader.registry.WatchdogPromises;
+import io.rulemaker.engine.member.leader.replication.DocumentBuilder;
+import io.rulemaker.engine.member.leader.replication.MemberChanges;
+import io.rulemaker.engine.member.leader.replication.PolicyAgreement;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.leader.replication.ReplicationProgress;
+import io.rulemaker.engine.member.leader.replication.VoterChanges;
+import io.rulemaker.engine.member.leader.replication.WriteQuorum;
+import io.rulemaker.engine.member.lease.CommittedCib;
+import io.rulemaker.engine.member.lease.Followers;
+import io.rulemaker.engine.member.lease.Heartbeats;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusPublisher;
+import io.rulemaker.engine.member.status.StatusReplica;
+import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * A member's leadership in one epoch. Creates the leader's components, each of which depends only
- * on those created before it, and routes events to them.
+ * A member's leadership in one term. Creates the leader's components, each of which calls only
+ * those created before it, and routes inputs to them.
  */
-public final class Leadership implements WritingLeader {
-  private final Core core;
-  private final Term term;
+public final class Leadership {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final StatusReplica replica;
+  private final Reports localReports;
+  private final LocalPolicies localPolicies;
+  private final Takeover start;
+  private final CommittedCib committed;
   private final FencingCoordinator fencings;
-  private final Replication replication;
+  private final Term term;
   private final PolicySetSelector policies;
   private final StatusPublisher publisher;
-  private final ControlLoop control;
-  private final Dampening dampening;
-  private final WatchdogPromises watchdogs;
-  private final RegisteredExecutors attending;
-  private final UnsentActions unsent;
+  private final LeaderController control;
+  private final RegisteredExecutors registered;
   private final NodeRegistry registry;
+  private final WatchdogPromises promises;
+  private final Replication replication;
+  private final MemberChanges memberChanges;
+  private final ProbedExecutors probed;
+  private final ControlLoop loop;
   private final Executors executors;
   private final Partition partition;
   private final ReportHandler reports;
-  private final MemberChanges memberChanges;
-  private final VoterChanges voterChanges;
-  private final ActionDispatcher orders;
   private final FollowerAdmission admission;
   private final BlockedChangeResolver blockedChanges;
+  private final Dampening dampening;
+  private final CommandHandler commands;
+  private final FollowerMessageHandler messages;
 
-  /**
-   * Dispatches the actions deferred by components that are created before {@link ActionDispatcher}.
-   */
-  private final DeferredActionDispatcher late =
-      new DeferredActionDispatcher() {
-        @Override
-        public void dispatchDeferred(PerformOperation order) {
-          orders.dispatchDeferred(order);
-        }
+  /** Creates the leadership that follows an election. */
+  public interface Factory {
+    /**
+     * Creates a leadership that has not begun yet.
+     *
+     * @param campaign starts a re-election immediately, when the leader needs a new term
+     */
+    Leadership create(Election won, Runnable campaign);
+  }
 
-        @Override
-        public void resubmitDeferred(PerformOperation order) {
-          orders.resubmitDeferred(order);
-        }
-      };
-
-  /**
-   * Creates the leader's components; {@link #begin} starts the leadership.
-   *
-   * @param claimAgain starts an election in a new epoch, used when a node has promised a higher one
-   */
-  public Leadership(Core core, Election won, Takeover start, Runnable claimAgain) {
+  public Leadership(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      Watchdogs watchdog,
+      StatusReplica replica,
+      Reports localReports,
+      LocalActions localActions,
+      LocalPolicies localPolicies,
+      AlertSource alerts,
+      PolicySet rules,
+      DuplicateFilter forwarded,
+      Election won,
+      Runnable campaign) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.replica = replica;
+    this.localReports = localReports;
+    this.localPolicies = localPolicies;
     long epoch = won.epoch();
-    Map<String, Grant> grants = won.grants();
-    this.core = core;
-    this.fencings = new FencingCoordinator(core, start.before().fencings());
-    this.term = new Term(core, epoch, fencings::targets, this::run, this::publish, this::order);
-    this.replication =
-        new Replication(this, core, epoch, term.followers(), start.document(), start.tickets());
-    Set<String> alive = new HashSet<>(Set.of(core.settings.instance()));
-    grants.values().forEach(grant -> alive.add(grant.instance()));
-    this.policies = new PolicySetSelector(core, start.document().cib(), alive);
-    this.publisher = new StatusPublisher(core.status, epoch);
-    this.control =
-        new ControlLoop(
-            core,
+    start =
+        new Takeover(
+            self,
+            disk,
+            view,
+            quorum,
+            replica,
+            localReports,
+            localActions,
+            won.newestDocument(),
+            won.grants());
+    committed = new CommittedCib(start.document());
+    fencings =
+        new FencingCoordinator(self, out, disk, view, localActions, start.before().fencings());
+    Followers followers = new Followers(self);
+    followers.add(self.name(), self.instance(), self.nowMs());
+    won.grants().forEach((node, grant) -> followers.add(node, grant.instance(), won.beganMs()));
+    Heartbeats heartbeats =
+        new Heartbeats(
+            self, out, disk, view, quorum, witness, replica, epoch, followers, committed, fencings);
+    term = new Term(self, out, view, quorum, witness, epoch, followers, heartbeats);
+
+    // The controller, and what the leader knows about the nodes.
+    policies =
+        new PolicySetSelector(
+            self, localPolicies, committed.cib(), Set.copyOf(followers.instances().values()));
+    publisher = new StatusPublisher(replica, epoch);
+    control =
+        new LeaderController(
+            self,
+            out,
+            view,
+            localReports,
+            localPolicies,
+            rules,
             term,
-            replication,
             fencings,
             publisher,
             policies,
-            start.cib(),
-            this::completed,
-            this::carryOut);
-    this.dampening = new Dampening(core, control, term::whenSure);
-    this.watchdogs = new WatchdogPromises(core, term, control, start.document().cib());
-    this.attending =
-        new RegisteredExecutors(core, new AwaitedExecutors(start.registeredExecutors()));
-    this.unsent = new UnsentActions(core, attending);
-    this.registry =
-        new NodeRegistry(core, term, control, replication, attending, unsent, start, late);
-    this.executors =
-        new Executors(core, term, control, registry, fencings, publisher, attending, start, late);
-    this.partition =
-        new Partition(core, term, control, replication, fencings, registry, claimAgain);
-    FencingHandler fencer =
-        new FencingHandler(
-            core, term, control, registry, unsent, executors, attending, partition, fencings);
-    this.reports = new ReportHandler(core, term, control, executors, attending, fencer, publisher);
-    this.memberChanges = new MemberChanges(core, term, control, replication, registry, attending);
-    this.voterChanges = new VoterChanges(core, term, control, replication, memberChanges);
-    ProbedExecutors probed =
-        new ProbedExecutors(core, epoch, control.controller(), attending, publisher);
-    this.orders =
+            start.cib());
+    UnprobedExecutors unprobed = new UnprobedExecutors(self, control);
+    registered = new RegisteredExecutors(view, unprobed, start);
+    RegistrationBarrier barrier = new RegistrationBarrier(view, term, control, registered);
+    LeaveRequestTracker leaveRequests = new LeaveRequestTracker(self, out, term, committed);
+    registry =
+        new NodeRegistry(
+            view,
+            quorum,
+            term,
+            committed,
+            control,
+            registered,
+            barrier,
+            leaveRequests,
+            start.lost());
+    promises = new WatchdogPromises(self, out, view, quorum, watchdog, term, committed, control);
+
+    // What the control loop drives.
+    DocumentBuilder builder =
+        new DocumentBuilder(self, quorum, term, control, registered, registry, promises, policies);
+    WriteQuorum writeQuorum = new WriteQuorum(quorum, witness, term, control, registry);
+    ReplicationProgress progress =
+        new ReplicationProgress(self, out, disk, epoch, followers, control);
+    PolicyAgreement agreement = new PolicyAgreement(self, out, localPolicies, epoch, followers);
+    replication =
+        new Replication(
+            self,
+            quorum,
+            term,
+            committed,
+            control,
+            builder,
+            writeQuorum,
+            progress,
+            agreement,
+            registry,
+            promises,
+            policies,
+            start.tickets());
+    memberChanges =
+        new MemberChanges(
+            view, quorum, term, committed, control, replication, registry, registered);
+    VoterChanges voterChanges =
+        new VoterChanges(self, quorum, witness, term, control, replication, memberChanges);
+    StartBarrier startBarrier = new StartBarrier(self, view, unprobed, registered);
+    ExecutorActionRouter router = new ExecutorActionRouter(self, out, registered, barrier);
+    ActionDispatcher dispatcher =
         new ActionDispatcher(
-            core, term, control, registry, executors, fencer, voterChanges, probed);
-    this.admission =
+            self,
+            out,
+            view,
+            localActions,
+            term,
+            control,
+            replication,
+            registry,
+            registered,
+            startBarrier,
+            router,
+            fencings);
+    ExecutorShutdowns shutdowns =
+        new ExecutorShutdowns(out, view, term, control, registry, unprobed);
+    probed = new ProbedExecutors(self, out, epoch, control.controller(), registered, publisher);
+    DerivedEvents derived = new DerivedEvents(term, registered, router, registry);
+    loop =
+        new ControlLoop(
+            self,
+            out,
+            term,
+            control,
+            derived,
+            dispatcher,
+            replication,
+            registry,
+            promises,
+            voterChanges,
+            memberChanges,
+            shutdowns,
+            probed);
+
+    // What feeds the control loop.
+    Acknowledgements acknowledgements =
+        new Acknowledgements(self, out, epoch, control, publisher, registered);
+    executors =
+        new Executors(
+            self,
+            out,
+            view,
+            term,
+            control,
+            registry,
+            fencings,
+            publisher,
+            registered,
+            unprobed,
+            startBarrier,
+            router,
+            dispatcher,
+            shutdowns,
+            acknowledgements,
+            loop,
+            start.startupFencing());
+    partition =
+        new Partition(
+            self,
+            view,
+            quorum,
+            witness,
+            term,
+            replication,
+            fencings,
+            registry,
+            dispatcher,
+            loop,
+            campaign);
+    FencingHandler fencingResults =
+        new FencingHandler(
+            self,
+            out,
+            view,
+            term,
+            registered,
+            fencings,
+            loop,
+            acknowledgements,
+            executors,
+            partition);
+    reports =
+        new ReportHandler(
+            out,
+            alerts,
+            term,
+            publisher,
+            control,
+            registered,
+            startBarrier,
+            shutdowns,
+            loop,
+            acknowledgements,
+            executors,
+            fencingResults);
+    admission =
         new FollowerAdmission(
-            core, term, control, replication, fencings, registry, partition, reports, start);
-    this.blockedChanges = new BlockedChangeResolver(core, term, control, replication, fencings);
-    term.followers().add(core.node(), core.settings.instance(), core.nowMs());
-    grants.forEach((node, grant) -> term.followers().add(node, grant.instance(), won.beganMs()));
+            self,
+            out,
+            disk,
+            quorum,
+            replica,
+            term,
+            committed,
+            replication,
+            fencings,
+            registry,
+            promises,
+            loop,
+            partition,
+            reports,
+            !start.assumedDown().isEmpty());
+    blockedChanges =
+        new BlockedChangeResolver(quorum, term, committed, control, loop, replication, fencings);
+    dampening = new Dampening(out, term, control, loop);
+    commands =
+        new CommandHandler(
+            self,
+            term,
+            control,
+            policies,
+            registered,
+            registry,
+            replication,
+            memberChanges,
+            fencings,
+            loop,
+            partition,
+            dampening);
+    Readmission readmission = new Readmission(out, quorum, term, committed, replication, partition);
+    messages =
+        new FollowerMessageHandler(
+            out,
+            view,
+            forwarded,
+            term,
+            policies,
+            promises,
+            registered,
+            replication,
+            loop,
+            executors,
+            partition,
+            reports,
+            admission,
+            readmission,
+            commands);
   }
 
-  /** Starts the leadership. */
-  public void begin(Takeover start, Map<String, Grant> grants) {
-    if (start.document() != core.disk.durable()) {
-      core.disk.keep(start.document().writtenIn(), start.document().cib(), problem -> {});
+  /** Takes over the state of earlier leaders, and sends the first heartbeat and status. */
+  public void begin() {
+    Map<String, Grant> grants = start.grants();
+    if (start.document() != disk.durable()) {
+      disk.keep(start.document().writtenIn(), start.document().cib(), problem -> {});
     }
-    grants.values().stream()
-        .filter(Grant::sawAll)
-        .forEach(grant -> core.votes.recordAllMembersSeen());
-    core.adopt(start.document().cib(), replication.order());
-    core.lease.use(core.failureTimeout(start.document().cib()), core.nowMs());
+    if (grants.values().stream().anyMatch(Grant::sawAll)) {
+      quorum.counter().recordAllMembersSeen();
+    }
+    quorum.adopt(start.document());
+    self.lease().use(self.failureTimeout(start.document().cib()), self.nowMs());
     partition.count();
+    List<Event> events = initialEvents(grants);
+    broadcastHeartbeat();
+    control.recorder().begin();
+    if (!quorum.counter().usesTwoNodeQuorum()) {
+      replication.settle();
+    }
+    Effects effects = loop.step(events);
+    registry.begun();
+    executors.await(start.patienceMs());
+    StatusCopy status = control.startPublishing(start.before(), replication.isSettled());
+    term.followers().names().forEach(term.followers()::introduce);
+    promises.collectFromNewFollowers();
+    out.sendAll(term.followers().others(), new MemberMessage.StatusFull(status));
+    localReports.taken(replica.taken());
+    effects.all().forEach(loop::executeEffect);
+    if (replication.idle()) {
+      grants.forEach((node, grant) -> replication.copies().sendCibIfStale(node, grant.document()));
+      replication.settle();
+    }
+    loop.updateRegistry();
+    loop.publish();
+  }
+
+  /** Returns the membership, and everything that happened while there was no leader. */
+  private List<Event> initialEvents(Map<String, Grant> grants) {
     start.taken().forEach(publisher::took);
     start.acknowledgedExecutorReports().forEach(publisher::took);
-    publisher.took(new Taken(core.node(), core.settings.instance(), core.reports.taken()));
+    publisher.took(new Taken(self.name(), self.instance(), localReports.taken()));
     grants.forEach(reports::recordProcessedReports);
     List<Event> events = new ArrayList<>();
-    events.add(start.membership(quorate()));
-    events.addAll(watchdogs.restore());
+    events.add(start.membership(term.quorate()));
+    events.addAll(promises.restore());
     start.reports().forEach((node, open) -> events.addAll(reports.fresh(node, open)));
     grants.forEach(
         (node, grant) -> {
@@ -155,316 +417,150 @@ public final class Leadership implements WritingLeader {
             events.add(new Event.ShutdownRequested(node));
           }
         });
-    if (core.leaving()) {
-      events.add(new Event.ShutdownRequested(core.node()));
-    }
-    broadcastHeartbeat();
-    control.recorder().begin();
-    if (!core.votes.usesTwoNodeQuorum()) {
-      replication.settle();
-    }
-    var effects = control.step(events);
-    registry.begun();
-    executors.await(start.patienceMs());
-    StatusCopy all = control.startPublishing(start.before());
-    term.followers().names().forEach(term.followers()::introduce);
-    WatchdogPromises.collectNewPromises(core);
-    core.out.sendAll(term.followers().others(), new MemberMessage.StatusFull(all));
-    core.reports.taken(core.status.taken());
-    effects.all().forEach(orders::carryOut);
-    if (replication.idle()) {
-      grants.forEach((node, grant) -> replication.copies().sendCibIfStale(node, grant.document()));
-      replication.settle();
-    }
-    registry.reevaluate();
-    publish();
-  }
-
-  /** Sends a heartbeat and runs periodic tasks. */
-  public void beat() {
-    control.beat();
-    broadcastHeartbeat();
-    policies.usableBy(core.node(), core.policyProblem());
-    policies.retainProblemsOf(term.followers().names());
-    replication.agreement().look();
-    blockedChanges.check();
-    voterChanges.reevaluate();
-    registry.reevaluate();
-  }
-
-  private void broadcastHeartbeat() {
-    partition.dropUnresponsive();
-    maybeReleaseWatchdogs();
-    executors.notifyUnregistered();
-    term.followers().beat(term.hasConfirmedQuorum(), replication.order());
-    watchdogs.review();
-    replication.copies().repeat();
-    core.out.timer(Timers.HEARTBEAT, core.lease.heartbeatMs(core.nowMs()));
-  }
-
-  private void maybeReleaseWatchdogs() {
-    if (watchdogs.maybeReleasePromises(replication.order().writtenIn() == epoch())) {
-      core.out.timer(Timers.HEARTBEAT, 0);
-    }
-  }
-
-  /** Handles a follower's heartbeat response. */
-  void alive(String node, MemberMessage.Alive message) {
-    term.followers().alive(node, message);
-    new Readmission(core, term, replication, partition).reported(node, message);
-    term.guard().answered();
-    watchdogs.answered(node, message);
-    policies.usableBy(node, message.policyProblem());
-  }
-
-  /** Handles the {@code Grant} of a joining node. */
-  public void joined(String node, Grant grant) {
-    // Do not admit a member that is about to be removed from the list: it would be lost and fenced.
-    if (grant.epoch() == epoch() && leads() && !memberChanges.isOver(node)) {
-      admission.joined(node, grant);
-    }
-  }
-
-  /** Handles a failed decision. */
-  public void undecided(MemberInput.Undecided answer) {
-    if (control.undecided(answer)) {
-      registry.reevaluate();
-    }
-  }
-
-  /** Handles a decision made by policies in shadow mode. */
-  public void handleShadowDecision(MemberInput.ShadowDecided news) {
-    publisher.shadow(news, core.wallMs());
-    publish();
-  }
-
-  /** Handles the predicted impact of each failure, simulated on a copy of the cluster. */
-  public void handleSurvivalResult(MemberInput.SurvivalFound news) {
-    publisher.survival(news.survival());
-    publish();
-  }
-
-  /** Handles a timer of the controller or of one of the components. */
-  public void timer(String name) {
-    if (!dampening.timer(name) && !executors.timer(name)) {
-      orders.timer(name);
-    }
-  }
-
-  /** Passes events to the controller that were deferred until the lease was known to be valid. */
-  private void run(List<Event> news) {
-    control.run(news);
-  }
-
-  private DocumentOrder order() {
-    return replication.order();
-  }
-
-  /** Adds the derived events for executors to a list of events. */
-  private List<Event> completed(List<Event> news) {
-    List<Event> events = executors.completed(news.stream().map(this::withoutLostQuorum).toList());
-    for (Event event : events) {
-      if (event instanceof Event.FencingFinished fencing
-          && fencing.confirmsTargetDown()
-          && !attending.has(fencing.request().target())) { // otherwise it has rebooted since
-        registry.recordExecutorDown(fencing.request().target());
-      }
+    if (self.isLeaving()) {
+      events.add(new Event.ShutdownRequested(self.name()));
     }
     return events;
   }
 
-  /** A deferred event may still report a quorum that was lost while it waited. */
-  private Event withoutLostQuorum(Event event) {
-    return event instanceof Event.MembershipChanged change && change.quorate() && !term.quorate()
-        ? new Event.MembershipChanged(
-            change.leader(),
-            change.joined(),
-            change.lost(),
-            change.left(),
-            false,
-            change.histories())
-        : event;
-  }
-
-  /** Executes the controller's effects. Rejects deferred actions if a new decision is due. */
-  private void carryOut(Effects effects) {
-    effects.all().forEach(orders::carryOut);
-    maybeReleaseWatchdogs();
-    executors.checkConnections();
-    publish();
-    replication.proceed();
-    registry.reevaluate();
-    if (control.controller().waits()) {
-      List<PerformOperation> waiting = executors.takeBack();
-      waiting.addAll(registry.barrier().takeBack());
-      unsent.takeBack(waiting);
-    }
-    List<Event> answers = unsent.drainResults();
-    if (!answers.isEmpty()) {
-      control.take(answers);
+  /** Handles a timer; each component ignores the timers of the others. */
+  public void handleTimer(String name) {
+    if (name.equals(Timers.HEARTBEAT)) {
+      runPeriodicTasks();
+    } else {
+      dampening.timer(name);
+      executors.timer(name);
+      probed.timer(name);
+      control.handleTimer(name).ifPresent(loop::submit);
     }
   }
 
-  public long epoch() {
-    return term.epoch();
+  private void runPeriodicTasks() {
+    control.checkDecisionTime();
+    broadcastHeartbeat();
+    policies.usableBy(self.name(), localPolicies.loaded().problem());
+    policies.retainProblemsOf(term.followers().names());
+    replication.agreement().look();
+    blockedChanges.check();
+    loop.advanceMembership();
+    loop.updateRegistry();
   }
 
-  /** Returns the {@code Term}, which holds the epoch, the followers and the quorum state. */
+  private void broadcastHeartbeat() {
+    partition.dropUnresponsive();
+    promises.releaseIfUnused();
+    executors.notifyUnregistered();
+    term.broadcastHeartbeat();
+    promises.recordOwn().ifPresent(loop::submitPromise);
+    for (String member : promises.extendToLease()) {
+      promises.extendInStatus(member).ifPresent(loop::submitPromise);
+    }
+    replication.copies().repeat();
+    out.timer(Timers.HEARTBEAT, self.lease().heartbeatMs(self.nowMs()));
+  }
+
+  /** Handles the timeout for confirming the lease; returns whether the leader must step down. */
+  public boolean handleLeaseTimeout() {
+    if (term.resumeIfMinority()) {
+      loop.catchUp();
+    }
+    return term.isLeaseUnconfirmed();
+  }
+
+  public void handleViewChange() {
+    partition.viewed();
+    executors.viewed();
+  }
+
+  public void handleExecutorViewChange() {
+    executors.viewed();
+  }
+
+  /** Handles the completion of a write to the leader's own disk. */
+  public void handleLocalWrite() {
+    if (replication.copies().pollLocalAcknowledgement()) {
+      loop.commitIfStored();
+    }
+  }
+
+  /** Handles a vote that arrives after the election. */
+  public void admit(String node, Grant grant) {
+    // Do not admit a member that is about to be removed from the list: it would be lost and fenced.
+    if (grant.epoch() == term.epoch() && term.isActive() && !memberChanges.isOver(node)) {
+      admission.joined(node, grant);
+    }
+  }
+
+  /** Handles a decision made by policies in shadow mode. */
+  public void handleShadowDecision(MemberInput.ShadowDecided result) {
+    publisher.shadow(result, self.wallMs());
+    loop.publish();
+  }
+
+  /** Handles the predicted impact of each failure, simulated on a copy of the cluster. */
+  public void handleSurvivalResult(MemberInput.SurvivalFound result) {
+    publisher.survival(result.survival());
+    loop.publish();
+  }
+
+  /** Returns a copy of the CIB for clients, with the entries that the controller does not have. */
+  public Element cibForClients() {
+    Element cib = control.cib().copy();
+    policies.known().writeTo(cib);
+    UnconfirmedChange.copy(committed.cib(), cib);
+    Members.copy(committed.cib(), cib);
+    return cib.set(CibVersion.WRITTEN, committed.cib().get(CibVersion.WRITTEN));
+  }
+
   public Term term() {
     return term;
   }
 
-  /** Returns the loop that runs the controller. */
-  public ControlLoop control() {
-    return control;
-  }
-
-  public ReportHandler reports() {
-    return reports;
+  public ControlLoop loop() {
+    return loop;
   }
 
   public Partition partition() {
     return partition;
   }
 
-  public Executors executors() {
-    return executors;
-  }
-
   public FencingCoordinator fencings() {
     return fencings;
   }
 
-  RegisteredExecutors attending() {
-    return attending;
+  public CommandHandler commands() {
+    return commands;
   }
 
-  Replication replication() {
-    return replication;
+  public FollowerMessageHandler messages() {
+    return messages;
   }
 
-  Dampening dampening() {
-    return dampening;
-  }
-
-  FollowerAdmission admission() {
-    return admission;
-  }
-
-  NodeRegistry registry() {
-    return registry;
-  }
-
-  PolicySetSelector policies() {
-    return policies;
-  }
-
-  MemberChanges memberChanges() {
-    return memberChanges;
-  }
-
-  @Override
-  public boolean quorate() {
-    return term.quorate();
-  }
-
-  /** Returns whether this leadership is still active. */
-  @Override
-  public boolean leads() {
-    return term.lasts();
-  }
-
-  /** Returns whether fencing is enabled, as of the last decision. */
-  @Override
-  public boolean fences() {
-    return control.fences();
-  }
-
-  @Override
-  public boolean othersAreDown() {
-    return registry.othersAreDown();
-  }
-
-  @Override
-  public Set<String> nodesToRegister() {
-    return registry.wanted();
-  }
-
-  @Override
-  public Map<String, WatchdogPromise> watchdogPromises() {
-    return watchdogs.promisesToPersist();
-  }
-
-  @Override
-  public PolicyRecord policyRecord() {
-    return policies.known();
-  }
-
-  @Override
-  public void complete(Element configuration) {
-    Housekeeping.complete(
-        configuration, term.followers().names(), attending.names(), control, core);
-  }
-
-  /** Continues pending work after a configuration change has been committed. */
-  @Override
-  public void committed() {
-    term.whenSure(this::applyFailureTimeout);
-    voterChanges.reevaluate();
-    registry.reevaluate();
-    publish();
-  }
-
-  /** Runs after the controller has the new configuration, from which it derives watchdog waits. */
-  private void applyFailureTimeout() {
-    FailureTimeout timeout = core.failureTimeout(control.cib());
-    if (!timeout.equals(core.lease.timeout())) {
-      core.lease.use(timeout, core.nowMs());
-      core.out.timer(Timers.HEARTBEAT, 0);
-    }
-  }
-
-  @Override
-  public void note(String text) {
-    control.note(text);
-  }
-
-  @Override
-  public void take(Event event) {
-    control.take(event);
-  }
-
-  @Override
-  public void whenSure(Runnable work) {
-    term.whenSure(work);
-  }
-
-  /** Sends status changes to the followers, ahead of any actions that result from them. */
-  @Override
-  public void publish() {
-    control.publish();
+  public boolean hasExecutor(String node) {
+    return registered.has(node);
   }
 
   /** Returns whether this node is shutting down and its resources have stopped. */
   public boolean isReadyToLeave() {
-    return registry.leaveRequests().has(core.node());
+    return registry.leaveRequests().has(self.name());
   }
 
-  /**
-   * Returns whether this node is shutting down, its resources have stopped, and another member may
-   * take over.
-   */
+  /** Returns whether this node is ready to leave, and another member may take over. */
   public boolean isHandingOver() {
     return registry.leaveRequests().canExit();
   }
 
-  /** Ends the leadership. Pending configuration changes are rejected with {@code why}. */
-  public void end(String why) {
-    orders.end();
+  public void announceResignation(String reason) {
+    out.sendAll(term.followers().others(), new MemberMessage.Resign(term.epoch(), reason));
+  }
+
+  /** Ends the leadership, and rejects pending configuration changes with the given reason. */
+  public void end(String reason) {
+    control.cancelTimers();
     term.end();
     dampening.end();
-    core.out.cancel(Timers.HEARTBEAT);
-    core.witness.relinquish(epoch());
-    replication.rejectAllQueued(Reply.Kind.NO_LEADER, why);
+    out.cancel(Timers.HEARTBEAT);
+    witness.relinquish(term.epoch());
+    replication.rejectAllQueued(Reply.Kind.NO_LEADER, reason);
   }
 }

@@ -2,12 +2,14 @@ package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.MembershipChanged;
-import io.rulemaker.engine.member.MemberMessage.Heartbeat;
 import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.configuration.Replication;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.WitnessVote;
 import io.rulemaker.engine.member.fencing.FencingCoordinator;
-import io.rulemaker.engine.member.lease.LeaseGuard;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.replication.Replication;
 import io.rulemaker.engine.member.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,39 +17,45 @@ import java.util.List;
 /**
  * The leader's partition: its followers and whether they form a quorum.
  *
- * @param claimAgain starts an election in a new epoch, used when a node has promised a higher one
+ * @param campaign starts an election in a new epoch, used when a node has promised a higher one
  */
 public record Partition(
-    Core core,
+    LocalNode self,
+    MemberView view,
+    Quorum quorum,
+    WitnessVote witness,
     Term term,
-    ControlLoop control,
     Replication replication,
     FencingCoordinator fencings,
     NodeRegistry registry,
-    Runnable claimAgain) {
+    ActionDispatcher dispatcher,
+    ControlLoop loop,
+    Runnable campaign) {
   /** Recomputes quorum after the followers or voters have changed. */
   void count() {
     if (term.count()) {
       fencings.quorumLost();
-      registry.barrier().quorumLost();
+      dispatcher.handleQuorumLoss();
       if (witnessCouldRestoreQuorum()) {
-        claimAgain.run(); // an election waits for its vote, and nothing is stopped meanwhile
+        campaign.run(); // an election waits for its vote, and nothing is stopped meanwhile
       }
     }
   }
 
   /** Handles a response from the witness. */
   public void handleWitnessResponse() {
-    term.guard().answered();
+    if (term.resumeIfConfirmed()) {
+      loop.catchUp();
+    }
     // After both members were rolled back, the witness accepts only a CIB from a later epoch.
     boolean rolledBack =
-        core.enough(term.followers().names()) && core.witness.hasNewerCibVersion(term.epoch());
-    if (rolledBack || core.witness.hasVotedInHigherEpoch(term.epoch())) {
-      claimAgain.run();
+        quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.epoch());
+    if (rolledBack || witness.hasVotedInHigherEpoch(term.epoch())) {
+      campaign.run();
       return;
     }
     recountVotes();
-    replication.proceed();
+    loop.advanceReplication();
   }
 
   /**
@@ -56,16 +64,16 @@ public record Partition(
    */
   void confirmedDown() {
     if (registry.othersAreDown()) {
-      core.votes.recordAllMembersSeen();
+      quorum.counter().recordAllMembersSeen();
       recountVotes();
     }
   }
 
   /** Recounts the votes, because a follower may have finished its recovery. */
   void handleVoteRestored() {
-    if (!term.quorate() && core.enough(term.followers().names())) {
+    if (!term.quorate() && quorum.isQuorum(term.followers().names())) {
       recountVotes();
-      replication.proceed();
+      loop.advanceReplication();
     }
   }
 
@@ -73,24 +81,15 @@ public record Partition(
     if (!term.quorate()) {
       count();
       if (term.quorate()) {
-        control.take(new MembershipChanged(core.node(), List.of(), List.of(), List.of(), true));
+        loop.submit(new MembershipChanged(self.name(), List.of(), List.of(), List.of(), true));
       }
-    }
-  }
-
-  /**
-   * Checks that a quorum has responded within the lease; otherwise another member may be leader by
-   * now.
-   */
-  public void checkLeaseValid() {
-    if (term.quorate() && term.lasts()) {
-      term.guard().check();
     }
   }
 
   /** Drops the followers that have been silent for too long. */
   void dropUnresponsive() {
-    List<String> silent = term.guard().waits() ? List.of() : term.followers().silent();
+    List<String> silent =
+        term.guard().isLeaseInDoubt() ? List.of() : term.heartbeats().unresponsiveFollowers();
     if (!silent.isEmpty()) {
       drop(silent);
     }
@@ -99,27 +98,12 @@ public record Partition(
   /** Drops the followers that are no longer connected, and sends a heartbeat. */
   public void viewed() {
     List<String> gone = new ArrayList<>(term.followers().names());
-    gone.removeAll(core.view());
-    gone.remove(core.node());
+    gone.removeAll(view.members());
+    gone.remove(self.name());
     if (!gone.isEmpty()) {
       drop(gone);
     }
-    term.followers().beat(term.hasConfirmedQuorum(), replication.order());
-  }
-
-  /** Sends a vote request to a member whose current instance is not a follower. */
-  public void sees(String node, String instance) {
-    if (!instance.equals(term.followers().instance(node))) {
-      term.followers().resetVoteRequestLimit(node);
-      term.followers().claim(node, replication.order());
-    }
-  }
-
-  /** Returns whether this leader must step down because of another leader's heartbeat. */
-  public boolean shouldYieldTo(Heartbeat other) {
-    return other.quorate() != term.hasConfirmedQuorum()
-        ? other.quorate()
-        : term.followers().isOutrankedBy(other, term.quorate());
+    term.broadcastHeartbeat();
   }
 
   /** Removes a fenced node from the followers. */
@@ -143,26 +127,25 @@ public record Partition(
     nodes.forEach(registry::forget);
     count();
     List<Event> events = new ArrayList<>();
-    events.add(new MembershipChanged(core.node(), List.of(), lost, left, term.quorate()));
+    events.add(new MembershipChanged(self.name(), List.of(), lost, left, term.quorate()));
     for (String node : nodes) {
       events.addAll(fencings.abandon(node, term.followers().names()));
     }
-    LeaseGuard guard = term.guard();
-    guard.enqueueFirst(events);
+    term.guard().enqueueFirst(events);
     if (!term.quorate()) {
-      guard.cancelRevalidation();
+      term.resumeIfMinority();
       replication.rejectAllQueued(
           Reply.Kind.NO_QUORUM, "the members in touch are not quorate any more");
     }
-    boolean needsWitness = term.quorate() && !core.enough(term.followers().names());
+    boolean needsWitness = term.quorate() && !quorum.isQuorum(term.followers().names());
     if (needsWitness || !lost.isEmpty()) {
-      guard.revalidate();
+      term.revalidateLease();
     }
-    guard.catchUp();
+    loop.catchUp();
   }
 
   private boolean witnessCouldRestoreQuorum() {
-    return core.witness.isObservedRecently()
-        && core.enough(core.witness.withKnownWitness(term.followers().names()));
+    return witness.isObservedRecently()
+        && quorum.isQuorum(witness.withKnownWitness(term.followers().names()));
   }
 }

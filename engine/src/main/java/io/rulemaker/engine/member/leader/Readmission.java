@@ -1,8 +1,10 @@
 package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.configuration.Replication;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.leader.replication.Replication;
+import io.rulemaker.engine.member.lease.CommittedCib;
 import io.rulemaker.engine.member.lease.Term;
 
 /**
@@ -12,24 +14,30 @@ import io.rulemaker.engine.member.lease.Term;
  * every committed change once a quorum of the other members has persisted it in this epoch. A
  * follower that has persisted this CIB can therefore no longer cause a change to be lost.
  */
-record Readmission(Core core, Term term, Replication replication, Partition partition) {
+record Readmission(
+    Outbox out,
+    Quorum quorum,
+    Term term,
+    CommittedCib committed,
+    Replication replication,
+    Partition partition) {
   /** Processes the state that a follower reports in its heartbeat response. */
   void reported(String node, MemberMessage.Alive response) {
     if (!response.instance().equals(term.followers().instance(node))) {
       return;
     }
-    core.votes.setRecovering(node, response.recovering());
+    quorum.counter().setRecovering(node, response.recovering());
     if (!response.recovering()) {
       partition.handleVoteRestored();
-    } else if (isDocumentComplete() && term.followers().hasQuorumRespondedSinceJoin(node)) {
-      core.out.send(
-          node, new MemberMessage.Readmit(term.epoch(), response.instance(), replication.order()));
+    } else if (isDocumentComplete() && term.hasQuorumRespondedSinceJoin(node)) {
+      out.send(
+          node, new MemberMessage.Readmit(term.epoch(), response.instance(), committed.version()));
     }
   }
 
   private boolean isDocumentComplete() {
     return term.hasConfirmedQuorum()
         && replication.idle()
-        && replication.order().writtenIn() == term.epoch();
+        && committed.version().writtenIn() == term.epoch();
   }
 }

@@ -6,7 +6,14 @@ import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.Report;
 import io.rulemaker.engine.member.MemberMessage.Taken;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.AlertSource;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.leader.control.Attributes;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.executors.Acknowledgements;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.executors.StartBarrier;
+import io.rulemaker.engine.member.leader.registry.ExecutorShutdowns;
 import io.rulemaker.engine.member.lease.Term;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import java.util.ArrayList;
@@ -17,13 +24,18 @@ import java.util.List;
  * changes.
  */
 public record ReportHandler(
-    Core core,
+    Outbox out,
+    AlertSource alerts,
     Term term,
-    ControlLoop control,
+    StatusPublisher publisher,
+    LeaderController control,
+    RegisteredExecutors registered,
+    StartBarrier startBarrier,
+    ExecutorShutdowns shutdowns,
+    ControlLoop loop,
+    Acknowledgements acknowledgements,
     Executors executors,
-    RegisteredExecutors attending,
-    FencingHandler fencings,
-    StatusPublisher publisher) {
+    FencingHandler fencingResults) {
   /**
    * Records which of a follower's reports earlier leaders processed, so that they are not processed
    * again.
@@ -39,7 +51,7 @@ public record ReportHandler(
       if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
         publisher.took(new Taken(node, report.instance(), report.number()));
         if (report.event() instanceof FencingFinished fencing) {
-          if (!fencings.recordInheritedFencing(fencing, report.about())) {
+          if (!fencingResults.recordInheritedFencing(fencing, report.about())) {
             continue;
           }
         }
@@ -51,42 +63,42 @@ public record ReportHandler(
 
   /** Handles a report from a follower, an executor or this node. */
   public void take(String node, Report report) {
-    term.whenSure(
-        () -> {
-          String instance =
-              attending.has(node) ? attending.instance(node) : term.followers().instance(node);
-          // The controller ignores a member that it considers lost; the report will be resent.
-          boolean known = attending.has(node) || term.followers().isIntroduced(node);
-          boolean next =
-              known
-                  && report.instance().equals(instance)
-                  && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
-          if (!next) {
-            // A duplicate, or an earlier report was lost, in which case both will be resent.
-            if (attending.has(node) && !report.instance().equals(instance)) {
-              // Another instance has registered for this node since, so the sender must register
-              // again.
-              core.out.send(
-                  node, new MemberMessage.Resign(term.epoch(), "another instance attended"));
-            }
-            return;
-          }
-          publisher.took(new Taken(node, report.instance(), report.number()));
-          if (attending.has(node)) {
-            executors.startBarrier().took(node, report.number());
-            if (report.isAbout(node)) { // an executor may report only about itself
-              core.alerts.operation(report.event());
-              if (!executors.isOutdated(node, report)) {
-                control.run(List.of(Attributes.evaluated(executors.took(report), control.cib())));
-              }
-            }
-            executors.acknowledgements().scheduleAcknowledgement(node);
-          } else if (report.event() instanceof FencingFinished fencing) {
-            fencings.take(node, fencing, report.about());
-          } else {
-            control.run(List.of(Attributes.evaluated(report.event(), control.cib())));
-            executors.departures().ended(report.event());
-          }
-        });
+    term.whenLeaseValid(() -> process(node, report));
+  }
+
+  private void process(String node, Report report) {
+    String instance =
+        registered.has(node) ? registered.instance(node) : term.followers().instance(node);
+    // The controller ignores a member that it considers lost; the report will be resent.
+    boolean known = registered.has(node) || term.followers().isIntroduced(node);
+    boolean next =
+        known
+            && report.instance().equals(instance)
+            && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
+    if (!next) {
+      // A duplicate, or an earlier report was lost, in which case both will be resent.
+      if (registered.has(node) && !report.instance().equals(instance)) {
+        // Another instance has registered for this node since, so the sender must register
+        // again.
+        out.send(node, new MemberMessage.Resign(term.epoch(), "another instance attended"));
+      }
+      return;
+    }
+    publisher.took(new Taken(node, report.instance(), report.number()));
+    if (registered.has(node)) {
+      startBarrier.took(node, report.number());
+      if (report.isAbout(node)) { // an executor may report only about itself
+        alerts.operation(report.event());
+        if (!executors.isOutdated(node, report)) {
+          loop.run(List.of(Attributes.evaluated(executors.took(report), control.cib())));
+        }
+      }
+      acknowledgements.scheduleAcknowledgement(node);
+    } else if (report.event() instanceof FencingFinished fencing) {
+      fencingResults.take(node, fencing, report.about());
+    } else {
+      loop.run(List.of(Attributes.evaluated(report.event(), control.cib())));
+      shutdowns.ended(report.event()).ifPresent(loop::submit);
+    }
   }
 }

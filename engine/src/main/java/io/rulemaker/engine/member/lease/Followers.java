@@ -1,16 +1,11 @@
 package io.rulemaker.engine.member.lease;
 
-import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage.Alive;
-import io.rulemaker.engine.member.MemberMessage.Claim;
-import io.rulemaker.engine.member.MemberMessage.Heartbeat;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.LocalNode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * A leader's followers and the time of each one's last response. The leader counts as its own
@@ -22,16 +17,8 @@ public final class Followers {
    */
   public static final long LONG_AGO_MS = Long.MIN_VALUE;
 
-  private final Core core;
-  private final long epoch;
-  private final Supplier<List<String>> fenced;
+  private final LocalNode self;
   private final Map<String, Follower> all = new TreeMap<>();
-  private final Map<String, Long> voteRequestedAtMs = new HashMap<>();
-  private long lastHeartbeatMs;
-  private boolean watchdogsReleased;
-
-  /** Responses to heartbeats sent before this time, in ms, do not confirm the lease. */
-  private long revalidatedMs = Long.MIN_VALUE;
 
   private static final class Follower {
     final String instance;
@@ -51,16 +38,8 @@ public final class Followers {
     }
   }
 
-  /**
-   * Creates an empty set of followers for a leader's epoch.
-   *
-   * @param fenced supplies the nodes that are being fenced
-   */
-  public Followers(Core core, long epoch, Supplier<List<String>> fenced) {
-    this.core = core;
-    this.fenced = fenced;
-    this.epoch = epoch;
-    this.lastHeartbeatMs = core.nowMs();
+  public Followers(LocalNode self) {
+    this.self = self;
   }
 
   /**
@@ -70,7 +49,7 @@ public final class Followers {
    * @param askedMs a time no later than when this leader requested that vote
    */
   public void add(String node, String instance, long askedMs) {
-    all.put(node, new Follower(instance, core.nowMs(), askedMs));
+    all.put(node, new Follower(instance, self.nowMs(), askedMs));
   }
 
   public void remove(String node) {
@@ -113,7 +92,7 @@ public final class Followers {
   /** Returns the names of all followers except the leader. */
   public List<String> others() {
     List<String> others = new ArrayList<>(all.keySet());
-    others.remove(core.node());
+    others.remove(self.name());
     return others;
   }
 
@@ -125,120 +104,27 @@ public final class Followers {
     }
   }
 
-  /** Returns whether the followers that responded within the lease form a quorum. */
-  boolean fresh() {
-    List<String> members = respondedSince(Math.max(revalidatedMs, core.nowMs() - core.leaseMs()));
-    return core.enough(members)
-        || (core.witness.isReconfirmed() && core.enough(core.witness.with(members, epoch)));
+  List<String> respondedAfterJoinOf(String node) {
+    return respondedSince(all.get(node).addedMs + 1);
   }
 
-  /**
-   * Invalidates the responses to all heartbeats sent so far, including responses that have yet to
-   * arrive.
-   */
-  void revalidate() {
-    revalidatedMs = core.nowMs();
-    core.witness.prove();
-  }
-
-  /**
-   * Returns whether a quorum has responded to a heartbeat that was sent after a follower joined.
-   */
-  public boolean hasQuorumRespondedSinceJoin(String node) {
-    return core.enough(core.witness.with(respondedSince(all.get(node).addedMs + 1), epoch));
-  }
-
-  private List<String> respondedSince(long sinceMs) {
+  /** Returns the leader and the followers that answered a request sent at or after this time. */
+  List<String> respondedSince(long sinceMs) {
     List<String> names = new ArrayList<>();
     all.forEach(
         (name, follower) -> {
-          if (name.equals(core.node()) || follower.answeredMs >= sinceMs) {
+          if (name.equals(self.name()) || follower.answeredMs >= sinceMs) {
             names.add(name);
           }
         });
     return names;
   }
 
-  /**
-   * Returns the followers that have not responded for one and a half leases. Returns none if the
-   * leader itself sent no heartbeat for a lease because its process was paused, or if the lease has
-   * just changed, since the last responses may date from a longer one.
-   */
-  public List<String> silent() {
-    long sinceMs = core.nowMs() - core.leaseMs() * 3 / 2;
-    if (lastHeartbeatMs < core.nowMs() - core.leaseMs() || core.lease.changedMs() > sinceMs) {
-      return List.of();
-    }
+  /** Returns the followers that joined before this time and have answered no later request. */
+  List<String> silentSince(long sinceMs) {
     List<String> silent = new ArrayList<>(all.keySet());
     silent.removeAll(respondedSince(sinceMs));
     silent.removeIf(name -> all.get(name).addedMs >= sinceMs);
     return silent;
-  }
-
-  /**
-   * Broadcasts a heartbeat, and sends a vote request to each connected member that is not a
-   * follower.
-   */
-  public void beat(boolean quorate, DocumentOrder order) {
-    lastHeartbeatMs = core.nowMs();
-    core.out.broadcast(sign(quorate, order));
-    if (core.disk.promised() > epoch) {
-      return; // votes for this epoch would be lost to the re-election that is in progress
-    }
-    core.witness.ask(epoch);
-    for (String node : core.view()) {
-      if (!all.containsKey(node)) {
-        claim(node, order);
-      }
-    }
-  }
-
-  /** Creates this leader's heartbeat message. */
-  public Heartbeat sign(boolean quorate, DocumentOrder order) {
-    long status = core.status.epoch() == epoch ? core.status.number() : 0;
-    return new Heartbeat(
-        epoch,
-        core.nowMs(),
-        names(),
-        quorate,
-        core.votes.sawAll(),
-        order,
-        status,
-        fenced.get(),
-        core.leaseMs(),
-        watchdogsReleased);
-  }
-
-  /**
-   * Sets whether heartbeats release the followers from self-fencing; returns whether it changed.
-   */
-  public boolean releaseWatchdogs(boolean released) {
-    boolean changed = released != watchdogsReleased;
-    watchdogsReleased = released;
-    return changed;
-  }
-
-  /** Sends a vote request to a member, at most once per quarter of a lease. */
-  public void claim(String node, DocumentOrder order) {
-    long last = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
-    if (core.nowMs() - last >= core.leaseMs() / 4 || core.nowMs() < last) {
-      voteRequestedAtMs.put(node, core.nowMs());
-      core.out.send(node, new Claim(epoch, order, core.status.epoch(), core.status.number()));
-    }
-  }
-
-  /**
-   * Returns whether this leader must step down because of another leader's heartbeat. Of two
-   * leaders with quorum, the one with the later epoch wins, since some members have left the
-   * earlier one. Without quorum, the one with more followers wins, and the epoch breaks a tie.
-   */
-  public boolean isOutrankedBy(Heartbeat other, boolean quorate) {
-    int others = other.followers().size();
-    return quorate || others == all.size() ? other.epoch() > epoch : others > all.size();
-  }
-
-  /** Resets the vote request rate limit for a node, because a new instance is running there. */
-  public void resetVoteRequestLimit(String node) {
-    voteRequestedAtMs.remove(node);
   }
 }

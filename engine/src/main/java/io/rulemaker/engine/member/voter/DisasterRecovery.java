@@ -1,12 +1,17 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.election.FollowedLeader;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.WitnessVote;
 import io.rulemaker.engine.member.leader.Leadership;
+import io.rulemaker.engine.member.voter.MemberState.Follower;
+import io.rulemaker.engine.member.voter.MemberState.Voted;
 import java.util.function.Consumer;
 
 /**
@@ -14,7 +19,15 @@ import java.util.function.Consumer;
  * lack acknowledged changes. The CIB is persisted again in a much higher epoch, so that it
  * supersedes the lost history, which a witness or an absent member may still hold.
  */
-record DisasterRecovery(Core core, Role role) {
+record DisasterRecovery(
+    LocalNode self,
+    Outbox out,
+    Disk disk,
+    MemberView view,
+    Quorum quorum,
+    WitnessVote witness,
+    QuorumState state,
+    Role role) {
   /** The number of epochs to skip: enough for a million elections since the backup. */
   private static final long SKIPPED_EPOCHS = 1L << 26;
 
@@ -28,12 +41,11 @@ record DisasterRecovery(Core core, Role role) {
       return;
     }
     role.resign("an operator requested disaster recovery");
-    core.observeEpoch(core.highestEpoch() + SKIPPED_EPOCHS);
-    long epoch = core.nextEpoch();
-    core.observeEpoch(epoch);
-    core.disk.promise(epoch, problem -> {});
-    core.disk.keep(epoch, core.disk.durable().cib(), problem -> {});
-    core.disk.endRecovery(problem -> client.accept(stored(epoch, problem)));
+    view.observeTerm(view.highestTerm() + SKIPPED_EPOCHS);
+    long epoch = quorum.nextTerm();
+    disk.promise(epoch, problem -> {});
+    disk.keep(epoch, disk.durable().cib(), problem -> {});
+    disk.endRecovery(problem -> client.accept(stored(epoch, problem)));
   }
 
   private Reply stored(long epoch, String problem) {
@@ -42,40 +54,42 @@ record DisasterRecovery(Core core, Role role) {
           Reply.Kind.INVALID,
           "Cannot persist the recovery: " + problem + ". Fix the data directory and try again.");
     }
-    for (String member : core.others()) {
+    for (String member : view.others()) {
       MemberMessage.Recovering announcement = role.recovery().announcementOf(member);
       if (announcement != null) {
-        core.out.send(
+        out.send(
             member,
             new MemberMessage.Readmit(epoch, announcement.instance(), DocumentOrder.OLDEST));
       }
     }
-    core.votes
-        .recordAllMembersSeen(); // the operator has confirmed that the absent members are down
-    role.seek();
-    return new Reply.Done("Recovered from the configuration of " + core.node());
+    // The operator has confirmed that the absent members are down.
+    quorum.counter().recordAllMembersSeen();
+    role.seekLeader();
+    return new Reply.Done("Recovered from the configuration of " + self.name());
   }
 
   private Reply refusal() {
-    Leadership leading = role.leading();
-    FollowedLeader following = role.follower().following();
-    if (leading != null ? leading.quorate() : following != null && following.quorate()) {
+    Leadership leading = state.leadership();
+    Follower following = state.follower();
+    if (leading != null ? leading.term().quorate() : following != null && following.quorate()) {
       return invalid("the cluster has quorum, and restored members catch up automatically.");
     }
     if (following != null) {
       return invalid("run the command on " + following.leader() + ", which leads this partition.");
     }
-    if (role.follower().isBound() || role.candidacy().lasts() || core.disk.isBusy()) {
+    if (state.current() instanceof Voted || state.election() != null || disk.isBusy()) {
       return temporary("an election is in progress.");
     }
-    if (!core.isMember() || core.cutOff() || !couldBeQuorate()) {
+    if (!quorum.includesSelf()
+        || view.isIsolated()
+        || !quorum.isQuorumAfterRecovery(witness.withKnownWitness(view.members()))) {
       return new Reply.Refused(
           Reply.Kind.NO_QUORUM,
           "Cannot recover: the connected members "
-              + core.view()
+              + view.members()
               + " are too few for a quorum. Restore and start more members first.");
     }
-    if (core.witness.isHeldByAnother()) {
+    if (witness.isHeldByAnother()) {
       return temporary("another member holds the vote of the witness, so it may be running.");
     }
     return rejectIfNewerCibExists(leading);
@@ -86,7 +100,7 @@ record DisasterRecovery(Core core, Role role) {
    * members.
    */
   private Reply rejectIfNewerCibExists(Leadership leading) {
-    for (String member : core.others()) {
+    for (String member : view.others()) {
       if (leading != null && leading.term().followers().has(member)) {
         continue; // a leader's CIB is at least as new as those of its followers
       }
@@ -94,18 +108,11 @@ record DisasterRecovery(Core core, Role role) {
       if (announcement == null) {
         return temporary("the configuration of " + member + " is not known yet.");
       }
-      if (announcement.document().compareTo(DocumentOrder.of(core.disk.durable())) > 0) {
+      if (announcement.document().compareTo(disk.version()) > 0) {
         return invalid("run the command on " + member + ", which has a newer configuration.");
       }
     }
     return null;
-  }
-
-  private boolean couldBeQuorate() {
-    QuorumCounter afterwards = new QuorumCounter(core.policies, core.settings.quorum());
-    afterwards.expect(core.votes.members(), core.votes.voters());
-    afterwards.recordAllMembersSeen();
-    return afterwards.enough(core.witness.withKnownWitness(core.view()));
   }
 
   private static Reply invalid(String why) {

@@ -1,8 +1,8 @@
 package io.rulemaker.engine.member.voter;
 
 import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage;
@@ -14,16 +14,23 @@ import io.rulemaker.engine.member.SelfFencing;
 import io.rulemaker.engine.member.SelfFencing.Standing;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.Voting;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.AlertSource;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.DuplicateFilter;
 import io.rulemaker.engine.member.core.EpochFilter;
-import io.rulemaker.engine.member.election.Candidacy;
-import io.rulemaker.engine.member.election.ElectionTimer;
-import io.rulemaker.engine.member.election.FollowedLeader;
-import io.rulemaker.engine.member.leader.CommandHandler;
+import io.rulemaker.engine.member.core.LocalActions;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.LocalPolicies;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.Reports;
+import io.rulemaker.engine.member.core.Watchdogs;
+import io.rulemaker.engine.member.core.WitnessVote;
 import io.rulemaker.engine.member.leader.Leadership;
-import io.rulemaker.engine.member.leader.PendingCommands;
 import io.rulemaker.engine.member.status.StatusPublisher;
 import io.rulemaker.engine.member.status.StatusReplica;
+import io.rulemaker.engine.member.voter.MemberState.Follower;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.Message;
 import io.rulemaker.engine.value.Booleans;
@@ -33,33 +40,128 @@ import java.util.List;
 /**
  * A cluster member as a pure state machine that maps an input and the time to outputs.
  *
- * <p>A member is the leader ({@link Leadership}), a follower ({@link FollowedLeader}), or without a
- * leader and possibly a candidate ({@link Candidacy}). No two leaders of a cluster ever have the
- * same epoch, and a member rejects epochs lower than the one it promised, so a quorum follows at
- * most one of any two leaders.
+ * <p>{@link QuorumState} lists the states of a member. No two leaders of a cluster ever have the
+ * same term, and a member rejects terms lower than the one it voted in, so a quorum follows at most
+ * one of any two leaders.
  *
  * <p>Not thread-safe: steps must not run concurrently.
  */
 public final class Member implements Participant {
-  private final Core core;
+  private static final long DEFAULT_ESCALATION_MS = 20 * 60_000L;
+
+  private final Outbox out = new Outbox();
+  private final StatusReplica replica = new StatusReplica();
+  private final QuorumState state = new QuorumState();
+  private final EpochFilter epochs = new EpochFilter(out);
+  private final Disk disk;
+  private final LocalNode self;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final Watchdogs watchdog;
+  private final Reports localReports;
+  private final LocalActions localActions;
+  private final LocalPolicies localPolicies;
+  private final AlertSource alerts;
   private final PendingCommands commands;
-  private final ElectionTimer electionTimer;
   private final Role role;
   private final MessageHandler messages;
-  private final EpochFilter epochs;
+  private final DisasterRecovery disasterRecovery;
 
   /**
    * Creates a member from its persisted state.
    *
    * @param document the last persisted state; null on the first start
    */
-  public Member(MemberSettings settings, PolicySet policies, MemberDocument document) {
-    this.core = new Core(settings, policies, document);
-    this.epochs = new EpochFilter(core.out);
-    this.commands = new PendingCommands(core);
-    this.electionTimer = new ElectionTimer(core);
-    this.role = new Role(core, commands, electionTimer);
-    this.messages = new MessageHandler(core, commands, role);
+  public Member(MemberSettings settings, PolicySet rules, MemberDocument document) {
+    disk = new Disk(out, usable(document));
+    self = new LocalNode(settings, out, disk.durable().cib());
+    view = new MemberView(self, out, disk);
+    quorum = new Quorum(self, view, rules);
+    quorum.adopt(disk.durable());
+    witness = new WitnessVote(self, out, disk, view, quorum);
+    watchdog = new Watchdogs(self, disk, quorum, witness);
+    localReports = new Reports(self.name(), self.instance());
+    localActions = new LocalActions(out, view, replica);
+    localPolicies = new LocalPolicies(out);
+    alerts = new AlertSource(self, out, view, replica);
+    commands = new PendingCommands(self, out, disk, view, replica);
+    DuplicateFilter forwarded = new DuplicateFilter();
+    Leadership.Factory leaderships =
+        (won, campaign) ->
+            new Leadership(
+                self,
+                out,
+                disk,
+                view,
+                quorum,
+                witness,
+                watchdog,
+                replica,
+                localReports,
+                localActions,
+                localPolicies,
+                alerts,
+                rules,
+                forwarded,
+                won,
+                campaign);
+    VoteRequestHandler votes =
+        new VoteRequestHandler(
+            self, out, disk, view, quorum, replica, localReports, localActions, state);
+    LeaderMessageHandler leaderMessages =
+        new LeaderMessageHandler(
+            self,
+            out,
+            disk,
+            quorum,
+            witness,
+            watchdog,
+            replica,
+            localReports,
+            localActions,
+            localPolicies);
+    role =
+        new Role(
+            self,
+            out,
+            disk,
+            view,
+            quorum,
+            witness,
+            replica,
+            localActions,
+            localPolicies,
+            state,
+            commands,
+            votes,
+            leaderMessages,
+            leaderships);
+    messages =
+        new MessageHandler(
+            self, out, disk, view, quorum, replica, state, commands, leaderMessages, role);
+    disasterRecovery = new DisasterRecovery(self, out, disk, view, quorum, witness, state, role);
+  }
+
+  private static MemberDocument usable(MemberDocument document) {
+    if (document != null && document.cib() != null) {
+      return document;
+    }
+    // An empty disk may be a new one or a wiped one; only the other members can tell.
+    return new MemberDocument(document == null ? 0 : document.promised(), 0, emptyCib(), true);
+  }
+
+  private static Element emptyCib() {
+    Element cib =
+        new Element("cib")
+            .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)
+            .set("admin_epoch", "0")
+            .set("epoch", "0")
+            .set("num_updates", "0");
+    Element configuration = cib.add(new Element("configuration"));
+    List.of("crm_config", "nodes", "resources", "constraints")
+        .forEach(section -> configuration.add(new Element(section)));
+    return cib;
   }
 
   /**
@@ -71,42 +173,42 @@ public final class Member implements Participant {
     Element configured = cib.copy();
     configured.children("status").forEach(Element::detach);
     Member member = new Member(settings, policies, new MemberDocument(0, 0, configured));
-    StatusReplica known = member.core.status;
+    StatusReplica known = member.replica;
     new StatusPublisher(known, 1).begin(cib, known.copy(), true);
     if (Booleans.isTrue(cib.get("have-quorum"))) {
-      member.core.votes.recordAllMembersSeen();
+      member.quorum.counter().recordAllMembersSeen();
     }
     return member;
   }
 
   @Override
   public FailureTimeout failureTimeout() {
-    return core.lease.timeout();
+    return self.lease().timeout();
   }
 
   @Override
   public boolean leads() {
-    return role.leading() != null && !core.cutOff();
+    return state.leadership() != null && !view.isIsolated();
   }
 
   @Override
   public boolean supersedesOtherLeaders() {
-    return leads() && role.leading().term().hadQuorum();
+    return leads() && state.leadership().term().hadQuorum();
   }
 
   @Override
   public SelfFencing selfFencing(long nowMs) {
-    return new SelfFencing(core.watchdogs.mode(), standing(nowMs), failureTimeout());
+    return new SelfFencing(watchdog.mode(), standing(nowMs), failureTimeout());
   }
 
   private Standing standing(long nowMs) {
-    Leadership leading = role.leading();
-    FollowedLeader following = role.follower().following();
+    Leadership leading = state.leadership();
+    Follower following = state.follower();
     boolean fenced;
     boolean quorate;
     if (leading != null) {
-      fenced = leading.fencings().targets().contains(core.node());
-      quorate = nowMs - core.nowMs() <= core.leaseMs() && leading.term().hasConfirmedQuorum();
+      fenced = leading.fencings().targets().contains(self.name());
+      quorate = nowMs - self.nowMs() <= self.leaseMs() && leading.term().hasConfirmedQuorum();
     } else {
       fenced = following != null && following.fenced();
       quorate = following != null && following.untilMs() >= nowMs && following.quorate();
@@ -116,69 +218,69 @@ public final class Member implements Participant {
 
   @Override
   public List<MemberOutput> step(MemberInput input, long nowMs) {
-    if (role.gone()) {
+    if (role.isStopped()) {
       return List.of();
     }
-    core.begin(nowMs);
+    self.beginStep(nowMs);
     try {
       advance(input);
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       failed(input, e);
     }
-    return core.out.take();
+    return out.take();
   }
 
   private void advance(MemberInput input) {
-    role.check();
+    role.beginStep();
     take(input);
     role.finishStep();
-    core.alerts.look();
+    alerts.look();
   }
 
   /** Handles an internal error during a step, and notifies the client whose command failed. */
   private void failed(MemberInput input, Throwable defect) {
-    Reply answer = core.out.failed(core.settings.instance(), input, defect);
+    Reply answer = out.failed(self.instance(), input, defect);
     if (input instanceof MemberInput.Asked asked) {
       commands.failed(asked.request(), answer);
     } else if (input instanceof MemberInput.Heard heard
         && heard.message() instanceof MemberMessage.Forward forward) {
-      core.out.send(heard.sender(), new MemberMessage.Answered(forward.id(), answer));
+      out.send(heard.sender(), new MemberMessage.Answered(forward.id(), answer));
     }
-    role.failed(input);
+    role.handleFailedStep(input);
   }
 
   private void take(MemberInput input) {
     if (input instanceof MemberInput.Viewed news) {
-      role.viewed(news.view());
+      role.handleView(news.view());
     } else if (input instanceof MemberInput.Outranked news) {
       role.resign(news.why());
     } else if (input instanceof MemberInput.Heard heard) {
-      if (!heard.sender().equals(core.node()) && isPlausible(heard.sender(), heard.message())) {
-        messages.take(heard.sender(), heard.message());
+      if (!heard.sender().equals(self.name()) && isPlausible(heard.sender(), heard.message())) {
+        messages.handle(heard.sender(), heard.message());
       }
     } else if (input instanceof MemberInput.WitnessAnswered news) {
-      if (role.follower().following() != null) {
-        core.witness.releaseAbandonedVote(news.answer());
+      if (state.follower() != null) {
+        witness.releaseAbandonedVote(news.answer());
       }
-      if (epochs.accepts("the witness", news.answer(), EpochFilter.voterLimit(core.highestEpoch()))
-          && core.witness.answered(news.answer())) {
+      if (epochs.accepts("the witness", news.answer(), EpochFilter.voterLimit(view.highestTerm()))
+          && witness.answered(news.answer())) {
         role.handleWitnessResponse();
       }
     } else if (input instanceof MemberInput.WatchdogArmed armed) {
-      core.watchdogs.armed(armed.timeoutMs());
+      watchdog.armed(armed.timeoutMs());
     } else if (input instanceof MemberInput.Stored stored) {
-      core.disk.answered(stored.ticket(), null);
+      completeWrite(stored.ticket(), null);
     } else if (input instanceof MemberInput.NotStored refused) {
-      core.disk.answered(refused.ticket(), refused.why());
+      completeWrite(refused.ticket(), refused.why());
     } else if (input instanceof MemberInput.Decided answer) {
-      role.ifLeading(leader -> leader.control().decided(answer));
+      role.ifLeading(leader -> leader.loop().handleDecision(answer));
     } else if (input instanceof MemberInput.Undecided answer) {
-      role.ifLeading(leader -> leader.undecided(answer));
+      role.ifLeading(leader -> leader.loop().handleFailedDecision(answer));
     } else if (input instanceof MemberInput.PoliciesLoaded news) {
-      core.policiesLoaded(news);
-      role.ifLeading(leader -> leader.control().policiesChanged());
+      localPolicies.handleLoaded(news);
+      role.ifLeading(leader -> leader.loop().handlePoliciesLoaded());
     } else if (input instanceof MemberInput.PoliciesChecked answer) {
-      core.handlePoliciesChecked(answer);
+      localPolicies.handleChecked(answer);
     } else if (input instanceof MemberInput.ShadowDecided news) {
       role.ifLeading(leader -> leader.handleShadowDecision(news));
     } else if (input instanceof MemberInput.SurvivalFound news) {
@@ -188,67 +290,71 @@ public final class Member implements Participant {
     } else if (input instanceof MemberInput.Asked asked) {
       asked(asked.request(), asked.command());
     } else if (input instanceof MemberInput.ClockStepped stepped) {
-      core.setWallOffsetMs(stepped.offsetMs());
-      role.ifLeading(leader -> leader.control().clockStepped());
+      self.setWallOffsetMs(stepped.offsetMs());
+      role.ifLeading(leader -> leader.loop().handleClockStep());
     } else if (input instanceof MemberInput.TimerFired fired) {
-      role.timer(fired.timer());
+      role.handleTimer(fired.timer());
+    }
+  }
+
+  private void completeWrite(long ticket, String problem) {
+    for (Disk.Waiting callback : disk.complete(ticket, problem)) {
+      callback.done(problem);
+      role.ifLeading(Leadership::handleLocalWrite);
     }
   }
 
   private boolean isPlausible(String sender, Message message) {
-    long known = core.highestEpoch();
+    long known = view.highestTerm();
     long limit =
-        core.votes(sender) ? EpochFilter.voterLimit(known) : EpochFilter.executorLimit(known);
+        view.isMember(sender) ? EpochFilter.voterLimit(known) : EpochFilter.executorLimit(known);
     return epochs.accepts(sender, message, limit);
   }
 
   private void happened(MemberInput.Happened happened) {
-    String about = null;
-    if (happened.event() instanceof Event.FencingFinished fencing) {
-      about = core.fenced(fencing);
-    } else if (happened.event() instanceof Event.OperationFinished end) {
-      core.underWay.remove(end.key().toString());
-    }
-    core.alerts.operation(happened.event());
-    MemberMessage.Report report = core.reports.add(happened.event(), about, core.nowMs());
-    Leadership leading = role.leading();
-    FollowedLeader following = role.follower().following();
+    String about = localActions.finish(happened.event());
+    alerts.operation(happened.event());
+    MemberMessage.Report report = localReports.add(happened.event(), about, self.nowMs());
+    Leadership leading = state.leadership();
+    Follower following = state.follower();
     if (leading != null) {
-      leading.reports().take(core.node(), report);
+      leading.messages().handle(self.name(), report);
     } else if (following != null) {
-      core.out.send(following.leader(), report);
+      out.send(following.leader(), report);
     }
   }
 
   private void asked(long request, Command command) {
-    Leadership leading = role.leading();
-    FollowedLeader following = role.follower().following();
+    Leadership leading = state.leadership();
+    Follower following = state.follower();
     if (command instanceof Command.Query) {
-      Voting voting = new Voting(role.recovery().members(), core.witness.verdict());
-      core.out.add(
-          new MemberOutput.Answer(request, commands.state(leading, following).with(voting)));
+      Voting voting = new Voting(role.recovery().members(), witness.verdict());
+      out.add(new MemberOutput.Answer(request, commands.state(state).with(voting)));
       return;
     }
     if (command instanceof Command.Recover) {
-      new DisasterRecovery(core, role)
-          .run(reply -> core.out.add(new MemberOutput.Answer(request, reply)));
+      disasterRecovery.run(reply -> out.add(new MemberOutput.Answer(request, reply)));
       return;
     }
-    if (command.requestsShutdownOf(core.node())
-        && core.isRecovering()
-        && !role.follower().isBound()) {
+    if (command.requestsShutdownOf(self.name())
+        && disk.isRecovering()
+        && state.current().votedFor() == null) {
       // It cannot elect itself to stop its resources, and a leader may never appear.
-      core.out.add(new MemberOutput.Answer(request, new Reply.Done(core.node() + " exits")));
-      boolean neverConfigured = core.disk.durable().writtenIn() == 0;
-      role.leave(neverConfigured && core.runsNothing(), "it is recovering and has no leader");
+      out.add(new MemberOutput.Answer(request, new Reply.Done(self.name() + " exits")));
+      boolean neverConfigured = disk.durable().writtenIn() == 0;
+      role.stop(
+          neverConfigured && localActions.runsNothing(), "it is recovering and has no leader");
       return;
     }
-    if (command.requestsShutdownOf(core.node())) {
-      core.leave();
-      core.out.timer(Timers.ESCALATION, electionTimer.escalationMs());
+    if (command.requestsShutdownOf(self.name())) {
+      self.requestShutdown();
+      out.timer(
+          Timers.ESCALATION,
+          self.options(disk.durable().cib())
+              .durationMs("shutdown-escalation", DEFAULT_ESCALATION_MS));
     }
     if (leading != null) {
-      commands.handle(request, command, new CommandHandler(core, leading));
+      commands.handle(request, command, leading.commands());
     } else if (following != null) {
       commands.forward(request, command, following.leader());
     } else {

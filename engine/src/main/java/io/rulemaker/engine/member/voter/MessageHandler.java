@@ -1,69 +1,81 @@
 package io.rulemaker.engine.member.voter;
 
+import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberOutput;
-import io.rulemaker.engine.member.core.Core;
-import io.rulemaker.engine.member.leader.FollowerMessageHandler;
-import io.rulemaker.engine.member.leader.Leadership;
-import io.rulemaker.engine.member.leader.PendingCommands;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.status.StatusReplica;
 import io.rulemaker.engine.port.Message;
 import java.util.List;
 
 /** Routes each message from another node to the responsible component of this member. */
-record MessageHandler(Core core, PendingCommands commands, Role role) {
+record MessageHandler(
+    LocalNode self,
+    Outbox out,
+    Disk disk,
+    MemberView view,
+    Quorum quorum,
+    StatusReplica replica,
+    QuorumState state,
+    PendingCommands commands,
+    LeaderMessageHandler leaderMessages,
+    Role role) {
   /**
    * Handles a message. From a non-voting node, only the messages that executors may send are
    * accepted.
    */
-  void take(String sender, Message message) {
-    Leadership leading = role.leading();
-    if (!core.votes(sender)
-        && !(core.executors().contains(sender) && MemberMessage.isAllowedFromExecutor(message))) {
+  void handle(String sender, Message message) {
+    if (!view.isMember(sender)
+        && !(view.executors().contains(sender) && MemberMessage.isAllowedFromExecutor(message))) {
       if (message instanceof MemberMessage.Heartbeat) {
         // If the sender has become a member, another member will reply with the new list; if it was
         // removed, it learns that now.
-        core.broadcastHello(core.others());
-        core.broadcastHello(List.of(sender));
+        view.sendHello(view.others());
+        view.sendHello(List.of(sender));
       }
     } else if (rejectsFenced(sender, message)) {
       return;
     } else if (message instanceof MemberMessage.Hello hello) {
-      hello(sender, hello);
+      handleHello(sender, hello);
     } else if (message instanceof MemberMessage.Claim claim) {
-      core.observeEpoch(claim.epoch());
-      if (core.view()
-          .contains(sender)) { // otherwise the candidate retries once they see each other
-        role.claimed(sender, claim);
+      view.observeTerm(claim.epoch());
+      if (view.members().contains(sender)) { // otherwise it retries once they are connected
+        role.handleVoteRequest(sender, claim);
       }
     } else if (message instanceof MemberMessage.Grant grant) {
       granted(sender, grant);
     } else if (message instanceof MemberMessage.VotePending pending) {
-      role.candidacy().take(sender, pending);
+      if (state.election() != null) {
+        state.election().take(sender, pending);
+      }
     } else if (message instanceof MemberMessage.Deny denial) {
-      denied(sender, denial);
+      view.observeTerm(denial.promised());
+      role.handleVoteRejection(sender, denial);
     } else if (message instanceof MemberMessage.Heartbeat beat) {
-      heartbeat(sender, beat);
+      view.observeTerm(beat.epoch());
+      role.handleHeartbeat(sender, beat);
     } else if (message instanceof MemberMessage.Recovering announcement) {
       role.recovery().handleAnnouncement(sender, announcement);
     } else if (message instanceof MemberMessage.Readmit readmission) {
       role.recovery().handleReadmission(readmission);
     } else if (message instanceof MemberMessage.Resign resignation) {
-      if (role.follower().following() != null
-          && role.follower().isBoundTo(sender, resignation.epoch())) {
-        role.handleLeaderLoss();
-      }
+      role.handleResignation(sender, resignation);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
-      if (fenced.instance().equals(core.settings.instance())) {
-        role.leave(false, MemberOutput.Leave.FENCED);
+      if (fenced.instance().equals(self.instance())) {
+        role.stop(false, MemberOutput.Leave.FENCED);
       }
     } else if (message instanceof MemberMessage.Answered answer) {
       commands.answered(answer);
-    } else if (leading != null) {
-      new FollowerMessageHandler(core, commands, leading).take(sender, message);
+    } else if (state.leadership() != null) {
+      handleAsLeader(sender, message);
     } else if (message instanceof MemberMessage.Attend) {
-      core.broadcastHello(List.of(sender)); // the sender's member list is out of date
-    } else if (role.follower().take(sender, message)) {
-      role.leave(true, "its resources are gone");
+      view.sendHello(List.of(sender)); // the sender's member list is out of date
+    } else if (leaderMessages.handle(state.follower(), sender, message)) {
+      role.stop(true, "its resources are gone");
     }
   }
 
@@ -79,74 +91,44 @@ record MessageHandler(Core core, PendingCommands commands, Role role) {
             : message instanceof MemberMessage.Grant grant ? grant.instance() : null;
     boolean leads =
         message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.Claim;
-    String instance = leads ? core.instances.get(sender) : named;
+    String instance = leads ? view.instanceOf(sender) : named;
     if (instance == null
-        || core.status.fencings().stream()
+        || replica.fencings().stream()
             .noneMatch(past -> past.target().equals(sender) && instance.equals(past.instance()))) {
       return false;
     }
-    core.out.send(
-        sender, new MemberMessage.FencedInstance(core.disk.wanted().promised(), sender, instance));
+    out.send(sender, new MemberMessage.FencedInstance(disk.wanted().promised(), sender, instance));
     return named != null; // otherwise the sender may be a newer instance
   }
 
-  private void hello(String sender, MemberMessage.Hello hello) {
-    core.instances.put(sender, hello.instance());
-    core.observeEpoch(hello.promised());
-    if (core.learn(hello)) {
-      core.broadcastHello(List.of(sender));
+  private void handleAsLeader(String sender, Message message) {
+    if (message instanceof MemberMessage.Forward request
+        && request.command() instanceof Command.Query
+        && state.leadership().hasExecutor(sender)) {
+      // Executors have no copy of the status.
+      out.send(sender, new MemberMessage.Answered(request.id(), commands.state(state)));
+    } else {
+      state.leadership().messages().handle(sender, message);
     }
-    if (role.shutDownIfRemoved()) {
+  }
+
+  private void handleHello(String sender, MemberMessage.Hello hello) {
+    view.handleHello(sender, hello);
+    if (role.stopIfRemoved()) {
       return;
     }
-    if (role.candidacy().lasts()) {
-      role.candidacy().sees(sender);
+    if (state.election() != null) {
+      state.election().sees(sender);
     } else {
-      role.ifLeading(leader -> leader.partition().sees(sender, hello.instance()));
+      role.ifLeading(leader -> leader.term().heartbeats().invite(sender, hello.instance()));
     }
   }
 
   private void granted(String sender, MemberMessage.Grant grant) {
-    core.instances.put(sender, grant.instance());
-    if (grant.epoch() == core.disk.promised()) {
-      core.votes.setRecovering(sender, grant.recovering());
+    view.recordInstance(sender, grant.instance());
+    if (grant.epoch() == disk.promised()) {
+      quorum.counter().setRecovering(sender, grant.recovering());
     }
-    if (role.candidacy().lasts()) {
-      role.candidacy().take(sender, grant);
-    } else if (role.leading() != null && core.view().contains(sender)) {
-      role.admit(sender, grant);
-    }
-  }
-
-  private void denied(String sender, MemberMessage.Deny denial) {
-    core.observeEpoch(denial.promised());
-    Leadership leading = role.leading();
-    if (role.candidacy().lasts()) {
-      role.candidacy().take(sender, denial);
-    } else if (leading != null
-        && denial.epoch() == leading.epoch()
-        && denial.promised() > leading.epoch()
-        && denial.leader() == null) {
-      // The sender has no leader and has promised a higher epoch that no member leads.
-      role.campaignToAdmit();
-    }
-  }
-
-  private void heartbeat(String sender, MemberMessage.Heartbeat beat) {
-    core.observeEpoch(beat.epoch());
-    role.observe(sender, beat);
-    if (role.leading() != null) {
-      if (role.leading().partition().shouldYieldTo(beat)) {
-        // Otherwise both would keep winning in turn, each with an earlier vote request.
-        role.candidacy().abandon();
-        role.resign(sender + " leads more members");
-      }
-    } else if (role.follower().isBoundTo(sender, beat.epoch())) {
-      if (beat.followers().contains(core.node())) {
-        role.follow(sender, beat);
-      } else {
-        role.dropped();
-      }
-    }
+    role.handleVote(sender, grant);
   }
 }

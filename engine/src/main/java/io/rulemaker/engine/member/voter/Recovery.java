@@ -1,11 +1,14 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Timers;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.WitnessVote;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +26,12 @@ final class Recovery {
   /** Number of leases after which an announcement that was not repeated is ignored. */
   private static final int ANNOUNCEMENT_LEASES = 3;
 
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
   private final Runnable whenRecovered;
   private final Map<String, Announcement> announcements = new HashMap<>();
 
@@ -34,25 +42,36 @@ final class Recovery {
    *
    * @param whenRecovered called when this member has its vote again
    */
-  Recovery(Core core, Runnable whenRecovered) {
-    this.core = core;
+  Recovery(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      Runnable whenRecovered) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
     this.whenRecovered = whenRecovered;
   }
 
   /** Announces, once per lease, that this member is recovering. */
   void announce() {
-    if (core.isRecovering()) {
-      core.out.sendAll(
-          core.others(), new MemberMessage.Recovering(core.settings.instance(), stored()));
-      core.out.timer(Timers.RECOVERY, core.leaseMs());
-      core.witness.poll();
+    if (disk.isRecovering()) {
+      out.sendAll(view.others(), new MemberMessage.Recovering(self.instance(), disk.version()));
+      out.timer(Timers.RECOVERY, self.leaseMs());
+      witness.poll();
       bootstrapIfAllDisksEmpty();
     }
   }
 
   /** Processes the announcement of another member. */
   void handleAnnouncement(String sender, MemberMessage.Recovering message) {
-    announcements.put(sender, new Announcement(message, core.nowMs()));
+    announcements.put(sender, new Announcement(message, self.nowMs()));
     bootstrapIfAllDisksEmpty();
   }
 
@@ -60,15 +79,15 @@ final class Recovery {
   MemberMessage.Recovering announcementOf(String member) {
     Announcement last = announcements.get(member);
     boolean recent =
-        last != null && core.nowMs() - last.receivedMs() <= ANNOUNCEMENT_LEASES * core.leaseMs();
+        last != null && self.nowMs() - last.receivedMs() <= ANNOUNCEMENT_LEASES * self.leaseMs();
     return recent ? last.message() : null;
   }
 
   /** Returns the connected members that are recovering, including this one. */
   List<String> members() {
-    return core.view().stream()
+    return view.members().stream()
         .filter(
-            name -> name.equals(core.node()) ? core.isRecovering() : announcementOf(name) != null)
+            name -> name.equals(self.name()) ? disk.isRecovering() : announcementOf(name) != null)
         .toList();
   }
 
@@ -77,16 +96,16 @@ final class Recovery {
    * which means that the cluster is new.
    */
   void handleVoteRequest(MemberMessage.Claim request) {
-    if (isNew(request.document()) && isNew(DocumentOrder.of(core.disk.wanted()))) {
+    if (isNew(request.document()) && isNew(DocumentOrder.of(disk.wanted()))) {
       end();
     }
   }
 
   /** Processes the permission to vote again. */
   void handleReadmission(MemberMessage.Readmit message) {
-    core.observeEpoch(message.epoch());
-    if (message.instance().equals(core.settings.instance())
-        && stored().compareTo(message.document()) >= 0) {
+    view.observeTerm(message.epoch());
+    if (message.instance().equals(self.instance())
+        && disk.version().compareTo(message.document()) >= 0) {
       end();
     }
   }
@@ -96,38 +115,32 @@ final class Recovery {
    * others may hold the cluster's history.
    */
   private void bootstrapIfAllDisksEmpty() {
-    if (core.isMember()
-        && isNew(stored())
-        && core.votes.established().stream().allMatch(this::hasEmptyDisk)) {
+    if (quorum.includesSelf()
+        && isNew(disk.version())
+        && quorum.counter().established().stream().allMatch(this::hasEmptyDisk)) {
       end();
     }
   }
 
   private boolean hasEmptyDisk(String member) {
     MemberMessage.Recovering announcement = announcementOf(member);
-    return member.equals(core.node()) || (announcement != null && isNew(announcement.document()));
+    return member.equals(self.name()) || (announcement != null && isNew(announcement.document()));
   }
 
   private static boolean isNew(DocumentOrder document) {
     return document.writtenIn() == 0;
   }
 
-  private DocumentOrder stored() {
-    return DocumentOrder.of(core.disk.durable());
-  }
-
   private void end() {
-    boolean writing = core.disk.isBusy() && !core.disk.wanted().recovering();
-    if (!core.isRecovering() || writing) {
+    boolean writing = disk.isBusy() && !disk.wanted().recovering();
+    if (!disk.isRecovering() || writing) {
       return;
     }
-    core.disk.endRecovery(
+    disk.endRecovery(
         problem -> {
           if (problem == null) {
-            if (!isNew(stored())) {
-              core.out.add(
-                  new MemberOutput.Tell(
-                      new Effect.Note("This member has caught up and votes again")));
+            if (!isNew(disk.version())) {
+              out.note("This member has caught up and votes again");
             }
             whenRecovered.run();
           }

@@ -2,7 +2,10 @@ package io.rulemaker.engine.member.voter;
 
 import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.status.StatusReplica;
 
 /**
  * Requests the configuration or status from the leader if its heartbeats have advertised a newer
@@ -11,23 +14,28 @@ import io.rulemaker.engine.member.core.Core;
  * which may be much later.
  */
 final class ReplicaLagMonitor {
-  private final Core core;
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final StatusReplica replica;
   private final Lag configuration = new Lag();
   private final Lag status = new Lag();
 
-  ReplicaLagMonitor(Core core) {
-    this.core = core;
+  ReplicaLagMonitor(LocalNode self, Outbox out, Disk disk, StatusReplica replica) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.replica = replica;
   }
 
   /** Compares this member's versions with those advertised in a leader's heartbeat. */
   void compare(String leader, MemberMessage.Heartbeat beat) {
-    if (configuration.isDue(DocumentOrder.of(core.disk.wanted()).compareTo(beat.document()) < 0)) {
-      core.out.send(
-          leader, new MemberMessage.StoredBy(beat.epoch(), 0, "it missed the newest one"));
+    if (configuration.isDue(DocumentOrder.of(disk.wanted()).compareTo(beat.document()) < 0)) {
+      out.send(leader, new MemberMessage.StoredBy(beat.epoch(), 0, "it missed the newest one"));
     }
-    boolean has = core.status.epoch() == beat.epoch() && core.status.number() >= beat.status();
+    boolean has = replica.epoch() == beat.epoch() && replica.number() >= beat.status();
     if (status.isDue(beat.status() != 0 && !has)) {
-      core.out.send(leader, new MemberMessage.Resync(beat.epoch()));
+      out.send(leader, new MemberMessage.Resync(beat.epoch()));
     }
   }
 
@@ -40,9 +48,9 @@ final class ReplicaLagMonitor {
      * one.
      */
     boolean isDue(boolean behind) {
-      sinceMs = behind ? Math.min(sinceMs, core.nowMs()) : Long.MAX_VALUE;
-      boolean due = behind && core.nowMs() - sinceMs >= core.leaseMs();
-      sinceMs = due ? core.nowMs() : sinceMs;
+      sinceMs = behind ? Math.min(sinceMs, self.nowMs()) : Long.MAX_VALUE;
+      boolean due = behind && self.nowMs() - sinceMs >= self.leaseMs();
+      sinceMs = due ? self.nowMs() : sinceMs;
       return due;
     }
   }

@@ -1,154 +1,134 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.DocumentOrder;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.MemberMessage.Claim;
+import io.rulemaker.engine.member.MemberMessage.Deny;
+import io.rulemaker.engine.member.MemberMessage.Grant;
+import io.rulemaker.engine.member.MemberMessage.Heartbeat;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Timers;
-import io.rulemaker.engine.member.core.Core;
+import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.Invariant;
+import io.rulemaker.engine.member.core.LocalActions;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.LocalPolicies;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.core.WitnessVote;
+import io.rulemaker.engine.member.election.CampaignRules;
 import io.rulemaker.engine.member.election.Candidacy;
 import io.rulemaker.engine.member.election.Election;
 import io.rulemaker.engine.member.election.ElectionTimer;
-import io.rulemaker.engine.member.election.FollowedLeader;
 import io.rulemaker.engine.member.election.StalledLeaderDetector;
-import io.rulemaker.engine.member.election.Takeover;
-import io.rulemaker.engine.member.election.VoteRequestHandler;
 import io.rulemaker.engine.member.leader.Leadership;
-import io.rulemaker.engine.member.leader.PendingCommands;
 import io.rulemaker.engine.member.lease.Term;
+import io.rulemaker.engine.member.status.StatusReplica;
+import io.rulemaker.engine.member.voter.MemberState.Leader;
+import io.rulemaker.engine.member.voter.MemberState.Unattached;
+import io.rulemaker.engine.member.voter.MemberState.Voted;
 import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.MemberDocument;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * A member's current role and the transitions between roles: leader ({@link Leadership}), follower
- * ({@link Follower}), or without a leader and possibly a candidate ({@link Candidacy}).
- */
+/** Reacts to views, timers and election messages with the transitions of {@link QuorumState}. */
 final class Role {
   /** How long an isolated member waits before it applies no-quorum-policy, in leases. */
   private static final int ISOLATION_TIMEOUT_LEASES = 2;
 
-  private final Core core;
+  private static final String ELECTION_FAILED = "the re-election did not succeed";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final LocalActions localActions;
+  private final QuorumState state;
   private final PendingCommands commands;
-  private final ElectionTimer electionTimer;
-  private final VoteRequestHandler vote;
-  private final Follower follower;
+  private final VoteRequestHandler votes;
+  private final LeaderMessageHandler leaderMessages;
+  private final Leadership.Factory leaderships;
   private final Candidacy candidacy;
-  private final Recovery recovery;
+  private final CampaignRules campaignRules;
+  private final ElectionTimer electionTimer;
   private final StalledLeaderDetector stalledLeader;
-  private Leadership leading;
-  private boolean gone;
+  private final Recovery recovery;
+  private boolean stopped;
 
-  /** When this member last lost its leader, in ms. */
-  private long leaderLostMs = Long.MIN_VALUE;
-
-  /** The last heartbeat of each leader, by node name. */
-  private final Map<String, MemberMessage.Heartbeat> heartbeats = new HashMap<>();
-
-  /** Whether {@link #admit} has campaigned since the view changed or a quorum existed. */
-  private boolean regrouped;
-
-  /** The nodes whose watchdog waits were restarted by the last {@link #campaignToAdmit}. */
-  private List<String> interruptedWaits = List.of();
-
-  /**
-   * Creates the role of a member without a leader; the search for one starts with the first view.
-   */
-  Role(Core core, PendingCommands commands, ElectionTimer electionTimer) {
-    this.core = core;
+  Role(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      StatusReplica replica,
+      LocalActions localActions,
+      LocalPolicies localPolicies,
+      QuorumState state,
+      PendingCommands commands,
+      VoteRequestHandler votes,
+      LeaderMessageHandler leaderMessages,
+      Leadership.Factory leaderships) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.localActions = localActions;
+    this.state = state;
     this.commands = commands;
-    this.electionTimer = electionTimer;
-    this.vote = new VoteRequestHandler(core);
-    this.follower = new Follower(core);
-    this.recovery = new Recovery(core, this::seek);
-    this.stalledLeader = new StalledLeaderDetector(core);
-    this.candidacy =
-        new Candidacy(core, this::lead, () -> resign("not all members are ready to follow"));
+    this.votes = votes;
+    this.leaderMessages = leaderMessages;
+    this.leaderships = leaderships;
+    this.candidacy = new Candidacy(self, out, disk, view, quorum, witness, replica);
+    this.campaignRules = new CampaignRules(self, disk, view, quorum);
+    this.electionTimer = new ElectionTimer(self, disk, view, quorum, localPolicies);
+    this.stalledLeader = new StalledLeaderDetector(self, disk, view, quorum);
+    this.recovery = new Recovery(self, out, disk, view, quorum, witness, this::seekLeader);
   }
 
-  /** Returns this member's leadership, or null if it is not the leader. */
-  Leadership leading() {
-    return leading;
-  }
-
-  /** Applies {@code work} to this member's leadership, if it is the leader. */
-  void ifLeading(Consumer<Leadership> work) {
-    if (leading != null) {
-      work.accept(leading);
-    }
-  }
-
-  /** Returns the candidate state. */
-  Candidacy candidacy() {
-    return candidacy;
-  }
-
-  /** Returns the follower state. */
-  Follower follower() {
-    return follower;
-  }
-
-  /**
-   * Returns the recovery state, which withholds the vote after the disk was emptied or restored.
-   */
   Recovery recovery() {
     return recovery;
   }
 
-  /** Returns whether this member has shut down. */
-  boolean gone() {
-    return gone;
+  /** Returns whether this member has shut down, and takes no further steps. */
+  boolean isStopped() {
+    return stopped;
   }
 
-  /**
-   * Runs at the start of a step: checks that the leader's lease is still valid, as follower or as
-   * leader.
-   */
-  void check() {
-    FollowedLeader following = follower.following();
-    if (following != null && core.nowMs() > following.untilMs()) {
+  void ifLeading(Consumer<Leadership> work) {
+    if (state.leadership() != null) {
+      work.accept(state.leadership());
+    }
+  }
 
+  /** Checks that the leader's lease is still valid, as follower or as leader. */
+  void beginStep() {
+    if (state.follower() != null && self.nowMs() > state.follower().untilMs()) {
       handleLeaderLoss();
     }
-    ifLeading(lead -> lead.partition().checkLeaseValid());
+    ifLeading(leader -> leader.term().checkLease());
   }
 
-  /**
-   * Runs at the end of a step: checks the invariants, and lets a departing leader exit once its
-   * resources have stopped.
-   */
+  /** Checks the invariants, and lets a departing leader exit once its resources have stopped. */
   void finishStep() {
-    FollowedLeader following = follower.following();
-    long promised = core.disk.promised();
+    Leadership leader = state.leadership();
     Invariant.holds(
-        !follower.isBound() || (leading == null && !candidacy.lasts()),
-        "a member that granted a claim neither leads nor claims");
+        state.follower() == null || state.follower().epoch() == disk.promised(),
+        "a follower is in the term of its last vote");
     Invariant.holds(
-        following == null || following.epoch() == promised,
-        "a follower obeys the epoch that it promised last");
-    Invariant.holds(
-        leading == null || leading.epoch() == promised || leading.term().guard().waits(),
-        "a leader that promised a later epoch does nothing");
-    if (leading != null && leading.isHandingOver()) {
-      leave(true, "its resources are gone");
-    }
-  }
-
-  void handleWitnessResponse() {
-    if (candidacy.lasts()) {
-      candidacy.handleWitnessResponse();
-    } else {
-      ifLeading(lead -> lead.partition().handleWitnessResponse());
+        leader == null
+            || leader.term().epoch() == disk.promised()
+            || leader.term().guard().isLeaseInDoubt(),
+        "a leader that has voted in a later term does nothing");
+    if (leader != null && leader.isHandingOver()) {
+      stop(true, "its resources are gone");
     }
   }
 
@@ -156,288 +136,317 @@ final class Role {
    * Steps down after a failed step. The leader's state may be inconsistent, so it is discarded; the
    * next leader starts from the followers' copy of the status.
    */
-  void failed(MemberInput input) {
-    candidacy.abandon();
+  void handleFailedStep(MemberInput input) {
+    abandonElection();
     try {
       resign("an internal error occurred");
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-      core.out.failed(core.settings.instance(), input, e);
-      leading = null;
+      out.failed(self.instance(), input, e);
+      state.endLeadership();
       commands.leaderLost();
     }
-    core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
+    out.timer(Timers.ELECTION, 2 * self.leaseMs());
   }
 
-  void viewed(ClusterView view) {
+  void handleView(ClusterView next) {
     List<String> members = view.members();
-    List<String> voters = core.view();
-    List<String> executors = core.executors();
-    core.see(members);
-    boolean turned = core.cutOff() != view.cutOff();
-    if (!turned && core.view().equals(voters) && !core.executors().equals(executors)) {
-      List<String> came = new ArrayList<>(core.executors());
-      came.removeAll(executors);
-      core.broadcastHello(came); // they may not have the newest member list
-      ifLeading(lead -> lead.executors().viewed());
-      return; // only the set of executors changed
+    List<String> executors = view.executors();
+    view.update(next.members());
+    boolean isolationChanged = view.isIsolated() != next.cutOff();
+    if (!isolationChanged
+        && view.members().equals(members)
+        && !view.executors().equals(executors)) {
+      List<String> added = new ArrayList<>(view.executors());
+      added.removeAll(executors);
+      view.sendHello(added); // they may not have the newest member list
+      ifLeading(Leadership::handleExecutorViewChange);
+      return;
     }
-    regrouped = false;
-    if (turned) {
-      core.setIsolated(view.cutOff());
-      candidacy.abandon();
-      resign(core.cutOff() ? "it is cut off from the others" : "it is in touch again");
+    campaignRules.allowRegrouping();
+    if (isolationChanged) {
+      view.setIsolated(next.cutOff());
+      abandonElection();
+      resign(view.isIsolated() ? "it is cut off from the others" : "it is in touch again");
     }
-    core.broadcastHello();
-    FollowedLeader following = follower.following();
-    if (following != null && !members.contains(following.leader())) {
+    view.broadcastHello();
+    if (state.follower() != null && !next.members().contains(state.follower().leader())) {
       handleLeaderLoss();
     }
-    if (leading != null) {
-      leading.partition().viewed();
-      leading.executors().viewed();
-    }
-    candidacy.viewed();
+    ifLeading(Leadership::handleViewChange);
+    candidacy.handleViewChange();
+    updateElection(Election::viewed);
     recovery.announce();
-    seek();
+    seekLeader();
   }
 
-  void timer(String name) {
+  void handleTimer(String name) {
+    Leadership leader = state.leadership();
     switch (name) {
-      case Timers.HEARTBEAT -> ifLeading(Leadership::beat);
-      case Timers.LEASE -> {} // check() verifies the lease in every step
-      case Timers.ELECTION -> {
-        if (follower.isBound() && core.disk.promised() > core.disk.durable().promised()) {
-          core.out.timer(Timers.ELECTION, core.leaseMs()); // its vote is still being persisted
-        } else if (follower.following() == null) {
-          follower.unbind(); // the candidate that it voted for did not become leader
-          claim();
-        }
-      }
+      case Timers.LEASE -> {} // every step checks the lease
+      case Timers.ELECTION -> handleElectionTimer();
+      case Timers.VOTE_REQUEST -> handleRoundTimeout();
       case Timers.RECOVERY -> recovery.announce();
-      case Timers.VOTE_REQUEST -> candidacy.onTimeout();
       case Timers.CONFIRM_LEASE -> {
-        if (leading != null && leading.term().guard().timeOut()) {
+        if (leader != null && leader.handleLeaseTimeout()) {
           resign("no quorum answered in time");
         }
       }
       case Timers.LEAVE_REQUEST -> {
-        if (follower.departing() || (leading != null && leading.isReadyToLeave())) {
-          leave(true, "its resources are gone, and no leader confirmed that it may go");
+        if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
+          stop(true, "its resources are gone, and no leader confirmed that it may go");
         }
       }
-      case Timers.ESCALATION -> leave(false, "its resources were not gone in time");
-      default -> ifLeading(lead -> lead.timer(name));
+      case Timers.ESCALATION -> stop(false, "its resources were not gone in time");
+      default -> ifLeading(leadership -> leadership.handleTimer(name));
     }
   }
 
-  /** Starts or continues following a leader whose heartbeat lists this member. */
-  void follow(String leader, MemberMessage.Heartbeat beat) {
-    if (follower.following() == null) {
-      electionTimer.recordLeaderFound();
-      candidacy.over();
-      if (core.leaving()) {
-        core.out.send(
-            leader,
-            new MemberMessage.Forward(
-                -1, new Command.Happen(new Event.ShutdownRequested(core.node()))));
+  private void handleElectionTimer() {
+    if (state.current().votedFor() != null && disk.promised() > disk.durable().promised()) {
+      out.timer(Timers.ELECTION, self.leaseMs()); // its vote is still being persisted
+    } else if (state.follower() == null) {
+      if (state.current() instanceof Voted) {
+        state.transitionTo(new Unattached());
       }
-    }
-    follower.answer(leader, beat);
-    regrouped &= !beat.quorate();
-    if (stalledLeader.shouldCampaign(leader, beat) && !follower.departing()) {
-      handleLeaderLoss();
-      claim();
+      campaign();
     }
   }
 
-  /** Stops following a leader that has dropped this member, and waits for its vote request. */
-  void dropped() {
-    if (follower.following() != null) {
-      follower.dropped();
-      core.broadcastHello(); // prompts a candidate that this member rejected to retry
-
-      core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
-      commands.leaderLost();
-    }
-  }
-
-  /** Handles a vote request. After granting it, the member waits for the candidate's heartbeat. */
-  void claimed(String sender, MemberMessage.Claim claim) {
-    boolean leadsQuorum =
-        leading != null && (leading.term().hasConfirmedQuorum() || candidacy.isReelection());
-    FollowedLeader following = follower.supportedLeader();
-    String objection = vote.findRejectionReason(sender, claim, leadsQuorum, following);
-    if (objection == null && isPrematureMinority(sender, claim)) {
-      objection = "a quorum is connected";
-    }
-    if (objection != null) {
-      String known = following == null ? null : following.leader();
-      vote.deny(sender, claim, leading != null ? core.node() : known, objection);
-      return;
-    }
-    resign(sender + " leads");
-    candidacy.abandon();
-    electionTimer.restart();
-    follower.grant(sender);
-    commands.leaderLost();
-    core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
-    recovery.handleVoteRequest(claim);
-    vote.grant(sender, claim);
-  }
-
-  /** Records a heartbeat of any leader. */
-  void observe(String leader, MemberMessage.Heartbeat beat) {
-    heartbeats.put(leader, beat);
-  }
-
-  /**
-   * Returns whether a request comes from the leader of a minority, which would stop this member's
-   * resources, while the connected quorum has had no time to replace its leader.
-   */
-  private boolean isPrematureMinority(String sender, MemberMessage.Claim claim) {
-    MemberMessage.Heartbeat beat = heartbeats.get(sender);
-    if (beat == null
-        || beat.epoch() != claim.epoch()
-        || beat.quorate()
-        || leaderLostMs < core.nowMs() - core.leaseMs()) {
-      return false;
-    }
-    List<String> joined = new ArrayList<>(beat.followers());
-    joined.add(core.node());
-    return !core.enough(Set.copyOf(joined)) && core.enough(core.view());
-  }
-
-  /**
-   * Starts an election when it is this member's turn, unless it has a leader or is waiting for one.
-   */
-  void seek() {
-    if (leading == null && !candidacy.lasts() && !follower.isBound()) {
+  /** Starts an election when it is this member's turn, if it is unattached. */
+  void seekLeader() {
+    if (state.current() instanceof Unattached) {
       long delayMs =
-          core.cutOff() ? ISOLATION_TIMEOUT_LEASES * core.leaseMs() : electionTimer.delayMs();
+          view.isIsolated() ? ISOLATION_TIMEOUT_LEASES * self.leaseMs() : electionTimer.delayMs();
       if (delayMs == 0) {
-        claim();
+        campaign();
       } else {
-        core.out.timer(Timers.ELECTION, delayMs);
+        out.timer(Timers.ELECTION, delayMs);
       }
     }
   }
 
-  /**
-   * Starts an election in a new epoch. If this member is already the leader, its other work is
-   * suspended.
-   */
-  void claim() {
+  /** Starts an election in a new term. A leader suspends its other work. */
+  private void campaign() {
     electionTimer.restart();
-    if (candidacy.lasts() || follower.following() != null || !core.view().contains(core.node())) {
+    if (state.election() != null || state.follower() != null || !campaignRules.mayCampaign()) {
       return;
     }
-    if (!core.isMember() || core.isRecovering()) {
-      return; // wait to be added or readmitted
+    List<String> incumbents = List.of();
+    if (state.leadership() != null) {
+      Term term = state.leadership().term();
+      incumbents = term.hasConfirmedQuorum() ? term.followers().names() : List.of();
+      term.guard().freeze();
     }
-    if (core.cutOff() && electionTimer.ignoresQuorum()) {
-      // As leader it would start resources that other members run; its own keep running without a
-      // leader.
-      return;
-    }
-    boolean leadsQuorum = leading != null && leading.term().hasConfirmedQuorum();
-    ifLeading(lead -> lead.term().guard().freeze());
-    candidacy.begin(leadsQuorum ? leading.term().followers().names() : List.of());
+    Election election = candidacy.begin(incumbents);
+    state.beginElection(election);
+    disk.vote(
+        election.epoch(),
+        problem -> {
+          candidacy.recordPersistTime(election);
+          if (state.election() == election) {
+            conclude(candidacy.handleVotePersisted(election, problem));
+          }
+        });
   }
 
-  /**
-   * Campaigns again to admit a member that has voted in a higher epoch. A new epoch restarts every
-   * watchdog wait, so a wait is not interrupted twice: a flapping member would block it forever.
-   */
-  void campaignToAdmit() {
-    List<String> waits = leading.fencings().watchdogTargets();
-    if (!leading.term().hasConfirmedQuorum() || Collections.disjoint(waits, interruptedWaits)) {
-      interruptedWaits = waits;
-      claim();
+  private void handleRoundTimeout() {
+    Election election = state.election();
+    if (election != null && election.requested()) {
+      conclude(candidacy.handleTimeout(election));
+    } else if (election != null) {
+      resign(ELECTION_FAILED); // the followers of a leader with a slow disk may elect another one
     }
   }
 
-  /**
-   * Processes a vote that arrives after the election. If this member leads a minority and further
-   * members are connected, it campaigns again instead: admitting them one by one would stop the
-   * resources of the first, and fence the last.
-   */
-  void admit(String voter, MemberMessage.Grant grant) {
-    Term term = leading.term();
-    boolean more =
-        core.others().stream()
-            .anyMatch(other -> !other.equals(voter) && !term.followers().has(other));
-    if (!term.quorate()
-        && !regrouped
-        && (more || term.guard().waits())
-        && core.enough(core.view())
-        && grant.epoch() == term.epoch()) {
-      regrouped = true;
-      claim();
-    } else {
-      leading.joined(voter, grant);
+  /** Applies an update to the election, if there is one, and concludes it if possible. */
+  private void updateElection(Consumer<Election> update) {
+    if (state.election() != null) {
+      update.accept(state.election());
+      conclude(candidacy.evaluate(state.election()));
+    }
+  }
+
+  private void conclude(Candidacy.Outcome outcome) {
+    if (outcome instanceof Candidacy.Outcome.Retry retry) {
+      resign(ELECTION_FAILED);
+      abandonElection();
+      out.timer(Timers.ELECTION, retry.delayMs());
+    } else if (outcome instanceof Candidacy.Outcome.Lead) {
+      lead(state.election());
     }
   }
 
   private void lead(Election won) {
-    MemberDocument newest = Takeover.newest(core, won.grants());
-    List<String> asked = core.view();
-    core.adopt(newest.cib(), DocumentOrder.of(newest));
-    if (shutDownIfRemoved()) {
+    candidacy.reset();
+    cancelElectionTimers();
+    List<String> asked = view.members();
+    quorum.adopt(won.newestDocument());
+    // The newest member list may add members that were not asked, or remove voters.
+    boolean valid =
+        asked.containsAll(view.members()) && view.members().containsAll(won.grants().keySet());
+    if (!valid || quorum.wasSelfRemoved()) {
+      state.endElection();
+      if (!stopIfRemoved()) {
+        campaign();
+      }
       return;
     }
-    if (!asked.containsAll(core.view()) || !core.view().containsAll(won.grants().keySet())) {
-      claim(); // the newest member list adds members that were not asked, or removes voters
-      return;
-    }
-    if (leading != null) {
-      endLeadership("it had to be elected anew");
-    }
+    ifLeading(leader -> endLeadership("it had to be elected anew"));
     electionTimer.recordLeaderFound();
-    Takeover start = new Takeover(core, won.grants());
-    leading = new Leadership(core, won, start, this::claim);
-    leading.begin(start, won.grants());
-    regrouped &= !leading.quorate();
+    Leadership leader = leaderships.create(won, this::campaign);
+    state.transitionTo(new Leader(leader));
+    leader.begin();
+    if (leader.term().quorate()) {
+      campaignRules.allowRegrouping();
+    }
   }
 
-  /** Shuts down if this node was removed from the cluster; returns whether it was. */
-  boolean shutDownIfRemoved() {
-    if (core.wasRemoved()) {
-      leave(core.runsNothing(), "it was removed from the cluster");
+  /** Abandons the election, if there is one; late responses are ignored. */
+  private void abandonElection() {
+    state.endElection();
+    cancelElectionTimers();
+  }
+
+  private void cancelElectionTimers() {
+    out.cancel(Timers.VOTE_REQUEST);
+    out.cancel(Timers.ELECTION);
+  }
+
+  void handleVoteRequest(String candidate, Claim request) {
+    if (votes.rejectIfForbidden(candidate, request)) {
+      return;
     }
-    return core.wasRemoved();
+    resign(candidate + " leads");
+    abandonElection();
+    electionTimer.restart();
+    state.transitionTo(votes.stateAfterVoting(candidate));
+    leaderMessages.cancelDeparture();
+    commands.leaderLost();
+    out.timer(Timers.ELECTION, 2 * self.leaseMs());
+    recovery.handleVoteRequest(request);
+    votes.grant(candidate, request);
+  }
+
+  void handleVote(String voter, Grant grant) {
+    Leadership leader = state.leadership();
+    if (state.election() != null) {
+      updateElection(election -> election.take(voter, grant));
+    } else if (leader != null && view.members().contains(voter)) {
+      if (campaignRules.tryRegroup(leader.term(), voter, grant)) {
+        campaign();
+      } else {
+        leader.admit(voter, grant);
+      }
+    }
+  }
+
+  void handleVoteRejection(String voter, Deny rejection) {
+    Leadership leader = state.leadership();
+    if (state.election() != null) {
+      updateElection(election -> election.take(voter, rejection));
+    } else if (leader != null
+        && rejection.epoch() == leader.term().epoch()
+        && rejection.promised() > rejection.epoch()
+        && rejection.leader() == null // it has voted in a higher term that has no leader
+        && campaignRules.tryInterruptWaits(leader.term(), leader.fencings().watchdogTargets())) {
+      campaign();
+    }
+  }
+
+  void handleWitnessResponse() {
+    if (state.election() != null) {
+      conclude(candidacy.evaluate(state.election()));
+    } else {
+      ifLeading(leader -> leader.partition().handleWitnessResponse());
+    }
+  }
+
+  void handleHeartbeat(String sender, Heartbeat heartbeat) {
+    votes.recordHeartbeat(sender, heartbeat);
+    if (state.leadership() != null) {
+      if (state.leadership().term().isOutrankedBy(heartbeat)) {
+        // Otherwise both would keep winning in turn, each with an earlier vote request.
+        abandonElection();
+        resign(sender + " leads more members");
+      }
+    } else if (hasVotedFor(sender, heartbeat.epoch())) {
+      if (heartbeat.followers().contains(self.name())) {
+        follow(sender, heartbeat);
+      } else if (state.follower() != null) {
+        state.transitionTo(new Voted(sender, null)); // the leader will request the vote again
+        view.broadcastHello(); // prompts a candidate that this member rejected to retry
+        out.timer(Timers.ELECTION, 2 * self.leaseMs());
+        commands.leaderLost();
+      }
+    }
+  }
+
+  void handleResignation(String sender, MemberMessage.Resign resignation) {
+    if (state.follower() != null && hasVotedFor(sender, resignation.epoch())) {
+      handleLeaderLoss();
+    }
+  }
+
+  private boolean hasVotedFor(String member, long term) {
+    return member.equals(state.current().votedFor()) && term == disk.promised();
+  }
+
+  private void follow(String leader, Heartbeat heartbeat) {
+    if (state.follower() == null) {
+      electionTimer.recordLeaderFound();
+      candidacy.reset();
+      cancelElectionTimers();
+      if (self.isLeaving()) {
+        Command shutdown = new Command.Happen(new Event.ShutdownRequested(self.name()));
+        out.send(leader, new MemberMessage.Forward(-1, shutdown));
+      }
+    }
+    state.transitionTo(leaderMessages.handleHeartbeat(leader, heartbeat));
+    if (heartbeat.quorate()) {
+      campaignRules.allowRegrouping();
+    }
+    if (stalledLeader.shouldCampaign(leader, heartbeat) && !leaderMessages.isDeparting()) {
+      handleLeaderLoss();
+      campaign();
+    }
+  }
+
+  private void handleLeaderLoss() {
+    votes.recordLeaderLoss();
+    electionTimer.lost(state.follower().leader());
+    state.transitionTo(new Unattached());
+    view.broadcastHello(); // prompts a candidate that this member rejected to retry
+    out.cancel(Timers.LEASE);
+    commands.leaderLost();
+    if (leaderMessages.isDeparting()) {
+      stop(true, "its resources are gone, and its leader may know");
+    } else {
+      seekLeader();
+    }
   }
 
   /** Steps down if this member is the leader, and notifies its followers. */
-  void resign(String why) {
-    if (leading == null) {
-      return;
+  void resign(String reason) {
+    if (state.leadership() != null) {
+      state.leadership().announceResignation(reason);
+      out.note("leads no more: " + reason);
+      endLeadership(reason);
+      out.timer(Timers.ELECTION, 2 * self.leaseMs());
     }
-    core.out.sendAll(
-        leading.term().followers().others(), new MemberMessage.Resign(leading.epoch(), why));
-    core.out.add(new MemberOutput.Tell(new Effect.Note("leads no more: " + why)));
-    endLeadership(why);
-    core.out.timer(Timers.ELECTION, 2 * core.leaseMs());
   }
 
-  private void endLeadership(String why) {
-    leading.end(why);
-    leading = null;
+  private void endLeadership(String reason) {
+    state.leadership().end(reason);
+    state.endLeadership();
     commands.leaderLost();
   }
 
-  /** Stops following a lost leader and looks for a new one. */
-  void handleLeaderLoss() {
-    leaderLostMs = core.nowMs();
-    electionTimer.lost(follower.following().leader());
-    follower.unbind();
-    core.broadcastHello(); // prompts a candidate that this member rejected to retry
-    core.out.cancel(Timers.LEASE);
-    commands.leaderLost();
-    if (follower.departing()) {
-      leave(true, "its resources are gone, and its leader may know");
-      return;
+  /** Shuts down if this node was removed from the cluster; returns whether it was. */
+  boolean stopIfRemoved() {
+    if (quorum.wasSelfRemoved()) {
+      stop(localActions.runsNothing(), "it was removed from the cluster");
     }
-    seek();
+    return quorum.wasSelfRemoved();
   }
 
   /**
@@ -445,13 +454,12 @@ final class Role {
    *
    * @param clean whether no resources are running on this node
    */
-  void leave(boolean clean, String why) {
-    if (leading != null) {
-      core.out.sendAll(
-          leading.term().followers().others(), new MemberMessage.Resign(leading.epoch(), why));
-      endLeadership(why);
+  void stop(boolean clean, String reason) {
+    if (state.leadership() != null) {
+      state.leadership().announceResignation(reason);
+      endLeadership(reason);
     }
-    gone = true;
-    core.out.add(new MemberOutput.Leave(clean, why));
+    stopped = true;
+    out.add(new MemberOutput.Leave(clean, reason));
   }
 }

@@ -1,0 +1,207 @@
+package io.rulemaker.engine.member.leader.control;
+
+import io.rulemaker.engine.Decision;
+import io.rulemaker.engine.control.Controller;
+import io.rulemaker.engine.control.Effect;
+import io.rulemaker.engine.control.Effects;
+import io.rulemaker.engine.control.Event;
+import io.rulemaker.engine.control.Recording;
+import io.rulemaker.engine.control.Recording.SegmentBegun;
+import io.rulemaker.engine.control.Recording.StepTaken;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.LocalPolicies;
+import io.rulemaker.engine.transition.GraphXml;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Buffers the latest steps of a leader's controller for recording clients; buffers nothing if no
+ * client has polled recently. The start of a leadership is always buffered for a while, because a
+ * client that was recording the previous leader needs time to reconnect.
+ */
+public final class StreamRecorder {
+  /**
+   * How long a line is retained, and how long recording continues after the last client poll, in
+   * ms.
+   */
+  static final long RETENTION_MS = 15_000;
+
+  private static final int MAX_LINES = 4_096;
+  private static final int MAX_PAGE_LINES = 64;
+  private static final int MAX_PAGE_DECISIONS = 8;
+
+  private final LocalNode self;
+  private final LocalPolicies localPolicies;
+  private final Controller controller;
+  private final PolicySetSelector policies;
+  private final long epoch;
+  private final Deque<Line> lines = new ArrayDeque<>();
+  private final List<Recording.Decided> decisions = new ArrayList<>();
+  private List<Event> events = List.of();
+  private long beganMs;
+  private long last;
+  private long begun;
+  private long askedMs;
+  private boolean wanted;
+  private SegmentBegun deciding;
+
+  private record Line(long number, long atMs, Recording what) {}
+
+  StreamRecorder(
+      LocalNode self,
+      LocalPolicies localPolicies,
+      Controller controller,
+      PolicySetSelector policies,
+      long epoch) {
+    this.policies = policies;
+    this.self = self;
+    this.localPolicies = localPolicies;
+    this.controller = controller;
+    this.epoch = epoch;
+  }
+
+  /** Starts recording at the beginning of the leadership, before the first decision. */
+  public void begin() {
+    askedMs = self.nowMs();
+    addSegmentStart(checkpoint());
+  }
+
+  private boolean on() {
+    return self.nowMs() - askedMs <= RETENTION_MS;
+  }
+
+  private SegmentBegun checkpoint() {
+    int own = policies.next() == null ? 0 : localPolicies.loaded().rules();
+    return controller.checkpoint(self.wallMs()).withUserRuleCount(own);
+  }
+
+  /** Records that a decision is about to be made. */
+  void deciding() {
+    if (on() && wanted && deciding == null) {
+      deciding = checkpoint();
+    }
+  }
+
+  /** Records the start of a step. Any decision in progress is discarded. */
+  void recordStepStart(List<Event> news) {
+    if (controller.decides()) {
+      undecided();
+    }
+    events = news;
+    beganMs = self.wallMs();
+    decisions.clear();
+  }
+
+  /**
+   * Records that a decision failed. Its step cannot be replayed, so recording restarts at the next
+   * decision.
+   */
+  void undecided() {
+    deciding = null;
+    wanted = true;
+    begun = 0;
+  }
+
+  /** Records a completed decision and finishes its step. */
+  void decided(Decision decision, Effects effects) {
+    Effect.Decided said = effects.decisions().get(0);
+    if (on()) {
+      decisions.add(
+          new Recording.Decided(
+              said.transition(), said.causes(), said.summary(), GraphXml.write(decision.graph())));
+    }
+    stepped();
+  }
+
+  /** Records a step, unless it is waiting for a decision. */
+  void stepped() {
+    if (controller.decides()) {
+      return;
+    }
+    SegmentBegun beginning = deciding;
+    deciding = null;
+    if (!on()) {
+      lines.clear();
+      wanted = false;
+      last++; // skip a number so that a returning client detects the gap
+      return;
+    }
+    if (beginning != null) {
+      // The checkpoint already includes the changes that this step made before the decision.
+      addSegmentStart(beginning.withDecisionCauses(decisions.get(0).causes()));
+      add(new StepTaken(beganMs, List.of(), decisions));
+    } else if (begun > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
+      add(new StepTaken(beganMs, events, decisions));
+    }
+  }
+
+  private void addSegmentStart(SegmentBegun beginning) {
+    wanted = false;
+    add(beginning);
+    begun = last;
+  }
+
+  private void add(Recording what) {
+    lines.add(new Line(++last, self.wallMs(), what));
+    while (lines.size() > MAX_LINES || lines.peek().atMs() < self.wallMs() - RETENTION_MS) {
+      lines.remove();
+    }
+  }
+
+  /**
+   * Returns the lines recorded since a client's previous request.
+   *
+   * @param ofEpoch the epoch from the previous response; 0 if there was none
+   * @param after the number of the last line in that response
+   */
+  public Reply.Recorded page(long ofEpoch, long after, boolean settled) {
+    if (!on()) {
+      lines.clear();
+    }
+    askedMs = self.nowMs();
+    long from = after;
+    if (ofEpoch != epoch || after > last || after < last - lines.size()) {
+      if (!isKept(begun)) {
+        beginAnew();
+      }
+      if (!isKept(begun)) {
+        return new Reply.Recorded(self.name(), 0, 0, List.of(), false);
+      }
+      from = begun - 1;
+    }
+    return page(from, settled);
+  }
+
+  private boolean isKept(long number) {
+    return number > last - lines.size() && number > 0;
+  }
+
+  /**
+   * Starts a new segment: immediately if the controller is idle, otherwise at the next decision.
+   */
+  private void beginAnew() {
+    if (controller.idle()) {
+      addSegmentStart(checkpoint());
+    } else {
+      wanted = true;
+    }
+  }
+
+  private Reply.Recorded page(long after, boolean settled) {
+    List<Recording> page = new ArrayList<>();
+    long to = after;
+    int heavy = 0;
+    for (Line line : lines) {
+      if (line.number() > after && page.size() < MAX_PAGE_LINES && heavy < MAX_PAGE_DECISIONS) {
+        page.add(line.what());
+        to = line.number();
+        heavy +=
+            line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
+      }
+    }
+    return new Reply.Recorded(self.name(), epoch, to, page, settled && to == last);
+  }
+}

@@ -1,0 +1,94 @@
+package io.rulemaker.engine.member.leader.executors;
+
+import io.rulemaker.engine.control.Controller;
+import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.status.StatusPublisher;
+import io.rulemaker.engine.model.Node;
+import io.rulemaker.engine.transition.TransitionRun.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Notifies an executor once it has been probed for every resource that may run on it. From then on
+ * it can derive what is running from its own actions, and may shut down without a leader if nothing
+ * is.
+ *
+ * <p>This is the case once a transition that was computed while the node was online has completed,
+ * since it included all missing probes. A new instance needs another decision, because its first
+ * report makes the leader discard the node's history.
+ */
+public final class ProbedExecutors {
+  private static final String TIMER = "probed executors";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final long epoch;
+  private final Controller controller;
+  private final RegisteredExecutors registered;
+  private final StatusPublisher publisher;
+
+  /** The instances that have been notified, by node. */
+  private final Map<String, String> told = new HashMap<>();
+
+  private boolean complete;
+
+  public ProbedExecutors(
+      LocalNode self,
+      Outbox out,
+      long epoch,
+      Controller controller,
+      RegisteredExecutors registered,
+      StatusPublisher publisher) {
+    this.self = self;
+    this.out = out;
+    this.epoch = epoch;
+    this.controller = controller;
+    this.registered = registered;
+    this.publisher = publisher;
+  }
+
+  /** Records that a transition has started. */
+  public void begun() {
+    complete = false;
+  }
+
+  /**
+   * Records that a transition has ended. Executors are notified later, because another transition
+   * may start in the same step.
+   */
+  public void ended(Outcome outcome) {
+    complete = outcome == Outcome.COMPLETE;
+    told.keySet().retainAll(registered.names());
+    if (complete && !untold().isEmpty()) {
+      out.timer(TIMER, self.leaseMs() / 8);
+    }
+  }
+
+  private List<String> untold() {
+    return registered.names().stream()
+        .filter(node -> !registered.instance(node).equals(told.get(node)))
+        .toList();
+  }
+
+  /** Handles a timer; ignores one that belongs to another class. */
+  public void timer(String name) {
+    if (name.equals(TIMER) && complete && controller.idle()) {
+      untold().stream().filter(this::isProbed).forEach(this::tell);
+    }
+  }
+
+  private boolean isProbed(String name) {
+    Node node = controller.decision().cluster().nodes.named(name);
+    boolean forgotten = publisher.lastProcessedReport(name, registered.instance(name)) > 0;
+    return forgotten && node != null && node.online() && !node.unclean();
+  }
+
+  private void tell(String node) {
+    String instance = registered.instance(node);
+    told.put(node, instance);
+    out.send(node, new MemberMessage.Probed(epoch, instance));
+  }
+}

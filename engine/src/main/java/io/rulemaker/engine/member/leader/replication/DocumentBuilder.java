@@ -1,0 +1,166 @@
+package io.rulemaker.engine.member.leader.replication;
+
+import io.rulemaker.engine.cib.CibVersion;
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.config.TimeoutCheck;
+import io.rulemaker.engine.control.Members;
+import io.rulemaker.engine.control.PossiblyActiveNodes;
+import io.rulemaker.engine.control.UnconfirmedChange;
+import io.rulemaker.engine.control.Voters;
+import io.rulemaker.engine.control.WatchdogPromise;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Reply.Kind;
+import io.rulemaker.engine.member.configuration.Access;
+import io.rulemaker.engine.member.configuration.CibValidator;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.Quorum;
+import io.rulemaker.engine.member.leader.control.LeaderController;
+import io.rulemaker.engine.member.leader.control.PolicySetSelector;
+import io.rulemaker.engine.member.leader.executors.RegisteredExecutors;
+import io.rulemaker.engine.member.leader.registry.NodeRegistry;
+import io.rulemaker.engine.member.leader.registry.WatchdogPromises;
+import io.rulemaker.engine.member.lease.Term;
+import io.rulemaker.engine.policy.ConfiguredPolicies;
+import io.rulemaker.engine.port.Require;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Builds the next CIB from a change, or rejects the change. */
+public record DocumentBuilder(
+    LocalNode self,
+    Quorum quorum,
+    Term term,
+    LeaderController control,
+    RegisteredExecutors registered,
+    NodeRegistry registry,
+    WatchdogPromises promises,
+    PolicySetSelector policies) {
+  private static final String NOTHING = "nothing was changed: ";
+
+  /**
+   * Sets {@link ConfigurationChange#cib}.
+   *
+   * @param inForce the committed CIB; not modified
+   * @return the rejection if the change cannot be made; otherwise empty
+   */
+  Optional<Reply> build(ConfigurationChange change, Element inForce) {
+    CibVersion version = CibVersion.of(inForce);
+    String written = inForce.get(CibVersion.WRITTEN);
+    if (change.expected != null
+        && (!change.expected.equals(version.configuration())
+            || (change.written != null && !change.written.equals(written)))) {
+      return refused(
+          Kind.CONFLICT,
+          "the configuration was changed meanwhile: version ["
+              + version.configuration()
+              + "] of ["
+              + written
+              + "], but the change was made from ["
+              + change.expected
+              + "]"
+              + (change.written == null ? "" : " of [" + change.written + "]")
+              + "; read it and try again");
+    }
+    if (change.asker != null) {
+      try {
+        change.configuration =
+            Access.of(change.asker, inForce, self.wallMs()).completed(change.configuration);
+      } catch (Access.CommandDeniedException e) {
+        return Optional.of(e.reply());
+      }
+    }
+    Optional<UnconfirmedChange> unconfirmed = UnconfirmedChange.of(inForce);
+    if (change.undoAfterMs != 0 && change.undoAfterMs > 0 == unconfirmed.isPresent()) {
+      return refused(
+          Kind.INVALID,
+          unconfirmed.isEmpty()
+              ? "no change waits to be confirmed"
+              : "the change to version ["
+                  + unconfirmed.get().after()
+                  + "] is not confirmed yet; confirm it or undo it first");
+    }
+    change.cib = inForce.copy();
+    try {
+      writeMembers(change, inForce);
+    } catch (Require.InvalidFieldException e) {
+      return refused(Kind.INVALID, NOTHING + e.getMessage());
+    }
+    PossiblyActiveNodes.write(change.cib, registry.wanted());
+    WatchdogPromise.writeAll(change.cib, promises.promisesToPersist());
+    policies.known().writeTo(change.cib);
+    if (change.undoAfterMs != 0) {
+      UnconfirmedChange.remove(change.cib);
+    }
+    if (change.configuration == null) {
+      version
+          .afterStatusChange()
+          .writeTo(change.cib); // a newer version, but clients see the same CIB epoch
+      return Optional.empty();
+    }
+    writeConfiguration(change, version);
+    return change.client == null
+        ? Optional.empty()
+        : CibValidator.problem(change.cib)
+            .or(() -> newTimeoutError(change.cib, inForce))
+            .flatMap(why -> refused(Kind.INVALID, NOTHING + why));
+  }
+
+  /** An error that the active configuration already has must not block other repairs. */
+  private Optional<String> newTimeoutError(Element cib, Element active) {
+    long minMs = self.settings().minLeaseMs();
+    return TimeoutCheck.errors(cib, minMs).stream()
+        .filter(error -> !TimeoutCheck.errors(active, minMs).contains(error))
+        .findFirst();
+  }
+
+  private static Optional<Reply> refused(Kind kind, String why) {
+    return Optional.of(new Reply.Refused(kind, why));
+  }
+
+  private void writeConfiguration(ConfigurationChange change, CibVersion version) {
+    Element former = change.cib.child("configuration");
+    former.detach();
+    Element configuration = change.cib.insert(0, change.configuration.copy());
+    ConfiguredPolicies.keep(former, configuration);
+    addLeaderEntries(configuration);
+    CibVersion next =
+        change.insteadOf == null
+            ? version.afterConfigurationChange()
+            : change.insteadOf.afterStatusChange();
+    next.writeTo(change.cib);
+    if (change.undoAfterMs > 0) {
+      new UnconfirmedChange(
+              version.configuration(), next.configuration(), self.wallMs() + change.undoAfterMs)
+          .writeTo(change.cib);
+    }
+    change
+        .cib
+        .set(CibVersion.WRITTEN, Instant.ofEpochMilli(self.wallMs()).toString())
+        .set("update-client", change.origin)
+        .set("update-reason", change.what);
+  }
+
+  /**
+   * Writes the member list and the voters. The list is stored only once membership has been changed
+   * for the first time.
+   */
+  private void writeMembers(ConfigurationChange change, Element inForce) {
+    Voters voters = change.voters == null ? quorum.votersOf(inForce) : change.voters;
+    Members members = quorum.membersOf(inForce);
+    if (change.members != null) {
+      members = change.members.apply(members);
+    }
+    if (change.members != null || Members.of(inForce).isPresent()) {
+      members.withVotersPromoted(voters).writeTo(change.cib);
+      voters.writeTo(change.cib);
+    } else if (change.voters != null) {
+      voters.writeTo(change.cib);
+    }
+  }
+
+  /** Adds the entries that the leader itself maintains to a configuration. */
+  void addLeaderEntries(Element configuration) {
+    Housekeeping.complete(
+        configuration, term.followers().names(), registered.names(), control, self);
+  }
+}

@@ -1,0 +1,139 @@
+package io.rulemaker.engine.member.voter;
+
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.member.Command;
+import io.rulemaker.engine.member.MemberMessage;
+import io.rulemaker.engine.member.MemberOutput;
+import io.rulemaker.engine.member.Reply;
+import io.rulemaker.engine.member.Reply.Kind;
+import io.rulemaker.engine.member.core.Disk;
+import io.rulemaker.engine.member.core.ForwardIds;
+import io.rulemaker.engine.member.core.LocalNode;
+import io.rulemaker.engine.member.core.MemberView;
+import io.rulemaker.engine.member.core.Outbox;
+import io.rulemaker.engine.member.leader.CommandHandler;
+import io.rulemaker.engine.member.leader.Leadership;
+import io.rulemaker.engine.member.status.StatusReplica;
+import io.rulemaker.engine.member.voter.MemberState.Follower;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The pending commands of this member's clients. */
+final class PendingCommands {
+  private static final String ISOLATED_MESSAGE =
+      "this node is cut off: it cannot reach the brokers that carry the members' messages";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final StatusReplica replica;
+  private final ForwardIds ids;
+
+  private final Set<Long> open = new LinkedHashSet<>();
+
+  PendingCommands(LocalNode self, Outbox out, Disk disk, MemberView view, StatusReplica replica) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.replica = replica;
+    this.ids = new ForwardIds(self.instance());
+  }
+
+  /** Forwards a command to the leader. */
+  void forward(long request, Command command, String leader) {
+    open.add(request);
+    out.send(leader, new MemberMessage.Forward(ids.idOf(request), command));
+  }
+
+  /** Passes the leader's response to a forwarded command on to its client. */
+  void answered(MemberMessage.Answered response) {
+    answer(ids.requestOf(response.id()), response.reply());
+  }
+
+  /** Executes a command on this member, which is the leader. */
+  void handle(long request, Command command, CommandHandler handler) {
+    open.add(request);
+    handler.handle(command, reply -> answer(request, reply));
+  }
+
+  /** Replies to a client, unless a reply has already been sent. */
+  void answer(long request, Reply reply) {
+    if (open.remove(request)) {
+      out.add(new MemberOutput.Answer(request, reply));
+    }
+  }
+
+  /** Replies to a client whose command failed with an internal error. */
+  void failed(long request, Reply reply) {
+    open.add(request);
+    answer(request, reply);
+  }
+
+  /** Rejects a command because there is no leader. */
+  void refuse(long request) {
+    out.add(
+        new MemberOutput.Answer(
+            request,
+            new Reply.Refused(
+                Kind.NO_LEADER,
+                view.isIsolated()
+                    ? ISOLATED_MESSAGE + "; try again when it can"
+                    : "the members in touch "
+                        + view.members()
+                        + " have no leader yet; try again")));
+  }
+
+  /** Fails all pending commands because the leader was lost. */
+  void leaderLost() {
+    for (long request : List.copyOf(open)) {
+      answer(
+          request,
+          new Reply.Refused(
+              Kind.NO_LEADER,
+              "the leader was lost before it answered, and may have carried out the command;"
+                  + " check the status, then try again"));
+    }
+  }
+
+  /** Returns the cluster state as seen by this member. */
+  Reply.State state(QuorumState state) {
+    Leadership leadership = state.leadership();
+    Follower following = state.follower();
+    Element cib;
+    if (leadership != null) {
+      cib = leadership.cibForClients();
+    } else {
+      cib = disk.durable().cib().copy();
+      replica.writeInto(cib);
+    }
+    boolean settled = leadership != null ? leadership.loop().isSettled() : replica.settled();
+    return new Reply.State(
+            self.name(),
+            leadership != null ? self.name() : following != null ? following.leader() : null,
+            leadership != null
+                ? leadership.term().epoch()
+                : following != null ? following.epoch() : 0,
+            leadership != null
+                ? leadership.term().quorate()
+                : following != null && following.quorate(),
+            view.members(),
+            settled && (leadership != null || following != null),
+            cib,
+            notes(),
+            replica.fencings())
+        .with(replica.findings());
+  }
+
+  private List<String> notes() {
+    if (!view.isIsolated()) {
+      return replica.notes();
+    }
+    List<String> notes = new ArrayList<>(replica.notes());
+    notes.add(ISOLATED_MESSAGE);
+    return notes;
+  }
+}
