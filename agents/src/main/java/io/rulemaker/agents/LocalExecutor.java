@@ -11,11 +11,9 @@ import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.engine.port.TransitionKey;
 import io.rulemaker.engine.value.Task;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -34,12 +32,6 @@ public final class LocalExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(LocalExecutor.class);
 
   /**
-   * The number of a leader's actions retained for duplicate detection; larger than the number that
-   * can be in flight.
-   */
-  private static final int REMEMBERED = 10_000;
-
-  /**
    * The epoch of operations that this executor initiates itself; higher than any leader's epoch.
    */
   private static final long LOCAL_OPERATION_EPOCH = Long.MAX_VALUE;
@@ -51,16 +43,6 @@ public final class LocalExecutor {
   private final Consumer<OperationFinished> reports;
   private final Map<String, ResourceQueue> queues = new LinkedHashMap<>();
   private final Queue<Runnable> outbox = new ArrayDeque<>();
-  private final Set<String> taken =
-      Collections.newSetFromMap(
-          new LinkedHashMap<>() {
-            private static final long serialVersionUID = 1L;
-
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-              return size() > REMEMBERED;
-            }
-          });
   private long newestEpoch;
   private String refusal;
 
@@ -95,8 +77,8 @@ public final class LocalExecutor {
   }
 
   /**
-   * Accepts an action and reports its result, even if the action is rejected. Duplicates, resent by
-   * the bus or by the sender, are ignored.
+   * Accepts an action and reports its result, even if the action is rejected. The caller must
+   * filter out duplicates.
    */
   public void perform(PerformOperation order) {
     locked(() -> accept(order));
@@ -153,13 +135,9 @@ public final class LocalExecutor {
     if (rejectIfStale(order)) {
       return;
     }
-    if (order.epoch() > newestEpoch) {
-      taken.clear();
-    }
+
     newestEpoch = order.epoch();
-    if (!taken.add(order.key() + " " + order.request().key())) {
-      return;
-    }
+
     if (refusal != null) {
       refuse(order, refusal);
       return;

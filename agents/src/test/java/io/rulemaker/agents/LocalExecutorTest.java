@@ -70,24 +70,6 @@ class LocalExecutorTest {
   }
 
   @Test
-  void executesDuplicateActionOnlyOnce() {
-    OperationRequest request =
-        new OperationRequest("web", DUMMY, "start", 0, "n1", Map.of(), Map.of(), 20_000, 0);
-    TransitionKey key = new TransitionKey(1, 1, 0, "test");
-    executor.perform(new PerformOperation(key, 1, "n1", request));
-    executor.perform(new PerformOperation(key, 1, "n1", request));
-    answer(0);
-    executor.perform(new PerformOperation(key, 1, "n1", request));
-    assertEquals(List.of("web_start_0"), called);
-    assertEquals(1, reports.size());
-    executor.perform(new PerformOperation(new TransitionKey(1, 2, 0, "test"), 1, "n1", request));
-    answer(0);
-    // the same key, but from another leader
-    executor.perform(new PerformOperation(key, 2, "n1", request));
-    assertEquals(List.of("web_start_0", "web_start_0", "web_start_0"), called);
-  }
-
-  @Test
   void passesEpochAndTransitionKeyToAgentButOmitsThemFromReport() {
     List<OperationRequest> seen = new ArrayList<>();
     LocalExecutor marking =
