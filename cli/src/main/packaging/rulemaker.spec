@@ -1,7 +1,7 @@
 Name: rulemaker
 Version: %{version_}
 Release: 1
-Summary: Cluster resource manager whose policy is rules
+Summary: Cluster resource manager with rule-based policies
 License: not stated
 AutoReqProv: no
 Requires: bash coreutils grep
@@ -12,19 +12,19 @@ Recommends: resource-agents fence-agents
 %global __os_install_post %{nil}
 
 %description
-Decides which node runs which service, starts, stops, promotes, migrates and
-fences to get there, and keeps doing so as nodes and services fail. Takes the
-decisions of Pacemaker, from its configurations. It needs no Java runtime.
+Rulemaker keeps services available by starting, stopping, promoting and
+migrating them across cluster nodes, and by fencing failed nodes. It reads
+Pacemaker configurations. The package includes its own Java runtime.
 
 %package commands
-Summary: The commands of crmsh, pcs, Pacemaker and Corosync for Rulemaker
+Summary: Pacemaker-compatible commands for Rulemaker
 BuildArch: noarch
 Requires: rulemaker
 Conflicts: crmsh pcs pacemaker-cli corosync
 
 %description commands
-crm, pcs, crm_mon, crm_resource and so on for a Rulemaker cluster: what people
-and scripts type works, or is answered with the command that does it.
+Provides crm, pcs, crm_mon, crm_resource and related commands for a Rulemaker
+cluster. Unsupported commands print the Rulemaker alternative.
 
 %install
 cp -a %{tree}/. %{buildroot}

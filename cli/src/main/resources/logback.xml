@@ -9,14 +9,14 @@
   <logger name="org.kie" level="WARN"/>
   <!-- Jetty warns about malformed requests, so unauthenticated clients could flood the log. -->
   <logger name="org.eclipse.jetty" level="ERROR"/>
-  <!-- JGroups calls lost members errors; what matters of it is told by our own classes. -->
+  <!-- JGroups logs lost members as errors; Rulemaker logs the relevant events itself. -->
   <logger name="org.jgroups" level="ERROR"/>
   <logger name="io.rulemaker.transport.jgroups.LinkTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.RedundantTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.LinkServer" level="OFF"/>
   <logger name="org.apache.kafka" level="ERROR"/>
-  <!-- Each attempt with a wrong password, and a stack trace for a truststore that is not there: our
-       own line says it, with the remedy and less often. -->
+  <!-- These log every failed authentication and a stack trace for a missing truststore.
+       Rulemaker reports both less often, with a remedy. -->
   <logger name="org.apache.kafka.clients.NetworkClient" level="OFF"/>
   <logger name="org.apache.kafka.common.security.ssl" level="OFF"/>
   <root level="INFO">

@@ -36,15 +36,15 @@ final class CommandTranslator {
   }
 
   /** A table line, compiled for matching. */
-  private record Entry(List<Pattern> words, boolean rest, List<String> here) {
+  private record Entry(List<Pattern> words, boolean rest, List<String> translated) {
 
-    static Entry of(String[] known, String[] here) {
-      boolean rest = known[known.length - 1].equals("*");
+    static Entry of(String[] pattern, String[] translated) {
+      boolean rest = pattern[pattern.length - 1].equals("*");
       List<Pattern> words = new ArrayList<>();
-      for (String word : Arrays.asList(known).subList(0, known.length - (rest ? 1 : 0))) {
+      for (String word : Arrays.asList(pattern).subList(0, pattern.length - (rest ? 1 : 0))) {
         words.add(pattern(word));
       }
-      return new Entry(words, rest, List.of(here));
+      return new Entry(words, rest, List.of(translated));
     }
 
     private static Pattern pattern(String word) {
@@ -65,8 +65,8 @@ final class CommandTranslator {
     List<String> translate(List<String> typed) {
       boolean options = words.size() > 1 && isOption(words.get(1));
       List<String> left = new ArrayList<>(options ? split(typed) : typed);
-      List<String> common = here.contains("*") ? List.of() : extractCommonOptions(left);
-      List<String> taken = new ArrayList<>(List.of(""));
+      List<String> common = translated.contains("*") ? List.of() : extractCommonOptions(left);
+      List<String> captures = new ArrayList<>(List.of(""));
       int at = 0;
       for (Pattern word : words) {
         // Options may come in any order, each before its value.
@@ -76,16 +76,16 @@ final class CommandTranslator {
           return null;
         }
         String fixed = left.remove(at);
-        taken.set(0, matcher.groupCount() == 0 ? fixed : taken.get(0));
+        captures.set(0, matcher.groupCount() == 0 ? fixed : captures.get(0));
         for (int group = 1; group <= matcher.groupCount(); group++) {
-          taken.add(matcher.group(group));
+          captures.add(matcher.group(group));
         }
       }
       if (!rest && !left.isEmpty()) {
         return null;
       }
-      List<String> result = filled(taken, left);
-      if (!here.get(0).equals("!")) {
+      List<String> result = filled(captures, left);
+      if (!translated.get(0).equals("!")) {
         result.addAll(common);
       }
       return result;
@@ -134,16 +134,16 @@ final class CommandTranslator {
       return at;
     }
 
-    private List<String> filled(List<String> taken, List<String> left) {
+    private List<String> filled(List<String> captures, List<String> left) {
       List<String> result = new ArrayList<>();
-      for (String word : here) {
+      for (String word : translated) {
         if (word.equals("*")) {
           result.addAll(left);
           continue;
         }
         String filled = word;
-        for (int i = 0; i < taken.size(); i++) {
-          filled = filled.replace("$" + i, taken.get(i));
+        for (int i = 0; i < captures.size(); i++) {
+          filled = filled.replace("$" + i, captures.get(i));
         }
         result.add(filled);
       }
@@ -163,8 +163,8 @@ final class CommandTranslator {
       throws UnsupportedCommandException {
     List<String> named = new ArrayList<>(List.of(shell));
     named.addAll(typed);
-    List<String> here = shell.isEmpty() ? named : translate(named);
-    return here.get(0).equals(shell) ? translate(typed) : here;
+    List<String> translated = shell.isEmpty() ? named : translate(named);
+    return translated.get(0).equals(shell) ? translate(typed) : translated;
   }
 
   /**
@@ -188,12 +188,14 @@ final class CommandTranslator {
           continue;
         }
         String[] sides = line.split(" => ", 2);
-        List<String> here = Entry.of(sides[0].split(" "), sides[1].split(" ")).translate(typed);
-        if (here != null && here.get(0).equals("!")) {
-          throw new UnsupportedCommandException(String.join(" ", here.subList(1, here.size())));
+        List<String> translated =
+            Entry.of(sides[0].split(" "), sides[1].split(" ")).translate(typed);
+        if (translated != null && translated.get(0).equals("!")) {
+          throw new UnsupportedCommandException(
+              String.join(" ", translated.subList(1, translated.size())));
         }
-        if (here != null) {
-          return here;
+        if (translated != null) {
+          return translated;
         }
       }
     } catch (IOException e) {
@@ -210,7 +212,7 @@ final class CommandTranslator {
       words.addAll(ToolOptions.withLongNames(typed.subList(1, typed.size()), options));
     } catch (ToolOptions.UsageException e) {
       throw new UnsupportedCommandException(
-          program + ": " + e.getMessage() + "; 'rulemaker --help' shows the commands");
+          program + ": " + e.getMessage() + "; see 'rulemaker --help'");
     }
     return words;
   }

@@ -99,8 +99,7 @@ final class CrmShell {
             : Files.newBufferedReader(typed.script())) {
       return new CrmShell(console, live, person).run(level, input);
     } catch (IOException e) {
-      console.error(
-          Program.name() + ": [" + typed.script() + "] cannot be read: " + e.getMessage());
+      console.error(Program.name() + ": cannot read [" + typed.script() + "]: " + e.getMessage());
       return ExitCodes.BAD_INPUT;
     }
   }
@@ -136,7 +135,7 @@ final class CrmShell {
         worst = worst == ExitCodes.OK ? code : worst;
       }
     } catch (IOException e) {
-      console.error(Program.name() + ": the commands cannot be read: " + e.getMessage());
+      console.error(Program.name() + ": cannot read the commands: " + e.getMessage());
       return ExitCodes.BAD_INPUT;
     }
     // At the end of a script, pending changes are committed; an interactive user gets a warning
@@ -145,7 +144,7 @@ final class CrmShell {
       if (!prompts && worst == ExitCodes.OK) {
         return carryOut(List.of("commit"));
       }
-      console.error(Program.name() + ": what was not committed is forgotten");
+      console.error(Program.name() + ": uncommitted changes were discarded");
     }
     return prompts ? ExitCodes.OK : worst;
   }
@@ -213,7 +212,9 @@ final class CrmShell {
       if (draft != null && draft.changed()) {
         if (prompts) {
           console.error(
-              Program.name() + ": there are changes: 'commit' sends them, 'refresh' forgets them");
+              Program.name()
+                  + ": there are uncommitted changes: apply them with 'commit', or discard"
+                  + " them with 'refresh'");
           return ExitCodes.USAGE;
         }
         int code = commit(false); // a script that leaves the level commits its changes
@@ -272,7 +273,7 @@ final class CrmShell {
       return enter(level);
     }
     if (shadow == null) {
-      console.error(Program.name() + ": there is no copy: 'cib new NAME' makes one");
+      console.error(Program.name() + ": no shadow CIB is active: create one with 'cib new NAME'");
       return ExitCodes.NO_SUCH_THING;
     }
     if (what.equals("commit")) {

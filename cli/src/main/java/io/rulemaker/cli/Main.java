@@ -18,9 +18,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "rulemaker",
     description = "A high-availability cluster resource manager with rule-based policies.",
-    mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "COMMAND",
-    footer = {"", "Set RULEMAKER_DEBUG=1 to print the stack trace of an unexpected error."})
+    mixinStandardHelpOptions = true)
 public final class Main {
   private Main() {}
 
@@ -62,9 +60,9 @@ public final class Main {
       exitCode = ExitCodes.UNAVAILABLE;
       console.error(
           Program.name()
-              + ": the memory of ["
+              + ": this input does not fit in the Java heap of ["
               + (Runtime.getRuntime().maxMemory() >> 20)
-              + " MB] is not enough for this input: give more by RULEMAKER_JAVA_OPTS=-Xmx8g");
+              + " MB]: increase it with RULEMAKER_JAVA_OPTS=-Xmx8g");
     }
     console.flush();
     return exitCode;
@@ -108,6 +106,7 @@ public final class Main {
     CommandFactory factory = new CommandFactory(console, live);
     CommandLine commandLine = new CommandLine(new Main(), factory);
     CommandRegistry.addTo(commandLine, args, more, factory);
+    CommandOverview.install(commandLine, more.keySet());
     return CommandErrorHandling.prepare(commandLine, console);
   }
 }

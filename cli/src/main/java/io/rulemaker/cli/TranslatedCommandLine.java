@@ -101,9 +101,9 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
     if (program.equals("pcs")) {
       if (words.stream().anyMatch(word -> word.matches("--output-format=(cmd|json)"))) {
         throw new UnsupportedCommandException(
-            "'rulemaker configure save crmsh FILE' writes commands that 'rulemaker configure load"
-                + " FILE' carries out elsewhere; 'rulemaker configure show --output-as json' is for"
-                + " programs");
+            "export commands with 'rulemaker configure save crmsh FILE' and import"
+                + " them with 'rulemaker configure load FILE', or use 'rulemaker configure"
+                + " show --output-as json' in scripts");
       }
       boolean details =
           Set.of("status", "resource", "stonith").contains(words.isEmpty() ? "" : words.get(0))
@@ -152,15 +152,16 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
           "crm_mon: " + e.getMessage() + "; see 'rulemaker status --help'");
     }
     if (options.has("xml-file")) {
-      throw new UnsupportedCommandException("'rulemaker -f FILE status' shows what a file holds");
+      throw new UnsupportedCommandException(
+          "use 'rulemaker -f FILE status' to show the status stored in a file");
     }
     if (options.has("simple-status")) {
       return List.of("status", "--simple");
     }
     if (options.has("elsewhere")) {
       throw new UnsupportedCommandException(
-          "'http:' in node.yaml makes a console, 'rulemaker configure alert' runs an agent for"
-              + " each event (docs/reference/alerts.md)");
+          "enable the web console with 'http:' in node.yaml, or run an agent for each"
+              + " event with 'rulemaker configure alert' (docs/reference/alerts.md)");
     }
     List<String> words = new ArrayList<>(List.of("status"));
     for (String asked : List.of("help", "version")) {
@@ -184,8 +185,8 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
     String format = options.get("output-as", options.has("as-xml") ? "xml" : "console");
     if (format.equals("html")) {
       throw new UnsupportedCommandException(
-          "'http:' in node.yaml makes a page of the cluster (docs/reference/https.md);"
-              + " 'rulemaker status --output-as xml' is for programs");
+          "enable the web console with 'http:' in node.yaml (docs/reference/https.md),"
+              + " or use 'rulemaker status --output-as xml' in scripts");
     }
     if (!format.equals("console")) {
       words.addAll(List.of("--output-as", format));

@@ -191,7 +191,7 @@ class ClusterCommandTest {
     };
     CompletableFuture<Integer> invited =
         CompletableFuture.supplyAsync(() -> Main.run(invite, there));
-    while (!said.toString().contains("Waits for them") && !invited.isDone()) {
+    while (!said.toString().contains("Waiting for the hosts to join") && !invited.isDone()) {
       Thread.sleep(20);
     }
     List<String> joins = said.toString().lines().filter(line -> line.startsWith("On ")).toList();
@@ -203,7 +203,7 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.DENIED, run("s2", "join", member[0], wrong), () -> err.toString());
     String otherHost = "0000" + member[1].substring(4);
     assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", member[0], otherHost));
-    assertTrue(err.toString().contains("is not the host that made this code"), err.toString());
+    assertTrue(err.toString().contains("is not the host that issued this code"), err.toString());
     assertEquals(ExitCodes.USAGE, run("s2", "join", member[0], "abc"));
     assertFalse(Files.exists(config("s2")), "who is refused leaves nothing behind");
 
@@ -244,7 +244,7 @@ class ClusterCommandTest {
   void joinRejectsNonMemberName() {
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.USAGE, run("s9", "join", "--from", invitation, "--node", "s9"));
-    assertTrue(err.toString().contains("[s9] is none of the members"), err.toString());
+    assertTrue(err.toString().contains("[s9] is not one of the members"), err.toString());
   }
 
   @Test

@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 public enum ParameterType {
   /** A single line of text. */
   @JsonProperty("text")
-  TEXT("[^\\p{Cntrl}\"\\\\]*", "one line without quotation marks"),
+  TEXT("[^\\p{Cntrl}\"\\\\]*", "a single line without quotation marks"),
 
   /** A single line of text that is never displayed. */
   @JsonProperty("password")
-  PASSWORD("[^\\p{Cntrl}\"\\\\]+", "one line without quotation marks"),
+  PASSWORD("[^\\p{Cntrl}\"\\\\]+", "a single line without quotation marks"),
 
   /** An IPv4 or IPv6 address. */
   @JsonProperty("address")
@@ -21,11 +21,11 @@ public enum ParameterType {
 
   /** A non-negative integer. */
   @JsonProperty("number")
-  NUMBER("\\d{1,9}", "a whole number"),
+  NUMBER("\\d{1,9}", "an integer"),
 
   /** An absolute path to a file or directory. */
   @JsonProperty("path")
-  PATH("/[^\\p{Cntrl}\"\\\\]*", "a path that begins with /"),
+  PATH("/[^\\p{Cntrl}\"\\\\]*", "an absolute path"),
 
   /** A resource agent name, as written in the configuration. */
   @JsonProperty("agent")

@@ -31,7 +31,7 @@ final class AdoptionBlockers {
           "lvmlockd", DLM,
           "booth-site", "needs booth, which is not supported: its tickets would not be renewed",
           "remote",
-              "is reached by pacemaker_remote: make it an executor (docs/reference/executors.md)",
+              "uses pacemaker_remote: convert it to an executor" + " (docs/reference/executors.md)",
           "fence_watchdog",
               "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
                   + " 'watchdog' in node.yaml");
@@ -96,9 +96,11 @@ final class AdoptionBlockers {
       String name = element.get("name", "");
       String value = element.get("value", "");
       if (name.equals("remote-node")) {
-        block(element, "makes a guest node, which is reached by pacemaker_remote");
+        block(element, "defines a guest node, which requires pacemaker_remote");
       } else if (value.startsWith("lrm://")) {
-        block(element, "is a secret in files of Pacemaker: write its value into the configuration");
+        block(
+            element,
+            "is stored in Pacemaker's secret files: write its value into the configuration");
       } else if (DLM_PARAMETERS.contains(name + "=" + value)) {
         block(element, DLM);
       }

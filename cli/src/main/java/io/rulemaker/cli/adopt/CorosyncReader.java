@@ -38,7 +38,7 @@ final class CorosyncReader {
       if (node.addresses().isEmpty() || members.put(node.name(), node.addresses()) != null) {
         throw new CommandFailure(
             ExitCodes.BAD_INPUT,
-            "%s: entry %d of the nodelist needs a ring0_addr and a name of its own"
+            "%s: nodelist entry %d requires a ring0_addr and a unique name"
                 .formatted(file, nodes.size() + 1));
       }
       nodes.add(node);

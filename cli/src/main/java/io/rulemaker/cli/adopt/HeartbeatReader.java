@@ -32,7 +32,7 @@ final class HeartbeatReader {
         case "deadtime" -> deadtimeMs = deadtimeMs(file, value);
         case "watchdog" -> watchdog = value;
         case "ping", "ping_group" ->
-            findings.note("'" + line + "': 'rulemaker recipe show ping' replaces it");
+            findings.note("'" + line + "' must be replaced; see 'rulemaker recipe show ping'");
         case "stonith", "stonith_host" ->
             findings.block("'" + words[0] + "' is not carried over: configure a fence device");
         default -> unused.add(words[0]);

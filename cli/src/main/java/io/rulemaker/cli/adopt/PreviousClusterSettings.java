@@ -40,7 +40,7 @@ public record PreviousClusterSettings(
     if (cluster.members().isEmpty()) {
       throw new CommandFailure(
           ExitCodes.BAD_INPUT,
-          "[" + file + "] names no members: add a nodelist with the address of each");
+          "[" + file + "] lists no members: add a nodelist with each member's address");
     }
     return cluster;
   }

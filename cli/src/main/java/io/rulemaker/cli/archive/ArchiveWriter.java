@@ -62,7 +62,7 @@ public final class ArchiveWriter implements AutoCloseable {
     while (left > 0) {
       int read = content.read(all, 0, (int) Math.min(all.length, left));
       if (read < 0) {
-        throw new IOException("[" + name + "] became shorter while it was read");
+        throw new IOException("[" + name + "] was truncated while it was being read");
       }
       tar.write(all, 0, read);
       left -= read;

@@ -102,7 +102,7 @@ final class ClientConnection {
     if (hasBufferCapacity.getAsBoolean()) {
       nextRequest();
     } else {
-      close("all local programs together sent too much at once");
+      close("the total size of buffered client requests exceeded the limit");
     }
   }
 
@@ -148,7 +148,7 @@ final class ClientConnection {
     answer = null;
     pendingSinceNanos = System.nanoTime(); // restarts the timeout for any partially received frame
     if (last) {
-      close("it sent what is no command");
+      close("it sent an invalid request");
     } else {
       nextRequest();
     }
@@ -168,7 +168,7 @@ final class ClientConnection {
     if (owes
         && (nowNanos - lastProgressNanos > IDLE_TIMEOUT_NANOS
             || nowNanos - pendingSinceNanos > TRANSFER_TIMEOUT_NANOS)) {
-      close("it neither reads nor writes, or much too slowly");
+      close("it was idle or too slow");
     }
   }
 

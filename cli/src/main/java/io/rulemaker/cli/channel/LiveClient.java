@@ -73,12 +73,12 @@ public final class LiveClient implements AutoCloseable {
   }
 
   private static String unreachable(Path socket, Exception cause) {
-    String start = "no node service answers at [" + socket + "]: ";
+    String start = "cannot connect to the node service at [" + socket + "]: ";
     if (!Files.exists(socket)) {
       return start + "no such socket; is it running (systemctl status rulemaker)?";
     }
     if (cause instanceof AccessDeniedException || !Files.isWritable(socket)) {
-      return start + "permission denied; only root and the socket's group may ask";
+      return start + "permission denied; access requires root or membership in the socket's group";
     }
     return start + cause.getMessage() + "; is it running (systemctl status rulemaker)?";
   }
@@ -134,7 +134,9 @@ public final class LiveClient implements AutoCloseable {
       int count = channel.read(chunk);
       if (count < 0) {
         throw new IOException(
-            "node service at [" + socket + "] hung up; see its log (journalctl -u rulemaker)");
+            "node service at ["
+                + socket
+                + "] closed the connection; see its log (journalctl -u rulemaker)");
       }
       try {
         frames.take(chunk.flip());
@@ -153,7 +155,7 @@ public final class LiveClient implements AutoCloseable {
       throw new IOException(
           "node service at ["
               + socket
-              + "] did not answer in time; whether it was done is unknown");
+              + "] did not respond in time; the command may or may not have been executed");
     }
     selector.selectedKeys().clear();
   }

@@ -102,7 +102,7 @@ public final class LocalServer implements AutoCloseable {
       this.selector = Selector.open();
       server.register(selector, SelectionKey.OP_ACCEPT);
     } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
-      throw new IOException("socket [" + path + "] cannot be opened: " + e.getMessage(), e);
+      throw new IOException("cannot open socket [" + path + "]: " + e.getMessage(), e);
     }
     this.thread = new DaemonThread(this::serve, "local-socket");
   }
@@ -120,7 +120,7 @@ public final class LocalServer implements AutoCloseable {
       Files.delete(path);
       return;
     }
-    throw new IOException("a node service runs already; stop it first");
+    throw new IOException("a node service is already running; stop it first");
   }
 
   /** Starts serving clients. */
@@ -190,7 +190,7 @@ public final class LocalServer implements AutoCloseable {
               () -> hasBufferCapacity(user)));
     } catch (IOException | RuntimeException e) {
       channel.close();
-      throw new IOException("a local program could not be served: " + e.getMessage(), e);
+      throw new IOException("cannot serve a local client: " + e.getMessage(), e);
     }
   }
 
@@ -230,8 +230,7 @@ public final class LocalServer implements AutoCloseable {
     long number = envelope.map(Envelope::number).orElse(0L);
     if (envelope.isEmpty() || !(envelope.get().message() instanceof Command command)) {
       client.refuse(
-          bytes(
-              number, invalid("only commands are taken here; is the program of another version?")));
+          bytes(number, invalid("unexpected message type; the client may be a different version")));
       return;
     }
     try {

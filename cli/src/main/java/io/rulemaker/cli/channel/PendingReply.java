@@ -29,7 +29,7 @@ public final class PendingReply {
       Thread.currentThread().interrupt();
       return null;
     } catch (ExecutionException e) {
-      throw new IllegalStateException("an answer is only ever given", e);
+      throw new IllegalStateException("a pending reply never completes exceptionally", e);
     }
   }
 }

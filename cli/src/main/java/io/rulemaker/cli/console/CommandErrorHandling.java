@@ -72,7 +72,7 @@ public final class CommandErrorHandling {
         Program.name()
             + ": "
             + (defect
-                ? "internal error: %s: %s (RULEMAKER_DEBUG=1 shows where)"
+                ? "internal error: %s: %s (set RULEMAKER_DEBUG=1 for a stack trace)"
                     .formatted(
                         exception.getClass().getSimpleName(),
                         firstLine(String.valueOf(exception.getMessage())))

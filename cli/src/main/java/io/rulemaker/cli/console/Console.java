@@ -74,7 +74,7 @@ public final class Console {
       throw new CommandFailure(
           ExitCodes.UNSAFE,
           "nothing was changed"
-              + (person == null ? ": no terminal for a confirmation; --yes confirms it" : ""));
+              + (person == null ? ": confirmation requires a terminal; use --yes to confirm" : ""));
     }
   }
 

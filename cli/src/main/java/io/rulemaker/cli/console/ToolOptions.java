@@ -48,7 +48,7 @@ public final class ToolOptions {
   public static ToolOptions parse(List<String> arguments, String known) throws UsageException {
     ToolOptions options = read(arguments, known);
     if (!options.others.isEmpty()) {
-      throw new UsageException("[" + options.others.get(0) + "] is not expected");
+      throw new UsageException("unexpected argument [" + options.others.get(0) + "]");
     }
     return options;
   }
@@ -133,7 +133,8 @@ public final class ToolOptions {
   private Known find(String name) throws UsageException {
     Known option = known.get(name);
     if (option == null) {
-      throw new UsageException("option [" + name + "] is not known to this stand-in");
+      throw new UsageException(
+          "option [" + name + "] is not supported by this compatibility command");
     }
     return option;
   }
@@ -145,7 +146,7 @@ public final class ToolOptions {
       return "";
     }
     if (none) {
-      throw new UsageException("option [" + word + "] needs a value");
+      throw new UsageException("option [" + word + "] requires a value");
     }
     return left.remove(0);
   }

@@ -18,8 +18,7 @@ public final class Version implements IVersionProvider {
     Properties properties = new Properties();
     try (InputStream in = Version.class.getResourceAsStream("/rulemaker-version.properties")) {
       if (in == null) {
-        throw new IllegalStateException(
-            "the version file is missing from the program: build it again");
+        throw new IllegalStateException("the version resource is missing: rebuild the program");
       }
       properties.load(in);
     } catch (IOException e) {

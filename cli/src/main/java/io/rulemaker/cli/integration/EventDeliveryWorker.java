@@ -90,9 +90,9 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   /** Returns the delivery progress, followed by a space and the current problem if there is one. */
   synchronized String state() {
-    String missing = leftOut == 0 ? "" : " (" + leftOut + " events were left out)";
+    String missing = leftOut == 0 ? "" : " (" + leftOut + " events dropped)";
     String all =
-        problem + (problem.isEmpty() ? "" : "; " + waiting.size() + " events wait") + missing;
+        problem + (problem.isEmpty() ? "" : "; " + waiting.size() + " events queued") + missing;
     return told.text() + (all.isEmpty() ? "" : " " + all.strip());
   }
 

@@ -42,7 +42,8 @@ public final class IncomingMessageMapper {
     try {
       json = MAPPER.readTree(message);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("the message is no JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException(
+          "the message is not valid JSON: " + e.getOriginalMessage(), e);
     }
     IncomingMessageMapper incoming = new IncomingMessageMapper(integration, nodes);
     List<AttributeChanged> changes = new ArrayList<>();
@@ -75,7 +76,7 @@ public final class IncomingMessageMapper {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "[" + place + "] is no node of this cluster; there are " + nodes));
+                        "unknown node [" + place + "]; the cluster's nodes are " + nodes));
     return change(node, field(json, "name"), field(json, "value"));
   }
 
@@ -95,7 +96,7 @@ public final class IncomingMessageMapper {
   private AttributeChanged change(String node, String name, String value) {
     if (name == null || !name.matches(NAME)) {
       throw new IllegalArgumentException(
-          "name [" + name + "] cannot be that of an attribute: use letters, digits, _ . : -");
+          "invalid attribute name [" + name + "]: use letters, digits, _ . : -");
     }
     if (value != null && value.length() > MAX_VALUE_LENGTH) {
       throw new IllegalArgumentException(

@@ -209,7 +209,7 @@ public final class Integrations implements AutoCloseable {
   /** Handles an incoming message; throws if it must be redelivered. */
   private void take(Integration integration, String message) {
     if (!(ask(new Command.Query()) instanceof Reply.State state) || state.cib() == null) {
-      throw new IllegalStateException("the member does not answer");
+      throw new IllegalStateException("the member did not respond");
     }
     for (AttributeChanged change :
         IncomingMessageMapper.read(integration, message, nodes(state.cib()))) {

@@ -70,7 +70,7 @@ final class AccessGate {
   LocalServer.ClientCommandHandler of(String user, String who) {
     return (command, answer) -> {
       if (command instanceof Command.AskedBy) {
-        answer.accept(denied("a client cannot name another user"));
+        answer.accept(denied("a client cannot act as another user"));
       } else if (AccessControl.isExempt(user)) {
         member.ask(who, command, answer);
       } else {
@@ -103,7 +103,7 @@ final class AccessGate {
       }
     } catch (RuntimeException e) {
       LOG.error("Failed to check the permissions of user [{}]", user, e);
-      answer.accept(denied("whether [" + user + "] may do that was not found out; see the log"));
+      answer.accept(denied("cannot check the permissions of [" + user + "]; see the service log"));
     }
   }
 
@@ -120,7 +120,7 @@ final class AccessGate {
     } catch (CibException | RuntimeException e) {
       LOG.error("Failed to check whether access to the history is allowed", e);
     }
-    answer.accept(denied("with access control lists only root sees the history"));
+    answer.accept(denied("only root can view the history while access control lists are enabled"));
   }
 
   private boolean isAclEnabled(Element document) throws CibException {
@@ -148,10 +148,11 @@ final class AccessGate {
                   denied(
                       "user ["
                           + user
-                          + "] may see nothing; see the section acls of the configuration"));
+                          + "] has no read permissions; see the acls section of the"
+                          + " configuration"));
     } catch (CibException | RuntimeException e) {
       LOG.error("Failed to determine which parts of the CIB user [{}] may read", user, e);
-      return denied("what [" + user + "] may see cannot be read; see the log");
+      return denied("cannot determine the read permissions of [" + user + "]; see the service log");
     }
   }
 

@@ -47,7 +47,7 @@ final class AddressArgumentParser {
     int colon = text.lastIndexOf(':');
     if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
       throw new CommandFailure(
-          ExitCodes.USAGE, option + "[" + text + "] is no address; write HOST:PORT");
+          ExitCodes.USAGE, option + "[" + text + "] is not a valid address; expected HOST:PORT");
     }
     return new InetSocketAddress(
         text.substring(0, colon).replaceAll("[\\[\\]]", ""),
@@ -64,6 +64,6 @@ final class AddressArgumentParser {
       // an unknown name is reported like one that resolves to a loopback address
     }
     throw new CommandFailure(
-        ExitCodes.USAGE, "the address of [" + name + "] is not known here; write " + name + "=IP");
+        ExitCodes.USAGE, "cannot resolve [" + name + "]; specify its address as " + name + "=IP");
   }
 }

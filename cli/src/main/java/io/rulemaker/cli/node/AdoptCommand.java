@@ -58,7 +58,7 @@ public final class AdoptCommand implements Callable<Integer> {
   private static final String MAINTENANCE = "maintenance-mode";
 
   /** The file next to node.yaml that stores Pacemaker's CIB from before the takeover. */
-  private static final String FORMER = "pacemaker.xml";
+  private static final String PACEMAKER_CIB_FILE = "pacemaker.xml";
 
   /** The file next to node.yaml that stores this cluster's CIB from when it was handed back. */
   private static final String HANDBACK_CIB_FILE = "handed-back.xml";
@@ -139,7 +139,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "/var/lib/rulemaker",
       description = "Directory for persistent data (default: ${DEFAULT-VALUE}).")
   private Path data;
@@ -167,10 +167,10 @@ public final class AdoptCommand implements Callable<Integer> {
     session.output.requireText();
     if (session.options().dryRun()) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "--dry-run cannot hold back services of this host; use --check");
+          ExitCodes.USAGE, "--dry-run is not supported for adoption; use --check");
     }
     if (back && !step.change && !step.finish) {
-      throw new CommandFailure(ExitCodes.USAGE, "--back is for --switch or --finish");
+      throw new CommandFailure(ExitCodes.USAGE, "--back requires --switch or --finish");
     }
     if (step.change) {
       return back ? switchBack() : switchOver();
@@ -215,11 +215,11 @@ public final class AdoptCommand implements Callable<Integer> {
   private boolean check(Element cib, AdoptionPlan plan) throws CommandFailure {
     line("Members of " + plan.former().name() + ": " + plan.former().members());
     plan.adoptedSettings().forEach(each -> line("carried over: " + each));
-    plan.findings().differences().forEach(each -> line("differs: " + each));
+    plan.findings().differences().forEach(each -> line("difference: " + each));
     List<String> blockers = plan.findings().blockers();
-    blockers.forEach(each -> line("cannot go on: " + each));
+    blockers.forEach(each -> line("blocker: " + each));
     List<String> actions = Adoption.actions(cib);
-    actions.forEach(each -> line("would be done at once: " + each.strip()));
+    actions.forEach(each -> line("would run immediately: " + each.strip()));
     if (blockers.isEmpty() && actions.isEmpty()) {
       line("All resources can stay where they are.");
     }
@@ -243,7 +243,7 @@ public final class AdoptCommand implements Callable<Integer> {
             self, former.name(), members, data.toAbsolutePath(), new Bus.JGroups());
     ClusterFiles.write(cluster.file(), withSettings(yaml, plan), false);
     cluster.begin(data, first);
-    line("This host is prepared as " + self + "; Pacemaker goes on. Next:");
+    line("Prepared this host as " + self + "; Pacemaker is still in control. Next:");
     line("  rulemaker cluster invite           for the other hosts");
     line("  rulemaker cluster adopt --switch   on every host, this one first");
     line("  rulemaker cluster adopt --finish   here");
@@ -276,32 +276,36 @@ public final class AdoptCommand implements Callable<Integer> {
     cluster.config();
     maintenance("--update", "true");
     run("crm_resource", "--wait", "--timeout=60s");
-    Path kept = cluster.beside(FORMER);
-    if (!Files.exists(kept)) {
-      keep(kept, running());
+    Path saved = cluster.beside(PACEMAKER_CIB_FILE);
+    if (!Files.exists(saved)) {
+      save(saved, running());
     }
     run("sh", "-c", pacemaker.formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
-    line("This host is handed over; what ran goes on. When all are: cluster adopt --finish");
+    line(
+        "Switched this host to Rulemaker; resources keep running. After all hosts:"
+            + " cluster adopt --finish");
     return ExitCodes.OK;
   }
 
   private int finish() throws CommandFailure {
-    Path kept = cluster.beside(FORMER);
-    session.apply(Adoption.finish(read(kept), force, TIMEOUT_SECONDS));
+    Path saved = cluster.beside(PACEMAKER_CIB_FILE);
+    session.apply(Adoption.finish(read(saved), force, TIMEOUT_SECONDS));
     line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
     return ExitCodes.OK;
   }
 
   private int switchBack() throws CommandFailure {
-    Path kept = cluster.beside(HANDBACK_CIB_FILE);
-    if (!Files.exists(kept)) {
+    Path saved = cluster.beside(HANDBACK_CIB_FILE);
+    if (!Files.exists(saved)) {
       session.apply(Adoption.freeze());
-      keep(kept, session.admin().state().cib());
+      save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
     run("sh", "-c", pacemaker.formatted("enable --now"));
-    line("This host is handed back; what ran goes on. When all are: cluster adopt --back --finish");
+    line(
+        "Switched this host to Pacemaker; resources keep running. After all hosts:"
+            + " cluster adopt --back --finish");
     return ExitCodes.OK;
   }
 
@@ -321,7 +325,9 @@ public final class AdoptCommand implements Callable<Integer> {
     moved.forEach(this::line);
     if (!moved.isEmpty() && !force) {
       throw new CommandFailure(
-          ExitCodes.PROBLEM_FOUND, "not all is where it was (above): Pacemaker holds all as it is");
+          ExitCodes.PROBLEM_FOUND,
+          "some resources are not where they were (see above), so Pacemaker stays in"
+              + " maintenance mode");
     }
     String former = former();
     if (former.isEmpty()) {
@@ -331,11 +337,11 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     try {
       Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
-      Files.deleteIfExists(cluster.beside(FORMER));
+      Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.toString(), e);
     }
-    line("Pacemaker goes on.");
+    line("Pacemaker is in control again.");
     return ExitCodes.OK;
   }
 
@@ -356,7 +362,7 @@ public final class AdoptCommand implements Callable<Integer> {
     return NameValueBlocks.all(options, "cluster_property_set").getOrDefault(name, "");
   }
 
-  private static void keep(Path file, Element cib) throws CommandFailure {
+  private static void save(Path file, Element cib) throws CommandFailure {
     ClusterFiles.write(file, CibWriter.write(cib), true);
   }
 
@@ -366,7 +372,7 @@ public final class AdoptCommand implements Callable<Integer> {
     } catch (CibException e) {
       throw new CommandFailure(
           ExitCodes.BAD_INPUT,
-          e.getMessage() + "; this is for the first host that was handed over",
+          e.getMessage() + "; run this step on the first host that was switched",
           e);
     }
   }

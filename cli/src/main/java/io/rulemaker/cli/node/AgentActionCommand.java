@@ -38,13 +38,13 @@ import picocli.CommandLine.Parameters;
           + " notified, so unmanage the resource before running an action that starts or"
           + " stops it."
     },
-    exitCodeListHeading = "%nExit codes: that of the agent, or%n",
+    exitCodeListHeading = "%nExit codes: the agent's exit code, or%n",
     exitCodeList = {
-      "64:wrong option or argument",
-      "78:node.yaml cannot be used",
-      "102:no node service answers here",
-      "105:there is no such resource",
-      "107:the cluster manages the resource; --force does it nevertheless"
+      "64:invalid option or argument",
+      "78:node.yaml is invalid",
+      "102:cannot connect to the node service",
+      "105:resource not found",
+      "107:the resource is managed by the cluster; use --force to override"
     })
 public final class AgentActionCommand implements Callable<Integer> {
   private static final Set<String> HARMLESS = Set.of("monitor", "validate-all", "meta-data");
@@ -86,12 +86,13 @@ public final class AgentActionCommand implements Callable<Integer> {
     Cluster cluster = ResourceTool.observe(state(config));
     if (!(ResourceTool.find(cluster, id) instanceof Primitive primitive)) {
       throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING, "there is no resource [" + id + "] that has an agent");
+          ExitCodes.NO_SUCH_THING, "primitive resource [" + id + "] not found");
     }
     if (!HARMLESS.contains(task) && primitive.config.managed() && !force) {
       throw new CommandFailure(
           ExitCodes.UNSAFE,
-          "the cluster manages [%s] and would undo this; first: rulemaker resource unmanage %s"
+          ("the cluster manages [%s] and would undo this action; first run: rulemaker"
+                  + " resource unmanage %s")
               .formatted(id, id));
     }
     try (ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
@@ -152,7 +153,8 @@ public final class AgentActionCommand implements Callable<Integer> {
       if (client.ask(new Query()) instanceof Reply.State state && state.cib() != null) {
         return state;
       }
-      throw new CommandFailure(ExitCodes.TEMPORARY, "the node does not know the configuration yet");
+      throw new CommandFailure(
+          ExitCodes.TEMPORARY, "the node has not received the configuration yet");
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
     }

@@ -21,9 +21,9 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:done",
-      "65:what was kept cannot be read",
-      "78:node.yaml cannot be used",
-      "105:nothing is kept of this resource here"
+      "65:the saved output cannot be read",
+      "78:node.yaml is invalid",
+      "105:this host has no saved output for the resource"
     })
 public final class AgentOutputCommand implements Callable<Integer> {
   private final Console console;
@@ -56,7 +56,8 @@ public final class AgentOutputCommand implements Callable<Integer> {
     if (!Files.exists(kept)) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
-          "nothing is kept of [%s] on this host, but of %s; ask on the node where it ran"
+          ("no saved output for [%s] on this host, only for %s; run this command on the"
+                  + " node where it ran")
               .formatted(resource, AgentLog.resources(folder)));
     }
     try {
@@ -66,7 +67,7 @@ public final class AgentOutputCommand implements Callable<Integer> {
       show(Files.readString(kept));
       return ExitCodes.OK;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "[" + kept + "] cannot be read: " + e, e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + kept + "]: " + e, e);
     }
   }
 

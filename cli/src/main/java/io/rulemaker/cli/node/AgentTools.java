@@ -94,11 +94,11 @@ final class AgentTools implements AutoCloseable {
     try {
       Process made = new ProcessBuilder("mkfifo", "-m", "600", pipe.toString()).start();
       if (!made.waitFor(10, TimeUnit.SECONDS) || made.exitValue() != 0) {
-        throw new IOException("pipe [" + pipe + "] cannot be made by mkfifo");
+        throw new IOException("cannot create pipe [" + pipe + "]: mkfifo failed");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("pipe [" + pipe + "] was not made: interrupted", e);
+      throw new IOException("cannot create pipe [" + pipe + "]: interrupted", e);
     }
   }
 

@@ -133,7 +133,7 @@ final class AlertRunner implements AutoCloseable {
     String said = outcome.errors().strip();
     String last = said.substring(said.lastIndexOf('\n') + 1);
     return switch (outcome.ending()) {
-      case TIMED_OUT -> "was killed: it ran longer than " + spec.timeoutMs() + " ms";
+      case TIMED_OUT -> "was killed after its timeout of " + spec.timeoutMs() + " ms";
       case NOT_STARTED -> "cannot be started: " + last;
       case EXITED -> "returned " + outcome.exitCode() + (last.isEmpty() ? "" : ": " + last);
     };

@@ -77,14 +77,17 @@ public final class BackupCommand implements Callable<Integer> {
       }
       out.complete();
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(ExitCodes.EXISTS, "[" + archive + "] exists already", e);
+      throw new CommandFailure(ExitCodes.EXISTS, "[" + archive + "] already exists", e);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "the backup cannot be made: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot create the backup: " + e.getMessage(), e);
     } catch (StoreException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     }
-    console.line("written to " + archive + "; on a new host: rulemaker cluster restore ARCHIVE");
+    console.line(
+        "written to "
+            + archive
+            + "; to restore it on a new host, run: rulemaker cluster restore ARCHIVE");
     return ExitCodes.OK;
   }
 

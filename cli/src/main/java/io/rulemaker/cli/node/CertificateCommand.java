@@ -56,13 +56,14 @@ public final class CertificateCommand {
     Path file = file();
     if (Files.exists(file)) {
       throw new CommandFailure(
-          ExitCodes.EXISTS, "certificate [" + file + "] exists already; remove it to make another");
+          ExitCodes.EXISTS,
+          "certificate [" + file + "] already exists; remove it to create a new one");
     }
     Set<String> all = new LinkedHashSet<>(names == null ? List.of() : names);
     all.addAll(localHostNames());
     for (String name : all) {
       if (!name.matches("[A-Za-z0-9._:-]+")) {
-        throw new CommandFailure(ExitCodes.USAGE, "--name [" + name + "] is no name of a host");
+        throw new CommandFailure(ExitCodes.USAGE, "--name [" + name + "] is not a valid host name");
       }
     }
     try {
@@ -70,8 +71,8 @@ public final class CertificateCommand {
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
     }
-    console.line("Made " + file + " for " + String.join(", ", all) + ".");
-    console.line("What clients are to trust: rulemaker cluster certificate show > " + trustName());
+    console.line("Created " + file + " for " + String.join(", ", all) + ".");
+    console.line("Export it for clients: rulemaker cluster certificate show > " + trustName());
   }
 
   @Command(
@@ -84,7 +85,7 @@ public final class CertificateCommand {
   int show() throws CommandFailure {
     try {
       ServerCertificate certificate = ServerCertificate.read(file());
-      console.line("# Ends " + certificate.chain().get(0).getNotAfter().toInstant());
+      console.line("# Expires " + certificate.chain().get(0).getNotAfter().toInstant());
       console.line("# SHA-256 " + certificate.fingerprint());
       console.line(certificate.certificateChainPem().stripTrailing());
       return ExitCodes.OK;
@@ -110,7 +111,7 @@ public final class CertificateCommand {
       names.add(InetAddress.getLocalHost().getHostName());
       names.add(InetAddress.getLocalHost().getCanonicalHostName());
     } catch (UnknownHostException e) {
-      console.error("The host has no name that can be resolved; name it by --name if need be");
+      console.error("Cannot resolve this host's name; add names with --name if needed");
     }
     List<String> addresses = new ArrayList<>(config.addresses());
     if (config.http() != null) {

@@ -58,7 +58,7 @@ final class CibQueryTools {
                 + " f/failcounts o/operations R/show-detail D/hide-headers N/brief");
     String format = options.get("output-as", options.has("as-xml") ? "xml" : "text");
     if (!format.matches("xml|text")) {
-      throw new UsageException("--output-as [" + format + "] is neither text nor xml");
+      throw new UsageException("invalid --output-as [" + format + "]; expected text or xml");
     }
     query.accept(
         state -> {
@@ -77,7 +77,7 @@ final class CibQueryTools {
     ToolOptions options =
         ToolOptions.parse(call.arguments(), "L/live-check s/show-scores S/simulate Q/quiet");
     if (!options.has("live-check")) {
-      throw new UsageException("agents may ask for the live cluster only, by -L");
+      throw new UsageException("agents can only simulate the live cluster; use -L");
     }
     query.accept(
         state -> {
@@ -111,7 +111,7 @@ final class CibQueryTools {
       return;
     }
     if (!options.has("query")) {
-      throw new UsageException("needs --query, or one of " + CHANGES + " with --xml-text");
+      throw new UsageException("expected --query, or one of " + CHANGES + " with --xml-text");
     }
     query.accept(state -> read(MembershipAttributeRewriter.in(state.cib()), options), done);
   }
@@ -173,7 +173,8 @@ final class CibQueryTools {
     }
     if (given.size() != 1 || !given.get(0).name().startsWith("rsc_") || given.get(0).id() == null) {
       throw new UsageException(
-          "agents may change constraints only: --xml-text needs one, with an id");
+          "agents can only change constraints: --xml-text must contain a constraint"
+              + " with an id");
     }
     Element constraint = given.get(0);
     changes.configure(
@@ -191,7 +192,7 @@ final class CibQueryTools {
     }
     if (change.equals("create") && known != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "[" + constraint.id() + "] exists; use --modify");
+          EditException.Kind.EXISTS, "[" + constraint.id() + "] already exists; use --modify");
     }
     Element loaded = new Element("configuration");
     loaded.add(new Element("constraints")).add(constraint.copy());

@@ -52,17 +52,17 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {
       "0:done",
-      "64:wrong option or argument",
-      "65:what it should join, or a file that it needs, cannot be read",
-      "69:nothing can listen where others are to join, or the service does not start",
-      "77:the code was used already, or its invitation has ended",
+      "64:invalid option or argument",
+      "65:the inviting host's data or a required file cannot be read",
+      "69:cannot listen for joining hosts, or the service failed to start",
+      "77:the join code was already used or has expired",
       "74:a file cannot be written",
-      "78:node.yaml cannot be used",
-      "102:no node service answers here",
-      "105:there is no such user",
-      "107:it may do harm, and was not confirmed",
-      "108:this host is a member already, or what is to be new exists",
-      "124:not all invited hosts have joined in time"
+      "78:node.yaml is invalid",
+      "102:cannot connect to the node service",
+      "105:user not found",
+      "107:the operation is unsafe and was not confirmed",
+      "108:this host is already a member, or the object already exists",
+      "124:some invited hosts did not join in time"
     })
 public final class ClusterCommand {
   static final String KEY = "cluster.key";
@@ -104,7 +104,7 @@ public final class ClusterCommand {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + file + "] cannot be removed: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot remove [" + file + "]: " + e.getMessage(), e);
     }
   }
 
@@ -128,7 +128,7 @@ public final class ClusterCommand {
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
     }
-    console.line(config.node() + " leaves as soon as its resources are handed over.");
+    console.line(config.node() + " will leave the cluster once its resources have moved.");
   }
 
   @Command(
@@ -144,15 +144,16 @@ public final class ClusterCommand {
     if (!confirmed) {
       throw new CommandFailure(
           ExitCodes.UNSAFE,
-          "this would remove [%s], [%s] and [%s]; confirm by --yes"
+          "this would remove [%s], [%s] and [%s]; use --yes to confirm"
               .formatted(config.data(), config.key(), file));
     }
     if (Files.exists(config.socket())) {
       try (LiveClient running = LiveClient.connect(config.socket())) {
         throw new CommandFailure(
-            ExitCodes.UNSAFE, "the node service runs; stop it first: systemctl stop rulemaker");
+            ExitCodes.UNSAFE,
+            "the node service is running; stop it first: systemctl stop rulemaker");
       } catch (IOException e) {
-        console.line("No node service runs: " + config.socket() + " is left over.");
+        console.line("The node service is not running: " + config.socket() + " is a stale socket.");
       }
     }
     remove(config.data());
@@ -169,7 +170,7 @@ public final class ClusterCommand {
       PrivateFiles.delete(path);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + path + "] cannot be removed: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot remove [" + path + "]: " + e.getMessage(), e);
     }
     console.line("removed " + path);
   }
@@ -214,7 +215,11 @@ public final class ClusterCommand {
     if (!members.contains(self)) {
       throw new CommandFailure(
           ExitCodes.USAGE,
-          "[" + self + "] is none of the members " + members + "; name it by --node");
+          "["
+              + self
+              + "] is not one of the members "
+              + members
+              + "; specify this node's name with --node");
     }
     return self;
   }

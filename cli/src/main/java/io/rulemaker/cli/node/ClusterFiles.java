@@ -28,7 +28,9 @@ final class ClusterFiles {
   static CommandFailure exists(Path file) {
     return new CommandFailure(
         ExitCodes.EXISTS,
-        "[" + file + "] exists already; 'rulemaker cluster destroy' removes what was there");
+        "["
+            + file
+            + "] already exists; remove the previous cluster with 'rulemaker cluster destroy'");
   }
 
   /** Returns the contents of a {@code node.yaml}, with optional settings commented out. */
@@ -39,7 +41,7 @@ final class ClusterFiles {
             .map(member -> "  " + member.getKey() + ": " + addresses(member.getValue()) + "\n")
             .collect(Collectors.joining());
     String where =
-        "# Where each member listens: an address, or one for each network, [A:PORT, B:PORT].\n"
+        "# The listen address of each member, or one address per network: [A:PORT, B:PORT].\n"
             + "members:\n"
             + list;
     if (bus instanceof Bus.Kafka kafka) {
@@ -47,15 +49,15 @@ final class ClusterFiles {
     }
     String quorum = members.size() == 2 ? "quorum:\n  two_node: true\n" : "";
     return """
-# The node service reads this at start. Only "node" differs between the members of a cluster.
+# The node service reads this file at startup. Only "node" differs between the members of a cluster.
 node: %s
 cluster: %s
 %skey: cluster.key
 data: %s
-%s# Folders of your own policies (.drl), the same on every member.
+%s# Directories of custom policies (.drl); their contents must be the same on every member.
 policies: []
 log-level: info
-# Status page, metrics and remote commands, after 'rulemaker cluster certificate make' and
+# Web console, metrics and HTTPS API. First run 'rulemaker cluster certificate make' and
 # 'rulemaker cluster user add NAME'.
 # http:
 #   listen: 0.0.0.0:7801
@@ -75,7 +77,7 @@ log-level: info
   }
 
   private static String busYaml(Bus.Kafka kafka) {
-    StringBuilder text = new StringBuilder("# Members talk through these brokers.\n");
+    StringBuilder text = new StringBuilder("# Members communicate through these brokers.\n");
     text.append("bus:\n  kafka:\n    bootstrap: ").append(kafka.bootstrap());
     text.append("\n    replication: ").append(kafka.replication()).append('\n');
     if (!kafka.properties().isEmpty()) {
@@ -143,9 +145,10 @@ log-level: info
       if (store.load().isPresent()) {
         throw new CommandFailure(
             ExitCodes.EXISTS,
-            "there is a configuration in ["
+            "["
                 + data
-                + "] already; 'rulemaker cluster destroy' removes it");
+                + "] already contains a configuration; remove it with 'rulemaker cluster"
+                + " destroy'");
       }
       store.store(document);
     } catch (StoreException e) {
@@ -158,7 +161,7 @@ log-level: info
     try {
       return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "[" + file + "] cannot be read: " + e, e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
     }
   }
 
@@ -177,7 +180,7 @@ log-level: info
           file, text.getBytes(StandardCharsets.UTF_8), secret ? Access.PRIVATE : Access.PUBLIC);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + file + "] cannot be written: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot write [" + file + "]: " + e.getMessage(), e);
     }
   }
 }

@@ -130,7 +130,7 @@ final class CurrentConfiguration {
     if (alerts == null && (cib == null || !AlertReader.hasAlerts(cib))) {
       alerts = List.of(); // the common case: avoids copying the CIB on the member's thread
     } else if (alerts == null) {
-      ClusterSnapshot snapshot = snapshot("No alert can be told");
+      ClusterSnapshot snapshot = snapshot("Cannot read the alerts");
       alerts = snapshot == null ? List.of() : AlertReader.read(snapshot);
     }
     return alerts;

@@ -128,9 +128,9 @@ final class EventLogger {
 
   private static String outcome(TransitionRun.Outcome outcome) {
     return switch (outcome) {
-      case COMPLETE -> "carried out";
-      case ABORTED -> "given up, because something changed";
-      case TERMINATED -> "as far as possible; the rest waits for something to change";
+      case COMPLETE -> "complete";
+      case ABORTED -> "aborted because the cluster state changed";
+      case TERMINATED -> "incomplete; the remaining actions are blocked";
     };
   }
 

@@ -32,7 +32,7 @@ final class FileOwnershipCheck {
         && !(shared && open.contains(PosixFilePermission.GROUP_WRITE))) {
       return Optional.empty();
     }
-    return Optional.of("[" + path + "] belongs to [" + owner + "], or others may write it");
+    return Optional.of("[" + path + "] is owned by [" + owner + "], or is writable by other users");
   }
 
   /** Returns the name of the user that runs this process. */

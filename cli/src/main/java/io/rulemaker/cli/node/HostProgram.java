@@ -27,15 +27,15 @@ final class HostProgram {
     if (!hasUnit()) {
       throw new CommandFailure(
           ExitCodes.USAGE,
-          "--now needs the service of the package, which is not installed; without it the command"
-              + " says how to start a node");
+          "--now requires the packaged systemd service, which is not installed; omit"
+              + " --now to see how to start the node");
     }
     if (!cluster.option().isEmpty()) {
       throw new CommandFailure(
           ExitCodes.USAGE,
-          "--now starts the service of the usual node.yaml, not of ["
+          "--now starts the service with the default node.yaml, not ["
               + cluster.file()
-              + "]; leave it out");
+              + "]; omit --now");
     }
   }
 

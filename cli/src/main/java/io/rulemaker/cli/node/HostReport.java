@@ -109,7 +109,7 @@ final class HostReport {
         instanceof Reply.State state) {
       return state;
     }
-    throw new IOException("this member does not say how it is");
+    throw new IOException("this member did not report its state");
   }
 
   private static List<String> journal(long fromMs, long toMs) {
@@ -157,7 +157,7 @@ final class HostReport {
     text.append("node: ").append(state.node()).append('\n');
     text.append("leader: ").append(state.leader()).append(", epoch ").append(state.epoch());
     text.append("\nquorate: ").append(state.quorate()).append('\n');
-    text.append("in touch: ").append(String.join(" ", state.members())).append('\n');
+    text.append("connected: ").append(String.join(" ", state.members())).append('\n');
     text.append("settled: ").append(state.settled()).append('\n');
     state.links().forEach(link -> text.append("link: ").append(link).append('\n'));
     state.fencings().forEach(fencing -> text.append("fencing: ").append(fencing).append('\n'));
@@ -243,7 +243,7 @@ final class HostReport {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } catch (IOException e) {
-      out.add(name, "cannot be had: " + e.getMessage() + "\n");
+      out.add(name, "unavailable: " + e.getMessage() + "\n");
     } finally {
       Files.deleteIfExists(said);
     }

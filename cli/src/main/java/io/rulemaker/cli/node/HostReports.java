@@ -81,7 +81,7 @@ final class HostReports {
     timers.after(
         PATIENCE_MS,
         () ->
-            answered(number, new Reply.Refused(Kind.NO_LEADER, wish.node() + " does not answer")));
+            answered(number, new Reply.Refused(Kind.NO_LEADER, wish.node() + " did not respond")));
     link.accept(wish.node(), new Forward(number, wish));
   }
 
@@ -131,7 +131,7 @@ final class HostReports {
         return new Reply.Part(Base64.getEncoder().encodeToString(bytes), last);
       }
     } catch (IOException e) {
-      return new Reply.Refused(Kind.INVALID, "[" + node + "] cannot report: " + e);
+      return new Reply.Refused(Kind.INVALID, "cannot collect the report from [" + node + "]: " + e);
     }
   }
 }

@@ -39,10 +39,11 @@ public final class InitCommand extends InvitationCommand {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description = {
-        "All members, with the address at which each listens; several, for several networks, are"
-            + " divided by commas. Without one the name is looked up; the port is "
+        "All members and their listen addresses. Separate the addresses of multiple"
+            + " networks with commas. If the address is omitted, the name is resolved and"
+            + " port "
             + AddressArgumentParser.PORT
-            + " then. Only the names with --bootstrap."
+            + " is used. With --bootstrap, specify only the names."
       })
   private Map<String, String> members;
 
@@ -54,7 +55,7 @@ public final class InitCommand extends InvitationCommand {
 
   @Option(
       names = "--data",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       defaultValue = "/var/lib/rulemaker",
       description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
   private Path data;
@@ -79,7 +80,8 @@ public final class InitCommand extends InvitationCommand {
     for (String option : List.of("--for", "--listen")) {
       if (!startsAtOnce() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new CommandFailure(
-            ExitCodes.USAGE, option + " goes with --now, or with 'rulemaker cluster invite'");
+            ExitCodes.USAGE,
+            option + " requires --now; otherwise pass it to 'rulemaker cluster invite'");
       }
     }
     int port = brokers.bus() instanceof Bus.Kafka ? 0 : AddressArgumentParser.PORT;
@@ -95,15 +97,16 @@ public final class InitCommand extends InvitationCommand {
     line("This host is " + self + ", the first member of cluster " + name + ".");
     if (witness != null && !watchdog) {
       line(
-          "Give both a watchdog:  modprobe softdog soft_margin=5, and 'watchdog: %s' in %s"
+          ("Enable a watchdog on both: modprobe softdog soft_margin=5, and 'watchdog:"
+                  + " %s' in %s")
               .formatted(WATCHDOG, cluster().file()));
     } else if (witness == null && sorted.size() == 2) {
       line(
-          "Two hosts need a witness, or fence devices: run '"
+          "A two-node cluster needs fence devices or a witness: run '"
               + ClusterCommand.launcher()
-              + " witness run' on a third machine, then here '"
+              + " witness run' on a third machine, then '"
               + ClusterCommand.launcher()
-              + " cluster witness add HOST'");
+              + " cluster witness add HOST' on this host");
     }
     if (startsAtOnce()) {
       NodeConfig config = cluster().config();

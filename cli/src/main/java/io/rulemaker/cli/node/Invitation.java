@@ -91,7 +91,7 @@ final class Invitation implements AutoCloseable {
       Certificate[] chain = certificate.chain().toArray(Certificate[]::new);
       this.context = PeerTls.context(certificate.key(), chain, guests -> {});
     } catch (GeneralSecurityException e) {
-      throw new IOException("TLS cannot be used: " + e.getMessage(), e);
+      throw new IOException("cannot initialize TLS: " + e.getMessage(), e);
     }
     this.door = new ServerSocket();
     try {
@@ -100,11 +100,12 @@ final class Invitation implements AutoCloseable {
     } catch (IOException e) {
       door.close();
       throw new IOException(
-          "cannot listen at ["
+          "cannot listen on ["
               + listen
               + "]: "
               + e.getMessage()
-              + "; end another 'cluster invite' that still runs, or name an address by --listen",
+              + "; stop any other running 'cluster invite', or specify another address with"
+              + " --listen",
           e);
     }
     DaemonThread.begin(this::takeConnections, "invitation");
@@ -159,7 +160,11 @@ final class Invitation implements AutoCloseable {
       Welcome welcome =
           offer == null
               ? new Welcome(
-                  null, 0, 0, Map.of(), "the code was used, or its invitation has ended; ask anew")
+                  null,
+                  0,
+                  0,
+                  Map.of(),
+                  "the code was already used or has expired; request a new invitation")
               : new Welcome(offer.guest(), System.currentTimeMillis(), nodePort, offer.files(), "");
       socket.getOutputStream().write(JSON.writeValueAsBytes(welcome));
       socket.getOutputStream().flush();

@@ -43,7 +43,8 @@ abstract class InvitationCommand implements Callable<Integer> {
       names = "--listen",
       paramLabel = "HOST:PORT",
       description =
-          "Where the other hosts reach this one for it (default: its first address, port "
+          "Address on which to listen for joining hosts (default: this host's first"
+              + " address, port "
               + PORT
               + ").")
   private String listen;
@@ -77,7 +78,8 @@ abstract class InvitationCommand implements Callable<Integer> {
   private long validityMs() throws CommandFailure {
     long ms = Durations.interval(time).orElse(0);
     if (ms <= 0) {
-      throw new CommandFailure(ExitCodes.USAGE, "--for [" + time + "] is no time; write 15min");
+      throw new CommandFailure(
+          ExitCodes.USAGE, "invalid --for [" + time + "]; expected a duration such as 15min");
     }
     return ms;
   }
@@ -104,7 +106,10 @@ abstract class InvitationCommand implements Callable<Integer> {
                 + (now ? " --now" : "");
         line("On " + guest.node() + ":  " + join);
       }
-      line("Each code is good once, for " + time + ". Waits for them; Ctrl-C ends that.");
+      line(
+          "Each code can be used once and is valid for "
+              + time
+              + ". Waiting for the hosts to join; press Ctrl-C to cancel.");
       console.flush();
       return await(invitation, guests, validityMs());
     } catch (IOException | GeneralSecurityException e) {
@@ -143,7 +148,7 @@ abstract class InvitationCommand implements Callable<Integer> {
         if (joined == null) {
           throw new CommandFailure(
               ExitCodes.TIMEOUT,
-              "the time is over; not joined yet: "
+              "the invitation expired before these hosts joined: "
                   + missing.stream().map(Invitation.Guest::node).toList()
                   + "; invite them again");
         }
@@ -177,7 +182,8 @@ abstract class InvitationCommand implements Callable<Integer> {
     try (TemporaryDirectory folder = new TemporaryDirectory()) {
       ClusterKey shared = ClusterKey.read(config.key());
       if (!shared.isMemberKey()) {
-        throw new CommandFailure(ExitCodes.DENIED, "this host is an executor; invite on a member");
+        throw new CommandFailure(
+            ExitCodes.DENIED, "this host is an executor; run this command on a member");
       }
       if (!guest.role().equals(NodeRole.EXECUTOR_NAME)) {
         return Files.readAllBytes(config.key());

@@ -48,13 +48,14 @@ public final class InviteCommand extends InvitationCommand {
         names == null ? others(config).stream().map(Invitation.Guest::node).toList() : names;
     if (wanted.isEmpty()) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "this cluster has no other member; name an executor to invite one");
+          ExitCodes.USAGE,
+          "this cluster has no other members; to invite an executor, specify its name");
     }
     Map<String, List<String>> fresh = newMembers(config);
     List<Invitation.Guest> guests = new ArrayList<>();
     for (String name : wanted) {
       if (!name.matches(NodeConfigReader.NAME)) {
-        throw new CommandFailure(ExitCodes.USAGE, "[" + name + "] is no name of a node");
+        throw new CommandFailure(ExitCodes.USAGE, "invalid node name [" + name + "]");
       }
       boolean member = config.members().containsKey(name) || fresh.containsKey(name);
       guests.add(

@@ -46,7 +46,8 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
       byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
       Invitation.Welcome welcome = Invitation.JSON.readValue(answer, Invitation.Welcome.class);
       if (welcome.guest() == null) {
-        throw new CommandFailure(ExitCodes.DENIED, "[" + host + "] refuses: " + welcome.refused());
+        throw new CommandFailure(
+            ExitCodes.DENIED, "[" + host + "] rejected the request: " + welcome.refused());
       }
       return new InvitedHost(welcome, socket.getLocalAddress());
     } catch (IOException | GeneralSecurityException e) {
@@ -56,25 +57,27 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
 
   private static String what(Exception e) {
     if (e instanceof ConnectException) {
-      return "refuses connections: does 'rulemaker cluster invite' still wait there?";
+      return "refused the connection: check that 'rulemaker cluster invite' is still running"
+          + " there";
     }
     if (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException) {
-      return "does not answer: open this port in its firewall, or invite with another --listen";
+      return "did not respond: open this port in its firewall, or invite with another"
+          + " --listen address";
     }
     if (e instanceof java.net.UnknownHostException) {
-      return "is no known host";
+      return "cannot be resolved";
     }
     if (e instanceof SSLException) {
-      return "is not the host that made this code, or the code was mistyped";
+      return "is not the host that issued this code, or the code was mistyped";
     }
-    return "gave no usable answer: " + e.getMessage();
+    return "sent an invalid response: " + e.getMessage();
   }
 
   /** Accepts only the certificate that the join code identifies. */
   private static void check(X509Certificate shown, JoinCode code) throws CertificateException {
     try {
       if (!code.isFrom(shown)) {
-        throw new CertificateException("the code names another certificate");
+        throw new CertificateException("the certificate does not match the join code");
       }
     } catch (GeneralSecurityException e) {
       throw new CertificateException(e.getMessage(), e);

@@ -42,7 +42,9 @@ record JoinCode(byte[] certificate, byte[] secret) {
     String digits = text.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
     if (!digits.matches("[0-9a-v]{" + CHARACTERS + "}")) {
       throw new IllegalArgumentException(
-          "[" + text + "] is no code; copy the whole line that 'rulemaker cluster invite' printed");
+          "invalid join code ["
+              + text
+              + "]; copy the whole line printed by 'rulemaker cluster invite'");
     }
     byte[] all = new BigInteger(digits, RADIX).toByteArray();
     byte[] bytes = new byte[2 * HALF_BYTES];

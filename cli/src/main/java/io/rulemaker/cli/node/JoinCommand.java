@@ -65,7 +65,7 @@ public final class JoinCommand implements Callable<Integer> {
 
   @Option(
       names = "--from",
-      paramLabel = "FOLDER",
+      paramLabel = "DIR",
       description =
           "Join without a code, from a copy of the other host's directory containing"
               + " node.yaml and cluster.key. The copy must be owned by the current user.")
@@ -112,7 +112,7 @@ public final class JoinCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     if ((host == null) == (from == null)) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "name HOST:PORT and CODE, as 'rulemaker cluster invite' prints them");
+          ExitCodes.USAGE, "specify HOST:PORT and CODE, as printed by 'rulemaker cluster invite'");
     }
     if (Files.exists(cluster.file())) {
       throw ClusterFiles.exists(cluster.file()); // check before the single-use code is redeemed
@@ -152,7 +152,7 @@ public final class JoinCommand implements Callable<Integer> {
     long apartMs = Math.abs(System.currentTimeMillis() - welcome.timeMs());
     if (apartMs > CLOCK_SKEW_WARNING_MS) {
       console.error(
-          "The clocks of the two hosts are " + apartMs / 1_000 + " s apart: run NTP on both.");
+          "The clocks of the two hosts differ by " + apartMs / 1_000 + " s: run NTP on both.");
     }
     try {
       from = Files.createTempDirectory("invitation"); // accessible to this user only
@@ -175,7 +175,8 @@ public final class JoinCommand implements Callable<Integer> {
       byte[] all = System.in.readNBytes(200);
       return new String(all, StandardCharsets.UTF_8).lines().findFirst().orElse("");
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.USAGE, "name the CODE, too: " + e.getMessage(), e);
+      throw new CommandFailure(
+          ExitCodes.USAGE, "cannot read CODE from standard input: " + e.getMessage(), e);
     }
   }
 
@@ -184,10 +185,10 @@ public final class JoinCommand implements Callable<Integer> {
       Optional<String> problem = FileOwnershipCheck.problem(path);
       if (problem.isPresent()) {
         throw new CommandFailure(
-            ExitCodes.DENIED, problem.get() + ": nothing is taken from it; use 'cluster invite'");
+            ExitCodes.DENIED, problem.get() + ", so it cannot be trusted; use 'cluster invite'");
       }
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "[" + path + "] cannot be read: " + e, e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + path + "]: " + e, e);
     }
   }
 
@@ -216,7 +217,7 @@ public final class JoinCommand implements Callable<Integer> {
               + (addresses == null ? "" : "\naddress: " + ClusterFiles.addresses(addresses));
     } else if (!role.equals(NodeRole.MEMBER_NAME)) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "--role [" + role + "] is no role; use member or executor");
+          ExitCodes.USAGE, "invalid --role [" + role + "]; expected member or executor");
     }
     String text = text(theirs).replaceAll("(?m)^(role|address):.*\\R", "");
     boolean secret = other.bus() instanceof Bus.Kafka && ClusterFiles.isSecret(theirs);
@@ -237,7 +238,7 @@ public final class JoinCommand implements Callable<Integer> {
       cluster.undo();
       throw new CommandFailure(
           ExitCodes.BAD_INPUT,
-          "key or users in [" + from + "] cannot be copied: " + e.getMessage(),
+          "cannot copy the key or users from [" + from + "]: " + e.getMessage(),
           e);
     } catch (LinkException e) {
       cluster.undo();
@@ -269,10 +270,13 @@ public final class JoinCommand implements Callable<Integer> {
         InetAddress resolved = InetAddress.getByName(name);
         if (!resolved.isAnyLocalAddress() && NetworkInterface.getByInetAddress(resolved) == null) {
           console.error(
-              "[" + name + "] is no address of this host: correct it in node.yaml of all members.");
+              "["
+                  + name
+                  + "] is not an address of this host: correct it in node.yaml on all"
+                  + " members.");
         }
       } catch (UnknownHostException e) {
-        console.error("[" + name + "] is not known here: add it to /etc/hosts.");
+        console.error("Cannot resolve [" + name + "]: add it to /etc/hosts.");
       } catch (IOException e) {
         console.error("[" + name + "] could not be checked: " + e.getMessage());
       }
@@ -296,7 +300,7 @@ public final class JoinCommand implements Callable<Integer> {
     try {
       return Files.readString(file);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "[" + file + "] cannot be read: " + e, e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
     }
   }
 
@@ -304,11 +308,12 @@ public final class JoinCommand implements Callable<Integer> {
     String self = node == null ? ClusterCommand.hostName() : node;
     if (other.members().containsKey(self)) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "[" + self + "] is a member; name the executor otherwise by --node");
+          ExitCodes.USAGE,
+          "[" + self + "] is already a member; specify another name for the executor with --node");
     }
     if (addresses == null && other.bus() instanceof Bus.JGroups) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "name where this executor listens by --address HOST:PORT");
+          ExitCodes.USAGE, "specify the executor's listen address with --address HOST:PORT");
     }
     return self;
   }

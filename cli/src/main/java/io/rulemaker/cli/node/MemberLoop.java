@@ -117,7 +117,7 @@ final class MemberLoop implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        attempt("a task of the member's thread", inbox.take());
+        attempt("a task on the member thread", inbox.take());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the service is shutting down
@@ -133,8 +133,7 @@ final class MemberLoop implements AutoCloseable {
     MemberInput undone =
         id == null
             ? null
-            : wish.undone(
-                "internal error [" + id + "]; the log of this node says more under that number");
+            : wish.undone("internal error [" + id + "]; search this node's log for that id");
     if (undone != null) {
       offer(undone);
     }

@@ -37,7 +37,8 @@ final class MembershipTools {
     boolean exact = words.remove("-g");
     words.removeIf(word -> word.equals("-b") || word.equals("-m"));
     if (words.size() > 1 || !words.isEmpty() && words.get(0).startsWith("-")) {
-      throw new UsageException("shows keys only, all or those that begin with a text");
+      throw new UsageException(
+          "only reading is supported: specify a key prefix, or no arguments for all keys");
     }
     String wanted = words.isEmpty() ? "" : words.get(0);
     query.accept(
@@ -51,7 +52,7 @@ final class MembershipTools {
                     }
                   });
           return lines.isEmpty()
-              ? new Result(ExitCodes.NO_SUCH_THING, "there is no key [" + wanted + "]")
+              ? new Result(ExitCodes.NO_SUCH_THING, "key [" + wanted + "] not found")
               : Result.of(String.join("\n", lines));
         },
         done);

@@ -17,12 +17,12 @@ import picocli.CommandLine.Option;
           + " exits with status 0."
     },
     exitCodeList = {
-      "0:the node left in order",
-      "1:the node had to leave at once",
-      "65:no stored copy of the configuration is whole",
+      "0:the node shut down gracefully",
+      "1:the node had to leave the cluster immediately",
+      "65:all stored copies of the configuration are corrupt",
       "69:an address, the key, or the socket cannot be used",
       "70:internal error",
-      "78:node.yaml or a policy cannot be used"
+      "78:node.yaml or a policy is invalid"
     })
 public final class NodeRunCommand implements Callable<Integer> {
 
@@ -49,7 +49,7 @@ public final class NodeRunCommand implements Callable<Integer> {
     if (role != null && !role.equals(written)) {
       throw new CommandFailure(
           ExitCodes.BAD_CONFIGURATION,
-          file + ": [role] is [" + written + "], but --role asks for [" + role + "]");
+          file + ": [role] is [" + written + "], but --role specifies [" + role + "]");
     }
     System.setProperty(LOG_LEVEL, config.logLevel()); // must be set before the first line is logged
     NodeService service = new NodeService(config, file);

@@ -420,8 +420,8 @@ final class NodeService implements ClusterLink.Listener {
     connections.see(view.members());
     manager.status(
         view.cutOff()
-            ? "Cut off from the brokers; waiting for them"
-            : "In touch: " + String.join(", ", view.members()));
+            ? "Disconnected from the brokers; reconnecting"
+            : "Connected members: " + String.join(", ", view.members()));
     loop.offer(new MemberInput.Viewed(view));
   }
 
@@ -508,7 +508,7 @@ final class NodeService implements ClusterLink.Listener {
       int failure = leave.fenced() ? ExitCodes.UNAVAILABLE : ExitCodes.PROBLEM_FOUND;
       end(leave.clean() ? ExitCodes.OK : failure);
     } else {
-      throw new IllegalStateException("no code for output " + output);
+      throw new IllegalStateException("unhandled output " + output);
     }
   }
 
@@ -523,7 +523,7 @@ final class NodeService implements ClusterLink.Listener {
    */
   private void handleFatalError(Throwable defect) {
     LOG.error("Internal error; shutting down the service", defect);
-    worker.refuse("the service of this node failed");
+    worker.refuse("the node service failed");
     end(ExitCodes.INTERNAL);
   }
 

@@ -42,7 +42,7 @@ final class PeerLinks {
     }
     List<PeerLink> all = new ArrayList<>(hostLinks);
     boolean idle = third.up() && !current.hasWitnessVote();
-    all.add(idle ? third.awaited("it has no vote yet: all members have to be in touch") : third);
+    all.add(idle ? third.awaited("no vote yet: all members must be connected first") : third);
     return all;
   }
 }

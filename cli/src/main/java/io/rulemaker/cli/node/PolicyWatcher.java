@@ -152,7 +152,7 @@ final class PolicyWatcher {
     } catch (PolicyException e) {
       refuse(e.problems());
     } catch (IOException e) {
-      refuse(List.of("they cannot be kept: " + e));
+      refuse(List.of("cannot persist the policies: " + e));
     }
     return true;
   }
@@ -201,7 +201,8 @@ final class PolicyWatcher {
       if (Files.exists(path)) {
         FileOwnershipCheck.problem(path)
             .ifPresent(
-                why -> problems.add(why + "; let only root write it: chown root, chmod go-w"));
+                why ->
+                    problems.add(why + "; make it writable only by root: chown root, chmod go-w"));
       }
     }
     return problems;

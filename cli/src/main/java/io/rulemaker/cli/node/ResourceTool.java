@@ -57,7 +57,7 @@ final class ResourceTool {
     if (options.has("list-operations") || options.has("list-all-operations")) {
       query.accept(state -> operations(state.cib(), options.get("node")), done);
     } else if (id.isEmpty()) {
-      throw new UsageException("needs --resource");
+      throw new UsageException("--resource is required");
     } else if (options.has("locate")) {
       query.accept(state -> locate(state, id, options.has("quiet")), done);
     } else if (options.has("cleanup")) {

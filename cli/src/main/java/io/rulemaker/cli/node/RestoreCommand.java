@@ -52,11 +52,11 @@ public final class RestoreCommand implements Callable<Integer> {
           archive, (name, size, changedMs, content) -> parts.put(name, content.readAllBytes()));
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "[" + archive + "] cannot be read: " + e.getMessage(), e);
+          ExitCodes.BAD_INPUT, "cannot read [" + archive + "]: " + e.getMessage(), e);
     }
     if (!parts.containsKey(BackupCommand.CONFIG)) {
       throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "[" + archive + "] was not written by 'rulemaker cluster backup'");
+          ExitCodes.BAD_INPUT, "[" + archive + "] was not created by 'rulemaker cluster backup'");
     }
     Path file = Path.of(text(parts, BackupCommand.CONFIG));
     if (Files.exists(file)) {
@@ -85,10 +85,10 @@ public final class RestoreCommand implements Callable<Integer> {
           "It votes after it has caught up. If most or all members were restored, start them and then run: rulemaker cluster recover");
       return ExitCodes.OK;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot be restored: " + e, e);
+      throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot restore the backup: " + e, e);
     } catch (DocumentFile.CorruptFileException e) {
       throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "[" + archive + "] is damaged: " + e.getMessage(), e);
+          ExitCodes.BAD_INPUT, "[" + archive + "] is corrupt: " + e.getMessage(), e);
     }
   }
 
@@ -107,7 +107,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private static void write(Path file, byte[] content) throws IOException {
     if (!file.normalize().equals(file)) {
-      throw new IOException("[" + file + "] is no plain path");
+      throw new IOException("unsafe path [" + file + "] in the archive");
     }
     DurableFile.createDirectories(file.getParent());
     DurableFile.write(file, content, Access.PRIVATE);

@@ -42,7 +42,7 @@ final class ServiceShutdown {
    */
   void handOver(String node, MemberLoop loop, NodeTimers timers, Consumer<String> late) {
     LOG.info("Shutdown requested; moving resources off this node first");
-    timers.after(ESCALATION_TIMEOUT_MS, () -> late.accept("its resources do not stop in time"));
+    timers.after(ESCALATION_TIMEOUT_MS, () -> late.accept("its resources did not stop in time"));
     ask(node, loop, timers, 1);
   }
 

@@ -125,7 +125,7 @@ final class SurvivalRunner {
           ShadowDecision.input(inForce.get()),
           this::ended);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("three numbers cannot be written as JSON", e);
+      throw new IllegalStateException("cannot serialize the timing settings as JSON", e);
     }
   }
 

@@ -319,7 +319,8 @@ final class TimelineRecorder implements AutoCloseable {
     try {
       return wish.incident() == null ? all(now, current) : one(wish.incident(), now, current);
     } catch (IOException e) {
-      return new Reply.Refused(Reply.Kind.INVALID, "an incident cannot be read: " + e.getMessage());
+      return new Reply.Refused(
+          Reply.Kind.INVALID, "cannot read an incident report: " + e.getMessage());
     }
   }
 
@@ -344,8 +345,7 @@ final class TimelineRecorder implements AutoCloseable {
     return id.matches(NAME) && Files.exists(file)
         ? read(file)
         : new Reply.Refused(
-            Reply.Kind.INVALID,
-            "there is no incident [" + id + "]; 'rulemaker incident list' shows what there is");
+            Reply.Kind.INVALID, "incident [" + id + "] not found; see 'rulemaker incident list'");
   }
 
   @Override

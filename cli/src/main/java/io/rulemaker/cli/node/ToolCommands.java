@@ -39,7 +39,7 @@ final class ToolCommands {
           "crm_simulate");
 
   static final Result STATE_UNAVAILABLE =
-      new Result(ExitCodes.TEMPORARY, "nothing is known of the cluster yet");
+      new Result(ExitCodes.TEMPORARY, "the cluster state is not available yet");
 
   private static final String ATTRIBUTE_OPTIONS =
       "n/name,attr-name: N/node: U/node: v/update,attr-value: l/lifetime: t/type: d/default:"
@@ -94,7 +94,7 @@ final class ToolCommands {
         case "crm_mon" -> documents.status(call, done);
         case "crm_simulate" -> documents.transition(call, done);
         case "crm_resource" -> resources.perform(call, done);
-        default -> throw new UsageException("there is no stand-in for it");
+        default -> throw new UsageException("this tool is not supported");
       }
     } catch (UsageException | Require.InvalidFieldException e) {
       done.accept(new Result(ExitCodes.USAGE, call.tool() + ": " + e.getMessage()));
@@ -110,7 +110,7 @@ final class ToolCommands {
         promotion || options.has("node") || options.has("lifetime") || options.has("utilization");
     String type = options.get("type", ofNode ? "nodes" : "crm_config");
     if (name == null) {
-      throw new UsageException("needs --name or --promotion");
+      throw new UsageException("--name or --promotion is required");
     }
     boolean changes = options.has("update") || options.has("delete");
     String value = options.has("delete") ? null : options.get("update");
@@ -155,7 +155,8 @@ final class ToolCommands {
       resource = call.resource();
     }
     if (resource.isEmpty()) {
-      throw new UsageException("the promotion score of which resource? OCF_RESOURCE_INSTANCE");
+      throw new UsageException(
+          "no resource specified for the promotion score; set OCF_RESOURCE_INSTANCE");
     }
     return "master-" + resource;
   }
@@ -192,7 +193,7 @@ final class ToolCommands {
       return;
     }
     if (name == null) {
-      throw new UsageException("needs --name");
+      throw new UsageException("--name is required");
     }
     String target = options.get("node", node);
     Kind kind = options.has("private") ? Kind.PRIVATE : Kind.TRANSIENT;
@@ -202,7 +203,7 @@ final class ToolCommands {
     }
     String value = options.get("update", options.get("update-both"));
     if (value == null && !options.has("delete")) {
-      throw new UsageException("needs --update, --delete or --query");
+      throw new UsageException("one of --update, --delete or --query is required");
     }
     String delay = options.get("delay", "0");
     changes.set(target, name, options.has("delete") ? null : value, kind, ms(delay), done);
@@ -210,7 +211,7 @@ final class ToolCommands {
 
   private static long ms(String delay) throws UsageException {
     return Durations.interval(delay)
-        .orElseThrow(() -> new UsageException("[" + delay + "] is no time"));
+        .orElseThrow(() -> new UsageException("invalid duration [" + delay + "]"));
   }
 
   private static Result values(StateView view, ToolOptions options, String target, String name) {
@@ -301,7 +302,7 @@ final class ToolCommands {
     } else if (options.has("name-for-id")) {
       query(state -> Result.of(StateView.of(state).nodeOf(options.get("name-for-id"))), done);
     } else {
-      throw new UsageException("needs -n, -q, -p, -l, -i or -N");
+      throw new UsageException("one of -n, -q, -p, -l, -i or -N is required");
     }
   }
 
@@ -323,7 +324,7 @@ final class ToolCommands {
                     .collect(Collectors.joining("\n")));
           }
           return state.leader() == null
-              ? new Result(ExitCodes.TEMPORARY, "no node leads now")
+              ? new Result(ExitCodes.TEMPORARY, "the cluster has no leader")
               : Result.of(prefix + state.leader());
         },
         done);

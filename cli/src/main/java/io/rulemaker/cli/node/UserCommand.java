@@ -58,15 +58,16 @@ public final class UserCommand {
                 () ->
                     new CommandFailure(
                         ExitCodes.USAGE,
-                        "--role [" + role + "] is no role; use viewer, operator or sender"));
+                        "invalid --role [" + role + "]; expected viewer, operator or sender"));
     if (!name.matches(User.NAME)) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "[" + name + "] is no name; use letters, digits, '.', '_', '-'");
+          ExitCodes.USAGE, "invalid user name [" + name + "]; use letters, digits, '.', '_', '-'");
     }
     Map<String, User> users = read();
     if (users.containsKey(name)) {
       throw new CommandFailure(
-          ExitCodes.EXISTS, "user [" + name + "] exists already; for a new token, remove it first");
+          ExitCodes.EXISTS,
+          "user [" + name + "] already exists; to issue a new token, remove the user first");
     }
     String token = User.newToken();
     users.put(name, User.make(name, granted, token));
@@ -86,7 +87,7 @@ public final class UserCommand {
     Map<String, User> users = read();
     if (users.remove(name) == null) {
       throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING, "there is no user [" + name + "] in [" + file() + "]");
+          ExitCodes.NO_SUCH_THING, "user [" + name + "] not found in [" + file() + "]");
     }
     write(users.values());
   }

@@ -29,7 +29,7 @@ final class UserGroups {
               .start();
       if (!id.waitFor(LOOKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         id.destroyForcibly();
-        throw new IllegalStateException("groups of [" + user + "]: no answer");
+        throw new IllegalStateException("cannot look up the groups of [" + user + "]: timed out");
       }
       String names = new String(id.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (id.exitValue() != 0) {
@@ -38,10 +38,12 @@ final class UserGroups {
       }
       return List.of(names.strip().split("\\s+"));
     } catch (IOException e) {
-      throw new IllegalStateException("groups of [" + user + "]: " + e.getMessage(), e);
+      throw new IllegalStateException(
+          "cannot look up the groups of [" + user + "]: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("groups of [" + user + "]: interrupted", e);
+      throw new IllegalStateException(
+          "cannot look up the groups of [" + user + "]: interrupted", e);
     }
   }
 }

@@ -47,7 +47,7 @@ final class WarmUp {
       cib = CibReader.read(cluster, "warm-up.xml");
       SchemaUpgrade.upgrade(cib, notice -> {});
     } catch (IOException | CibException e) {
-      throw new IllegalStateException("a file of this program cannot be read", e);
+      throw new IllegalStateException("cannot read a bundled resource", e);
     }
     Controller.Identity identity = new Controller.Identity("warm-up", "one", 1);
     Controller.Decider decider = new SchedulerSession(new Scheduler(policies))::decide;

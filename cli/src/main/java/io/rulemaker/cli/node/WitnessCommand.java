@@ -42,9 +42,9 @@ public final class WitnessCommand {
             + " the witness as a new one."
       },
       exitCodeList = {
-        "64:wrong option or argument",
-        "69:it cannot listen, or its key cannot be used",
-        "74:its folder cannot be written"
+        "64:invalid option or argument",
+        "69:cannot listen on the address, or the key is invalid",
+        "74:the data directory is not writable"
       })
   void run(
       @Option(
@@ -55,7 +55,7 @@ public final class WitnessCommand {
           String listen,
       @Option(
               names = "--data",
-              paramLabel = "FOLDER",
+              paramLabel = "DIR",
               defaultValue = "/var/lib/rulemaker-witness",
               description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
           Path data)
@@ -81,7 +81,7 @@ public final class WitnessCommand {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     } catch (FileSystemException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "[" + data + "] cannot be written: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot write [" + data + "]: " + e.getMessage(), e);
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }

@@ -1,11 +1,11 @@
-title: A file system on a disk that all nodes reach
-prepare: the disk, reached by every node and with a file system; no entry for it in /etc/fstab
+title: A file system on a shared disk
+prepare: a formatted disk that is shared by all nodes and is not listed in /etc/fstab
 parameters:
-  device: {about: "the disk, such as /dev/disk/by-id/…", is: path}
-  folder: {about: where it is mounted, is: path}
-  type: {about: type of the file system, is: name, default: ext4}
-  options: {about: options of mount, default: ""}
-  name: {about: id of the resource, is: name, default: data}
+  device: {about: "block device, such as /dev/disk/by-id/…", is: path}
+  folder: {about: mount point, is: path}
+  type: {about: file system type, is: name, default: ext4}
+  options: {about: mount options, default: ""}
+  name: {about: resource id, is: name, default: data}
 configuration: |
   primitive {name} ocf:heartbeat:Filesystem \
     params device={device} directory={folder} fstype={type} options={options} \

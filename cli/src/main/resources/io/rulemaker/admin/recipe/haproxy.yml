@@ -1,10 +1,10 @@
 title: HAProxy at a virtual address
-prepare: HAProxy, with the same configuration on every node, and not started by the system
+prepare: HAProxy, with the same configuration on every node, disabled at boot
 parameters:
   ip: {about: address that clients use, is: address}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  service: {about: the service of the system, is: agent, default: "systemd:haproxy"}
-  name: {about: what the ids begin with, is: name, default: proxy}
+  prefix: {about: network prefix length, is: number, default: 24}
+  service: {about: the system service, is: agent, default: "systemd:haproxy"}
+  name: {about: prefix of the resource ids, is: name, default: proxy}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \
     params ip={ip} cidr_netmask={prefix} \

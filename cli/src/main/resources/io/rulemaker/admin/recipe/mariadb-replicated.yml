@@ -1,17 +1,17 @@
 title: MariaDB with a replica; the address follows the primary
 prepare: >-
-  the server on every node, with a server-id of its own, the binary log and the same data, not started
-  by the system; a database user that may replicate, and read the table by which it is monitored
+  the server on every node, with a unique server-id, binary logging and the same data, disabled at boot;
+  a database user with permission to replicate and to read the monitored table
 parameters:
   ip: {about: address of the primary, is: address}
-  password: {about: of the user that replicates, is: password}
-  user: {about: that replicates, is: name, default: replica}
-  table: {about: "a table by which it is monitored, as DATABASE.TABLE", default: mysql.user}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  config: {about: configuration file of the server, is: path, default: /etc/mysql/my.cnf}
-  data: {about: folder of the data, is: path, default: /var/lib/mysql}
-  program: {about: program of the server, is: path, default: /usr/sbin/mariadbd}
-  name: {about: what the ids begin with, is: name, default: database}
+  password: {about: password of the replication user, is: password}
+  user: {about: replication user, is: name, default: replica}
+  table: {about: "table that the monitor queries, as DATABASE.TABLE", default: mysql.user}
+  prefix: {about: network prefix length, is: number, default: 24}
+  config: {about: server configuration file, is: path, default: /etc/mysql/my.cnf}
+  data: {about: data directory, is: path, default: /var/lib/mysql}
+  program: {about: server executable, is: path, default: /usr/sbin/mariadbd}
+  name: {about: prefix of the resource ids, is: name, default: database}
 configuration: |
   primitive {name}-server ocf:heartbeat:mysql \
     params binary={program} client_binary=/usr/bin/mariadb config={config} \

@@ -1,16 +1,16 @@
 title: MariaDB or MySQL, its address and its disk
-prepare: the server on every node, not started by the system; a disk that every node reaches, with a data folder on it
+prepare: the server on every node, disabled at boot; a shared disk that contains a 'data' directory
 parameters:
   ip: {about: address of the database, is: address}
-  device: {about: the disk with the data, is: path}
-  folder: {about: where it is mounted, is: path, default: /srv/mariadb}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  type: {about: type of the file system, is: name, default: ext4}
-  mount-options: {about: options of mount, default: ""}
-  config: {about: configuration file of the server, is: path, default: /etc/mysql/my.cnf}
-  options: {about: further options of the server, default: ""}
-  program: {about: program of the server, is: path, default: /usr/sbin/mariadbd}
-  name: {about: id of the group, is: name, default: database}
+  device: {about: shared block device, is: path}
+  folder: {about: mount point, is: path, default: /srv/mariadb}
+  prefix: {about: network prefix length, is: number, default: 24}
+  type: {about: file system type, is: name, default: ext4}
+  mount-options: {about: mount options, default: ""}
+  config: {about: server configuration file, is: path, default: /etc/mysql/my.cnf}
+  options: {about: additional server options, default: ""}
+  program: {about: server executable, is: path, default: /usr/sbin/mariadbd}
+  name: {about: group id, is: name, default: database}
 configuration: |
   primitive {name}-data ocf:heartbeat:Filesystem \
     params device={device} directory={folder} fstype={type} options={mount-options} \

@@ -1,10 +1,10 @@
 title: nginx at a virtual address
-prepare: nginx, with the same sites on every node, and not started by the system (systemctl disable --now nginx)
+prepare: nginx, with the same sites on every node, disabled at boot (systemctl disable --now nginx)
 parameters:
   ip: {about: address of the site, is: address}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
+  prefix: {about: network prefix length, is: number, default: 24}
   config: {about: configuration file of nginx, is: path, default: /etc/nginx/nginx.conf}
-  name: {about: id of the group, is: name, default: web}
+  name: {about: group id, is: name, default: web}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \
     params ip={ip} cidr_netmask={prefix} \

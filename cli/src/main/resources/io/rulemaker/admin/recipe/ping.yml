@@ -1,9 +1,9 @@
-title: A virtual address that stays where the network is reached
+title: A virtual address that follows network connectivity
 parameters:
   ip: {about: the address, is: address}
-  hosts: {about: "what must answer, such as the gateway; several with spaces between"}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  name: {about: what the ids begin with, is: name, default: vip}
+  hosts: {about: "hosts to ping, such as the gateway, separated by spaces"}
+  prefix: {about: network prefix length, is: number, default: 24}
+  name: {about: prefix of the resource ids, is: name, default: vip}
 configuration: |
   primitive {name}-reach ocf:pacemaker:ping \
     params host_list={hosts} multiplier=100 dampen=5s attempts=2 timeout=1 \

@@ -1,17 +1,17 @@
 title: PostgreSQL with streaming replication; the address follows the primary
 prepare: >-
-  the server on every node, not started by the system; a copy of the data on each, made by
-  pg_basebackup; in pg_hba.conf the right to replicate from the nodes' network
+  the server on every node, disabled at boot; a copy of the data on each, created by
+  pg_basebackup; a pg_hba.conf entry that allows replication from the nodes' network
 parameters:
   ip: {about: address of the primary, is: address}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  data: {about: folder of the data, is: path, default: /var/lib/postgresql/15/main}
-  config: {about: its configuration file, is: path, default: /etc/postgresql/15/main/postgresql.conf}
-  programs: {about: folder of pg_ctl and psql, is: path, default: /usr/lib/postgresql/15/bin}
-  lock: {about: "folder of the lock file, outside of the data", is: path, default: /var/lib/postgresql/tmp}
+  prefix: {about: network prefix length, is: number, default: 24}
+  data: {about: data directory, is: path, default: /var/lib/postgresql/15/main}
+  config: {about: server configuration file, is: path, default: /etc/postgresql/15/main/postgresql.conf}
+  programs: {about: directory of pg_ctl and psql, is: path, default: /usr/lib/postgresql/15/bin}
+  lock: {about: "directory of the lock file, outside the data directory", is: path, default: /var/lib/postgresql/tmp}
   mode: {about: "async or sync: whether a commit waits for the replica", is: name, default: async}
-  options: {about: further options of the server, default: ""}
-  name: {about: what the ids begin with, is: name, default: database}
+  options: {about: additional server options, default: ""}
+  name: {about: prefix of the resource ids, is: name, default: database}
 configuration: |
   primitive {name}-server ocf:heartbeat:pgsql \
     params pgctl={programs}/pg_ctl psql={programs}/psql pgdata={data} config={config} \

@@ -1,10 +1,10 @@
 title: Redis with a replica; the address follows the primary
-prepare: Redis on every node, with the same configuration, not started by the system
+prepare: Redis on every node, with the same configuration, disabled at boot
 parameters:
   ip: {about: address of the primary, is: address}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
+  prefix: {about: network prefix length, is: number, default: 24}
   config: {about: configuration file of Redis, is: path, default: /etc/redis/redis.conf}
-  name: {about: what the ids begin with, is: name, default: redis}
+  name: {about: prefix of the resource ids, is: name, default: redis}
 configuration: |
   primitive {name}-server ocf:heartbeat:redis \
     params config={config} \

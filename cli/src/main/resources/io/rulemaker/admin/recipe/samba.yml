@@ -1,15 +1,15 @@
 title: Samba, its address and its files
-prepare: Samba, with the same smb.conf on every node, and not started by the system; a disk that every node reaches
+prepare: Samba, with the same smb.conf on every node, disabled at boot; a shared disk
 parameters:
   ip: {about: address of the file server, is: address}
-  device: {about: the disk with the files, is: path}
-  folder: {about: where it is mounted, is: path, default: /srv/share}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  type: {about: type of the file system, is: name, default: ext4}
-  options: {about: options of mount, default: ""}
-  names: {about: the service that answers for names, is: agent, default: "systemd:nmbd"}
-  service: {about: the service that serves files, is: agent, default: "systemd:smbd"}
-  name: {about: id of the group, is: name, default: share}
+  device: {about: shared block device, is: path}
+  folder: {about: mount point, is: path, default: /srv/share}
+  prefix: {about: network prefix length, is: number, default: 24}
+  type: {about: file system type, is: name, default: ext4}
+  options: {about: mount options, default: ""}
+  names: {about: the NetBIOS name service, is: agent, default: "systemd:nmbd"}
+  service: {about: the file service, is: agent, default: "systemd:smbd"}
+  name: {about: group id, is: name, default: share}
 configuration: |
   primitive {name}-data ocf:heartbeat:Filesystem \
     params device={device} directory={folder} fstype={type} options={options} \

@@ -1,10 +1,10 @@
-title: A service of the system at a virtual address
-prepare: the service on every node, and not started by the system (systemctl disable --now SERVICE)
+title: A system service at a virtual address
+prepare: the service on every node, disabled at boot (systemctl disable --now SERVICE)
 parameters:
   ip: {about: address of the service, is: address}
   service: {about: "the service, as systemd:NAME or lsb:NAME", is: agent}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  name: {about: id of the group, is: name, default: service}
+  prefix: {about: network prefix length, is: number, default: 24}
+  name: {about: group id, is: name, default: service}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \
     params ip={ip} cidr_netmask={prefix} \

@@ -1,13 +1,13 @@
 title: Tomcat at a virtual address
-prepare: Tomcat, with the same applications on every node, and not started by the system
+prepare: Tomcat, with the same applications on every node, disabled at boot
 parameters:
   ip: {about: address of the application, is: address}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
-  version: {about: "name of Tomcat's user folders, such as tomcat10", is: name, default: tomcat10}
-  java: {about: folder of the Java runtime, is: path, default: /usr/lib/jvm/default-java}
-  options: {about: "options of the Java runtime, such as -Xmx1g", default: ""}
-  status: {about: page by which Tomcat is monitored, default: "http://127.0.0.1:8080/"}
-  name: {about: id of the group, is: name, default: tomcat}
+  prefix: {about: network prefix length, is: number, default: 24}
+  version: {about: "name of the Tomcat directories, such as tomcat10", is: name, default: tomcat10}
+  java: {about: Java home directory, is: path, default: /usr/lib/jvm/default-java}
+  options: {about: "JVM options, such as -Xmx1g", default: ""}
+  status: {about: URL that the monitor requests, default: "http://127.0.0.1:8080/"}
+  name: {about: group id, is: name, default: tomcat}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \
     params ip={ip} cidr_netmask={prefix} \

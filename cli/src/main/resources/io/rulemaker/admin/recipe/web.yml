@@ -1,14 +1,14 @@
 title: Apache at a virtual address
 prepare: >-
-  Apache, with the same site on every node, and not started by the system
-  (systemctl disable --now apache2); /server-status for local requests, which Debian has
+  Apache, with the same site on every node, disabled at boot
+  (systemctl disable --now apache2); /server-status enabled for local requests, as on Debian
 parameters:
   ip: {about: address of the site, is: address}
-  prefix: {about: length of the prefix of its network, is: number, default: 24}
+  prefix: {about: network prefix length, is: number, default: 24}
   config: {about: configuration file of Apache, is: path, default: /etc/apache2/apache2.conf}
-  program: {about: program of Apache, is: path, default: /usr/sbin/apache2}
-  status: {about: page by which Apache is monitored, default: http://localhost/server-status}
-  name: {about: id of the group, is: name, default: web}
+  program: {about: Apache executable, is: path, default: /usr/sbin/apache2}
+  status: {about: URL that the monitor requests, default: http://localhost/server-status}
+  name: {about: group id, is: name, default: web}
 configuration: |
   primitive {name}-ip ocf:heartbeat:IPaddr2 \
     params ip={ip} cidr_netmask={prefix} \

@@ -127,7 +127,7 @@ class LocalServerTest {
       stranger.write(ByteBuffer.wrap(event.getBytes(StandardCharsets.UTF_8)));
       String answer =
           new String(Channels.newInputStream(stranger).readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(answer.contains("only commands"), answer);
+      assertTrue(answer.contains("unexpected message type"), answer);
     }
     answers();
   }
@@ -239,7 +239,7 @@ class LocalServerTest {
     try (LiveClient client = LiveClient.connect(socket)) {
       IOException late =
           assertThrows(IOException.class, () -> client.ask(new Command.FenceNow("n1", "off"), 100));
-      assertTrue(late.getMessage().contains("did not answer in time"), late.getMessage());
+      assertTrue(late.getMessage().contains("did not respond in time"), late.getMessage());
     }
   }
 

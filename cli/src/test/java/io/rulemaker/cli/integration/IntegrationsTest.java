@@ -189,7 +189,7 @@ class IntegrationsTest {
     long tookMs = (System.nanoTime() - begin) / 1_000_000;
     assertTrue(tookMs < 5_000, tookMs + " ms");
     String state = CibWriter.write(cluster.cib);
-    assertTrue(state.contains("events were left out)"), state);
+    assertTrue(state.contains("events dropped)"), state);
   }
 
   @Test

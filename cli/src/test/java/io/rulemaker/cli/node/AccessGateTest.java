@@ -141,7 +141,7 @@ class AccessGateTest {
     assertTrue(text.contains("id=\"web\""), text);
     assertFalse(text.contains("id=\"db\""), text);
     assertEquals(List.of(), state.notes());
-    assertDenied("user [joe] may see nothing", ask("joe", new Command.Query()));
+    assertDenied("user [joe] has no read permissions", ask("joe", new Command.Query()));
     assertEquals(
         List.of("a note"), ((Reply.State) ask("zoe", new Command.Query())).notes(), "a group");
   }

@@ -102,7 +102,7 @@ class AdoptCommandTest {
   private void assertRefused(String reason) throws Exception {
     assertEquals(ExitCodes.PROBLEM_FOUND, adopt("--check"), output::toString);
     assertTrue(
-        output.toString().lines().anyMatch(l -> l.startsWith("cannot go on") && l.contains(reason)),
+        output.toString().lines().anyMatch(l -> l.startsWith("blocker:") && l.contains(reason)),
         output::toString);
     assertEquals(ExitCodes.PROBLEM_FOUND, adopt());
     assertFalse(Files.exists(directory.resolve("node.yaml")));
@@ -217,7 +217,7 @@ class AdoptCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "meta, remote-node, guest, r [remote-node] makes a guest node",
+    "meta, remote-node, guest, r [remote-node] defines a guest node",
     "instance, fstype, gfs2, r [fstype] needs the DLM",
     "instance, password, lrm://, r [password] is a secret"
   })
@@ -295,7 +295,7 @@ class AdoptCommandTest {
     "totem {;token: soon;}, totem.token [soon]",
     "totem {, no closing",
     "nodelist {;node {;name: web;};}, ring0_addr",
-    "totem {;}, names no members"
+    "totem {;}, lists no members"
   })
   void rejectsInvalidCorosyncConf(String lines, String error) throws IOException {
     membership("corosync.conf", lines);

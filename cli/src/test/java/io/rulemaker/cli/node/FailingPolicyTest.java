@@ -126,10 +126,10 @@ class FailingPolicyTest {
     String good = await("the policies decide", known -> known.good() != null).good();
     Path file = node.config().resolveSibling("policies").resolve("memory.drl");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
-    for (int i = 0; i < 400 && !node.logged().contains("others may write it"); i++) {
+    for (int i = 0; i < 400 && !node.logged().contains("writable by other users"); i++) {
       Thread.sleep(50);
     }
-    assertTrue(node.logged().contains("[" + file + "] belongs to ["), node::logged);
+    assertTrue(node.logged().contains("[" + file + "] is owned by ["), node::logged);
     assertEquals(good, PolicyRecord.of(node.state().cib()).good());
     assertEquals(List.of("memory.drl"), inForce());
   }

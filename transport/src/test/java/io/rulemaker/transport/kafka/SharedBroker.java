@@ -35,7 +35,7 @@ public final class SharedBroker {
         Files.delete(each);
       }
     } catch (IOException e) {
-      System.err.println("[" + dir + "] cannot be removed: " + e);
+      System.err.println("cannot remove [" + dir + "]: " + e);
     }
   }
 }

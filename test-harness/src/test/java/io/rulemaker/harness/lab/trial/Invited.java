@@ -15,7 +15,7 @@ final class Invited {
     WebCluster.await(
         "the codes",
         LIMIT_MS,
-        () -> lab.run(first, "cat", "/tmp/invited").contains("Waits for them"));
+        () -> lab.run(first, "cat", "/tmp/invited").contains("Waiting for the hosts to join"));
     for (String line : lab.run(first, "cat", "/tmp/invited").lines().toList()) {
       if (line.startsWith("On ")) {
         String[] words = line.split(":\\s+", 2);

@@ -40,7 +40,7 @@ class MembersLabTest {
     cluster.lab().run(asked, "sh", "-c", "setsid " + invite + " > " + file + " 2>&1 < /dev/null &");
     cluster.await(
         "the invitation of " + host,
-        () -> cluster.lab().run(asked, "cat", file).contains("Waits for them"));
+        () -> cluster.lab().run(asked, "cat", file).contains("Waiting for the hosts to join"));
     String line = cluster.lab().run(asked, "sed", "-n", "s/^On " + host + ": *//p", file).strip();
     cluster.lab().run(host, line.split(" "));
     start(host);

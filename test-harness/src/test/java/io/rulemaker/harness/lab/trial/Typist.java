@@ -48,9 +48,9 @@ final class Typist {
         LIMIT_MS,
         () -> {
           invitation = lab.run(command.host(), "cat", "/tmp/invitation");
-          return invitation.matches("(?s).*(Waits for|ended).*");
+          return invitation.matches("(?s).*(Waiting for the hosts|ended).*");
         });
-    assertTrue(invitation.matches("(?s).*(Waits for|ended 0).*"), invitation);
+    assertTrue(invitation.matches("(?s).*(Waiting for the hosts|ended 0).*"), invitation);
   }
 
   /**

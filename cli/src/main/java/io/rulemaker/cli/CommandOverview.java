@@ -1,0 +1,74 @@
+package io.rulemaker.cli;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+
+/** The top-level help: all commands grouped by task, on one screen of 40 lines and 80 columns. */
+final class CommandOverview {
+
+  private static final String SECTION = "overview";
+
+  private static final String TEXT =
+      """
+      Usage: rulemaker [--help] [--version] COMMAND
+      %s
+
+      Monitor the cluster:
+        status           Show nodes, resources and failures
+        quorum           Show the connected members, the leader and quorum
+        incident         Show recent failures, downtime and recovery
+        record           Record events and decisions for replay
+        report           Collect diagnostic data from all hosts
+      Operate resources and nodes:
+        resource         Create, start, stop, move and clean up resources
+        node             List nodes, set standby or maintenance, run the service
+        attribute        Show or set node attributes
+        fence            Fence a node, or check fence devices and history
+        ticket           Grant and revoke tickets
+      Configure the cluster:
+        configure        Show, edit and undo the configuration (crmsh syntax or XML)
+        config           Show the configuration in pcs format
+        property         Show and set cluster properties
+        constraint       Manage location, order, colocation and ticket constraints
+        stonith          Manage fence devices and fencing levels
+        acl, alert, tag  Manage access control lists, alerts and resource tags
+        policy           Check, test and load custom policies
+        recipe           Configure a common application from a template
+        agent            List the installed agents and their parameters
+        integration      Exchange events with external systems
+      Analyze without changing anything:
+        explain          Explain a placement or an action
+        survive          Predict the impact of each single failure
+        verify           Validate a configuration
+        simulate         Show the actions that the scheduler would take
+        replay           Replay a failure scenario on a simulated cluster
+        compare          Compare scheduling decisions with Pacemaker's
+      Set up hosts:
+        cluster          Create, join, adopt, back up and leave a cluster
+        witness          Run the tie-breaker for two-node clusters
+        completion       Print the completion script for bash and zsh
+      %s
+      See 'rulemaker COMMAND --help'. Set RULEMAKER_DEBUG=1 to print stack traces.
+      """;
+
+  private CommandOverview() {}
+
+  /**
+   * Replaces the generated help of the root command; the help of its subcommands is unchanged.
+   *
+   * @param developerCommands the names of the commands that exist only in a source checkout
+   */
+  static void install(CommandLine root, Collection<String> developerCommands) {
+    String developers =
+        developerCommands.isEmpty()
+            ? ""
+            : "Test and benchmark Rulemaker: " + String.join(", ", developerCommands) + "\n";
+    root.getCommandSpec()
+        .usageMessage()
+        .sectionKeys(List.of(SECTION))
+        .sectionMap(
+            Map.of(SECTION, help -> TEXT.formatted(help.description().strip(), developers)));
+  }
+}
