@@ -57,7 +57,7 @@ public final class AgentExecutor implements Executor {
           OperationResult.failed(
               ExitCode.NOT_INSTALLED,
               ExecutionStatus.NOT_INSTALLED,
-              "[" + agent + "] is no agent that a node can run"));
+              "[" + agent + "] is not a supported agent"));
       return;
     }
     executor.perform(request, whenDone);

@@ -65,7 +65,7 @@ public final class AgentMetadataSource {
         throw new MetadataException(
             "agent ["
                 + agent
-                + "] gives no meta-data (return code ["
+                + "] failed to print its meta-data (exit code ["
                 + result.exitCode()
                 + "]): "
                 + (result.exitReason().isEmpty() ? "no reason given" : result.exitReason()));

@@ -165,7 +165,9 @@ public final class LocalExecutor {
   boolean rejectIfStale(PerformOperation order) {
     boolean stale = order.epoch() < newestEpoch;
     if (stale) {
-      refuse(order, "a newer leader gave orders: epoch [" + newestEpoch + "]");
+      refuse(
+          order,
+          "the request is from an outdated leader; the current term is [" + newestEpoch + "]");
     }
     return stale;
   }
@@ -179,7 +181,7 @@ public final class LocalExecutor {
     report(
         order,
         OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.INVALID, "the executor refused: " + why));
+            ExitCode.ERROR, ExecutionStatus.INVALID, "rejected by the executor: " + why));
   }
 
   /** Queues a report to be sent after the lock is released. */

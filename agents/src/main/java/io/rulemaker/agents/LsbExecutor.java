@@ -44,14 +44,18 @@ final class LsbExecutor implements Executor {
           OperationResult.failed(
               ExitCode.NOT_IMPLEMENTED,
               ExecutionStatus.NOT_SUPPORTED,
-              "init scripts know no [" + request.task() + "]"));
+              "init scripts do not support [" + request.task() + "]"));
       return;
     }
     String type = request.agent().type();
     if (!has(type)) {
       whenDone.accept(
           ProcessOutcomeMapper.notInstalled(
-              "init script [" + type + "] is not installed on this node: no " + script(type)));
+              "init script ["
+                  + type
+                  + "] is not installed on this node: "
+                  + script(type)
+                  + " not found"));
       return;
     }
     ProcessSpec spec =

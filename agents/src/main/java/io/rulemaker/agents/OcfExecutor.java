@@ -31,7 +31,7 @@ final class OcfExecutor implements Executor {
               "agent ["
                   + request.agent()
                   + "] is not installed on this node"
-                  + (script == null ? "" : ": no " + script)));
+                  + (script == null ? "" : ": " + script + " not found")));
       return;
     }
     ProcessSpec spec =
@@ -52,7 +52,7 @@ final class OcfExecutor implements Executor {
     String reason = ExitReasonExtractor.of(outcome.errors(), !expected);
     if (!isOcf(exitCode)) {
       if (reason.isEmpty()) {
-        reason = "the agent returned [" + exitCode + "], which is no OCF return code";
+        reason = "the agent returned [" + exitCode + "], which is not an OCF return code";
       }
       exitCode = ExitCode.ERROR;
     }

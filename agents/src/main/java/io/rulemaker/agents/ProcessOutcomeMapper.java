@@ -44,7 +44,7 @@ final class ProcessOutcomeMapper {
           new OperationResult(
               ExitCode.ERROR,
               ExecutionStatus.TIMEOUT,
-              "the agent did not end within [" + request.timeoutMs() + " ms] and was killed",
+              "the agent did not exit within [" + request.timeoutMs() + " ms] and was killed",
               text(outcome),
               outcome.elapsedMs());
       case NOT_STARTED ->

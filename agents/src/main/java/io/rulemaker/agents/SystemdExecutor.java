@@ -43,7 +43,7 @@ final class SystemdExecutor implements Executor {
               OperationResult.failed(
                   ExitCode.NOT_IMPLEMENTED,
                   ExecutionStatus.NOT_SUPPORTED,
-                  "systemd units know no [" + request.task() + "]"));
+                  "systemd units do not support [" + request.task() + "]"));
     }
   }
 
@@ -97,7 +97,7 @@ final class SystemdExecutor implements Executor {
   private static OperationResult monitorResult(OperationRequest request, ProcessOutcome outcome) {
     if (isSystemdUnavailable(outcome)) {
       return ProcessOutcomeMapper.notInstalled(
-          "this node runs without systemd, which unit [" + unit(request) + "] needs");
+          "unit [" + unit(request) + "] requires systemd, which is not running on this node");
     }
     if (outcome.exitCode() != 0) {
       return ProcessOutcomeMapper.result(request, outcome, ExitCode.ERROR, firstLine(outcome));

@@ -105,7 +105,7 @@ class AgentExecutorTest {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "promote", Map.of());
       assertEquals(1, result.exitCode());
-      assertEquals("the agent returned [42], which is no OCF return code", result.exitReason());
+      assertEquals("the agent returned [42], which is not an OCF return code", result.exitReason());
       assertEquals(1, agents.run(ENV, "notify", Map.of()).exitCode(), "killed by a signal");
     }
   }
@@ -166,7 +166,7 @@ class AgentExecutorTest {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", "none"))) {
       OperationResult probe = agents.run("systemd:nginx", "monitor", Map.of());
       assertEquals(5, probe.exitCode());
-      assertTrue(probe.exitReason().contains("without systemd"), probe.exitReason());
+      assertTrue(probe.exitReason().contains("requires systemd"), probe.exitReason());
       assertEquals(5, agents.run("systemd:nginx", "start", Map.of()).exitCode());
       assertEquals(0, agents.run("systemd:nginx", "stop", Map.of()).exitCode());
     }

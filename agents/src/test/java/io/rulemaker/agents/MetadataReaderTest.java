@@ -65,7 +65,7 @@ class MetadataReaderTest {
     assertTrue(message("Usage: db {start|stop}").contains("printed no meta-data"));
     assertTrue(
         message("<resource-agent name=\"x\">\n<broken></resource-agent>")
-            .contains("is no XML in line 2"));
+            .contains("has invalid XML on line 2"));
   }
 
   private static String message(String text) {

@@ -50,7 +50,7 @@ final class CommandOverview {
         witness          Run the tie-breaker for two-node clusters
         completion       Print the completion script for bash and zsh
       %s
-      See 'rulemaker COMMAND --help'. Set RULEMAKER_DEBUG=1 to print stack traces.
+      %s
       """;
 
   private CommandOverview() {}
@@ -69,6 +69,9 @@ final class CommandOverview {
         .usageMessage()
         .sectionKeys(List.of(SECTION))
         .sectionMap(
-            Map.of(SECTION, help -> TEXT.formatted(help.description().strip(), developers)));
+            Map.of(
+                SECTION,
+                help ->
+                    TEXT.formatted(help.description().strip(), developers, help.footer().strip())));
   }
 }

@@ -18,7 +18,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "rulemaker",
     description = "A high-availability cluster resource manager with rule-based policies.",
-    mixinStandardHelpOptions = true)
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    footer = "See 'rulemaker COMMAND --help'. Set RULEMAKER_DEBUG=1 to print stack traces.")
 public final class Main {
   private Main() {}
 

@@ -82,7 +82,7 @@ class ClusterCommandTest {
   @Test
   void initRequiresAddressForUnresolvableName() {
     assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "none.invalid", "s2=10.0.0.2"));
-    assertTrue(err.toString().contains("write none.invalid=IP"), err.toString());
+    assertTrue(err.toString().contains("specify its address as none.invalid=IP"), err.toString());
     assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "localhost", "s2=10.0.0.2"));
     assertFalse(Files.exists(config("l1")));
   }

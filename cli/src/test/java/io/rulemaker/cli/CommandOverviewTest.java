@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.live.CommandFactory;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

@@ -250,7 +250,7 @@ public final class DeviceActions {
   private static Result result(FenceDevice device, String action, ProcessOutcome outcome) {
     String reason =
         switch (outcome.ending()) {
-          case TIMED_OUT -> "ran out of time after [" + outcome.elapsedMs() + " ms]";
+          case TIMED_OUT -> "timed out after [" + outcome.elapsedMs() + " ms]";
           case NOT_STARTED -> outcome.errors();
           case EXITED -> "returned [" + outcome.exitCode() + "]" + lastLine(outcome.errors());
         };

@@ -46,7 +46,7 @@ public final class DeviceExecutor implements Executor {
               OperationResult.failed(
                   ExitCode.NOT_IMPLEMENTED,
                   ExecutionStatus.NOT_SUPPORTED,
-                  "fence devices know no [" + request.task() + "]"));
+                  "fence devices do not support [" + request.task() + "]"));
     }
   }
 

@@ -170,14 +170,18 @@ public final class DeviceFencer {
       FenceDevice device = configured.device(id);
       if (device == null) {
         String problem =
-            "level [" + level.index() + "] names [" + id + "], which this node may not use";
+            "level ["
+                + level.index()
+                + "] includes ["
+                + id
+                + "], which this node is not allowed to use";
         return CompletableFuture.completedFuture(new FencingAttempt(List.of(), problem));
       } else if (!skipped.contains(device)) {
         devices.add(device);
       }
     }
     String problem =
-        "not every device of level [" + level.index() + "] reaches [" + request.target() + "]";
+        "not every device of level [" + level.index() + "] can fence [" + request.target() + "]";
     return Futures.filter(devices, device -> targets.reaches(device, request.target()))
         .thenApply(
             usable ->
@@ -211,7 +215,7 @@ public final class DeviceFencer {
   private static FencingResult noDeviceResult(FencingRequest request) {
     return new FencingResult(
         Outcome.NO_DEVICE,
-        "no fence device reaches ["
+        "no fence device can fence ["
             + request.target()
             + "]; check pcmk_host_list and pcmk_host_map of the stonith resources",
         null);

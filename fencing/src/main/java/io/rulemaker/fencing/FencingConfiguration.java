@@ -74,7 +74,7 @@ public final class FencingConfiguration {
           foreign.add(device);
         }
       } catch (IllegalArgumentException e) {
-        problems.accept("fence device [" + id + "] is not used: " + e.getMessage());
+        problems.accept("fence device [" + id + "] is ignored: " + e.getMessage());
       }
     }
     return new FencingConfiguration(

@@ -64,7 +64,8 @@ final class Unfencer {
       FencingConfiguration configured, FenceDevice device, FencingRequest request) {
     String target = request.target();
     if (!configured.devices().contains(device)) {
-      String reason = "no online member that may use device [" + device.id() + "] could run it";
+      String reason =
+          "no online member that is allowed to use device [" + device.id() + "] could run it";
       return CompletableFuture.completedFuture(new FencingResult(Outcome.NO_DEVICE, reason, null));
     }
     return actions

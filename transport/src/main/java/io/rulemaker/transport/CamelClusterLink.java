@@ -65,7 +65,7 @@ public final class CamelClusterLink implements ClusterLink {
       }
     }
     return new LinkException(
-        "the link to the other members cannot be opened: " + thrown.getMessage(), thrown);
+        "cannot open the link to the other members: " + thrown.getMessage(), thrown);
   }
 
   @Override

@@ -87,7 +87,8 @@ final class MemberComponent extends DefaultComponent {
       }
       if (exchange.getException() != null) {
         getExceptionHandler()
-            .handleException("An arrival was lost", exchange, exchange.getException());
+            .handleException(
+                "Failed to process an incoming message", exchange, exchange.getException());
       }
     }
   }

@@ -104,7 +104,7 @@ public final class WireFormat {
     Class<?> other = types.put(type.getSimpleName(), type.asSubclass(Message.class));
     if (other != null) {
       throw new IllegalStateException(
-          "two messages have one name: " + other.getName() + " and " + type.getName());
+          "duplicate message type name: " + other.getName() + " and " + type.getName());
     }
   }
 
@@ -135,7 +135,7 @@ public final class WireFormat {
     try {
       return json.writeValueAsBytes(root);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a message of ours cannot be written: " + envelope, e);
+      throw new IllegalStateException("cannot serialize message: " + envelope, e);
     }
   }
 
@@ -153,19 +153,20 @@ public final class WireFormat {
       int schema = root.path("schema").asInt(0);
       if (schema < 1 || schema > SCHEMA) {
         throw new WireException(
-            "message in schema [%s], but this version reads 1 to [%s]; upgrade this node"
+            ("message has schema version [%s], but this node supports 1 to [%s];"
+                    + " upgrade this node")
                 .formatted(schema, SCHEMA),
             number,
             null);
       }
       Message message = json.treeToValue(root.path("body"), Message.class);
       if (message == null) {
-        throw new WireException("message without body", number, null);
+        throw new WireException("the message has no body", number, null);
       }
       return Optional.of(new Envelope(root.path("sender").asText(), number, message));
     } catch (InvalidTypeIdException e) {
       if (e.getTypeId() == null) {
-        throw new WireException("message without type", number, e);
+        throw new WireException("the message has no type", number, e);
       }
       return Optional.empty();
     } catch (IOException | RuntimeException e) {

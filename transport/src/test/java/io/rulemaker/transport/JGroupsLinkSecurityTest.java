@@ -206,15 +206,16 @@ class JGroupsLinkSecurityTest {
     PeerScheduler a = group.startWith(KEY, "a");
     a.await(0, line -> line.startsWith("LINK b 0: connection refused"), "why b is missing");
     group.startWith(PeerGroup.newKey(), "b");
-    a.await(0, line -> line.startsWith("LINK b 0: it shows the certificate of another"), "b's key");
+    a.await(0, line -> line.startsWith("LINK b 0: its certificate belongs to another"), "b's key");
   }
 
   @Test
   void rejectsLoopbackAddressWhenPeersAreRemote() {
     Map<String, String> members = Map.of("a", "127.0.1.1:5405", "b", "192.0.2.1:5405");
     assertEquals(
-        "address of node [a] is [127.0.1.1:5405] here, at which no other host can reach it; write"
-            + " its IP address, or take [a] out of the line with [127.0.1.1] in /etc/hosts",
+        "address of node [a] resolves to [127.0.1.1:5405], which other hosts cannot"
+            + " reach; specify its IP address, or remove [a] from the [127.0.1.1] line in"
+            + " /etc/hosts",
         refusal(new LinkSettings("a", "test", "127.0.1.1:5405", members, KEY, 1_000)));
   }
 
@@ -275,9 +276,9 @@ class JGroupsLinkSecurityTest {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + other.getLocalPort();
       assertEquals(
-          "address ["
+          "cannot listen on ["
               + address
-              + "] cannot be listened on: it is in use, or not an address of this host",
+              + "]: the address is in use, or does not belong to this host",
           refusal(settings(address, KEY)));
     }
   }
@@ -285,8 +286,8 @@ class JGroupsLinkSecurityTest {
   @Test
   void rejectsAddressOfAnotherHost() {
     assertEquals(
-        "address [192.0.2.1:5405] cannot be listened on: it is in use, or not an address of this"
-            + " host",
+        "cannot listen on [192.0.2.1:5405]: the address is in use, or does not belong"
+            + " to this host",
         refusal(settings("192.0.2.1:5405", KEY)));
   }
 
@@ -316,8 +317,8 @@ class JGroupsLinkSecurityTest {
     }
     List<String> bad = List.of("192.0.2.1:5405", "198.51.100.1:5405");
     assertEquals(
-        "address [192.0.2.1:5405, 198.51.100.1:5405] cannot be listened on: it is in use, or not an"
-            + " address of this host",
+        "cannot listen on [192.0.2.1:5405, 198.51.100.1:5405]: the address is in use,"
+            + " or does not belong to this host",
         refusal(new LinkSettings("a", "test", bad, Map.of(), KEY, 1_000)));
   }
 
@@ -371,7 +372,8 @@ class JGroupsLinkSecurityTest {
   @Test
   void rejectsTooShortFailureTimeout() {
     assertEquals(
-        "loss-detection time [100 ms] is less than [300 ms]: a busy host would look lost",
+        "loss-detection time [100 ms] is below the minimum of [300 ms]: a busy host"
+            + " would be declared lost",
         refusal(new LinkSettings("a", "test", "127.0.0.1:5405", Map.of(), KEY, 100)));
   }
 }

@@ -366,12 +366,12 @@ class WireFormatTest {
   @Test
   void reportsReasonForUnreadableMessage() {
     assertEquals(
-        "message in schema [2], but this version reads 1 to [1]; upgrade this node",
+        "message has schema version [2], but this node supports 1 to [1]; upgrade this node",
         message("{\"schema\":2,\"body\":{\"is\":\"ShutdownRequested\",\"node\":\"n\"}}"));
     assertTrue(message("\u0000\u0001garbage").startsWith("malformed message: "));
-    assertEquals("message without body", message("{\"schema\":1}"));
-    assertEquals("message without type", message("{\"schema\":1,\"body\":{\"node\":\"n\"}}"));
-    assertTrue(message("[]").startsWith("message in schema [0]"));
+    assertEquals("the message has no body", message("{\"schema\":1}"));
+    assertEquals("the message has no type", message("{\"schema\":1,\"body\":{\"node\":\"n\"}}"));
+    assertTrue(message("[]").startsWith("message has schema version [0]"));
   }
 
   private String message(String json) {

@@ -41,7 +41,7 @@ public final class MetadataReader {
     int end = text.lastIndexOf("</resource-agent>");
     if (start < 0 || end < start) {
       throw new MetadataException(
-          "agent [" + agent + "] printed no meta-data; is it really an agent?");
+          "agent [" + agent + "] printed no meta-data; check that it is a resource agent");
     }
     String document = text.substring(start, end + "</resource-agent>".length());
     try {
@@ -51,7 +51,7 @@ public final class MetadataReader {
       throw new MetadataException(
           "the meta-data of agent ["
               + agent
-              + "] is no XML in line "
+              + "] has invalid XML on line "
               + e.getLocation().getLineNumber(),
           e);
     }
@@ -97,7 +97,7 @@ public final class MetadataReader {
       }
     }
     if (depth != 0) {
-      throw new XMLStreamException("unfinished document", xml.getLocation());
+      throw new XMLStreamException("unexpected end of document", xml.getLocation());
     }
     return new AgentMetadata(name, version, summary, description, parameters, actions);
   }

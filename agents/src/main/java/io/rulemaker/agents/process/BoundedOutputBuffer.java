@@ -44,6 +44,6 @@ final class BoundedOutputBuffer {
   /** Returns the text collected so far, with a note if it was truncated. */
   synchronized String text() {
     String text = kept.toString(StandardCharsets.UTF_8);
-    return truncated ? text + "\n[output cut after " + limitBytes + " bytes]" : text;
+    return truncated ? text + "\n[output truncated after " + limitBytes + " bytes]" : text;
   }
 }

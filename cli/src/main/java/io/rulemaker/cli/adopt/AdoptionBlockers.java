@@ -31,7 +31,7 @@ final class AdoptionBlockers {
           "lvmlockd", DLM,
           "booth-site", "needs booth, which is not supported: its tickets would not be renewed",
           "remote",
-              "uses pacemaker_remote: convert it to an executor" + " (docs/reference/executors.md)",
+              "uses pacemaker_remote: convert it to an executor (docs/reference/executors.md)",
           "fence_watchdog",
               "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
                   + " 'watchdog' in node.yaml");

@@ -11,7 +11,7 @@ import picocli.CommandLine.IFactory;
 
 /** The commands for the running cluster. */
 public final class LiveCommands {
-  /** The command names, in the order shown in the help. */
+  /** The command names. */
   public static final List<String> NAMES =
       List.of(
           "status",

@@ -169,7 +169,7 @@ class IntegrationsTest {
       member.look();
     }
     String problem = IntegrationStates.problems(cluster.cib).get("hook");
-    assertTrue(problem.contains("503") && problem.contains("1 events wait"), problem);
+    assertTrue(problem.contains("503") && problem.contains("1 events queued"), problem);
     answer = 204;
     assertEquals("demo/3-7-0 n3 was lost", next());
     while (!IntegrationStates.problems(cluster.cib).isEmpty()) {

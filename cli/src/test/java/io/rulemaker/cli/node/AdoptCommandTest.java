@@ -219,7 +219,7 @@ class AdoptCommandTest {
   @CsvSource({
     "meta, remote-node, guest, r [remote-node] defines a guest node",
     "instance, fstype, gfs2, r [fstype] needs the DLM",
-    "instance, password, lrm://, r [password] is a secret"
+    "instance, password, lrm://, r [password] is stored in Pacemaker's secret files"
   })
   void rejectsUnsupportedResourceAttributes(String set, String name, String value, String reason)
       throws Exception {

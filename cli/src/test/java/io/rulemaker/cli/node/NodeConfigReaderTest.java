@@ -158,8 +158,8 @@ class NodeConfigReaderTest {
         "security.protocol: SSL|security.protocol:|9|has an empty value",
         "replication: 2|replication: 0|7|must be from 1 to 9",
         "replication: 2|replication: many|7|[replication] must be an integer, but is [many]",
-        "security.protocol: SSL|secruity.protocol: SSL|9|is no property of a Kafka client",
-        "security.protocol: SSL|acks: 0|9|is set by Rulemaker itself",
+        "security.protocol: SSL|secruity.protocol: SSL|9|is not a Kafka client property",
+        "security.protocol: SSL|acks: 0|9|is managed by Rulemaker",
         "members: [s1, s2, s3]|members: [s2, s3]|1|is not one of the members",
         "node: s1|node: s1@loss-detection: 500ms|2|must be a duration from 1000ms"
       })

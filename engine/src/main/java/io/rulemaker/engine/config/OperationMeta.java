@@ -181,7 +181,7 @@ final class OperationMeta {
     } else if (intervalMs > 0 && table.containsKey("interval-origin")) {
       invalid(
           "interval-origin",
-          "use a date such as 2005-05-01 12:00:00Z; the value is ignored until this is" + " fixed");
+          "use a date such as 2005-05-01 12:00:00Z; the value is ignored until this is fixed");
     }
   }
 

@@ -17,7 +17,7 @@ final class OperationReader {
       if (primitive.config.definition().child("operations") != null) {
         cluster.error(
             primitive.config.definition(),
-            "the id-ref of <operations> cannot be resolved, so the resource has no" + " operations",
+            "the id-ref of <operations> cannot be resolved, so the resource has no operations",
             "set id-ref to the id of an <operations> element");
       }
       return;

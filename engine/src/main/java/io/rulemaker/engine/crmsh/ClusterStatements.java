@@ -185,7 +185,7 @@ final class ClusterStatements {
     Element nodes = sections.configuration().child("nodes");
     if (nodes == null || nodes.children("node").isEmpty()) {
       throw words.error(
-          "no nodes are configured yet; specify the target before the devices: NODE:" + " DEVICES");
+          "no nodes are configured yet; specify the target before the devices: NODE: DEVICES");
     }
     return nodes.children("node").stream().map(node -> node.get("uname")).toList();
   }

@@ -114,7 +114,7 @@ final class ClusterCheck {
     if (!cluster.options().fencingEnabled) {
       cluster.warn(
           section,
-          "fencing is disabled: resources of a lost node can be active twice (split" + " brain)",
+          "fencing is disabled: resources of a lost node can be active twice (split brain)",
           "configure fence devices and set fencing-enabled=true");
     } else if (!cluster.fencingAvailable() && !cluster.resources.isEmpty()) {
       cluster.error(

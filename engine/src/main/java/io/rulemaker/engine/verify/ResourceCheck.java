@@ -287,7 +287,7 @@ final class ResourceCheck {
     if (drbd && !clone.notifies()) {
       cluster.warn(
           clone.config.definition(),
-          "DRBD requires notifications: without them its instances never connect or" + " promote",
+          "DRBD requires notifications: without them its instances never connect or promote",
           "set notify=true for " + clone.id);
     }
   }

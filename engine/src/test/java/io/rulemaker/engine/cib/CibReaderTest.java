@@ -94,7 +94,7 @@ class CibReaderTest {
   @Test
   void rejectsWrongRootElement() {
     assertEquals(
-        "Root element is [html] (in.xml:1:7): expected a complete document with root" + " <cib>",
+        "Root element is [html] (in.xml:1:7): expected a complete document with root <cib>",
         refusal("<html><body/></html>"));
   }
 

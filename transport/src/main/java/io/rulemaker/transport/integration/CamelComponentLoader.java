@@ -58,7 +58,7 @@ public final class CamelComponentLoader {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the JVM gives a location that is none", e);
+      throw new IllegalStateException("the JVM reported an invalid code location", e);
     }
   }
 
@@ -66,7 +66,7 @@ public final class CamelComponentLoader {
     try {
       return jar.toUri().toURL();
     } catch (MalformedURLException e) {
-      throw new IllegalStateException("[" + jar + "] has no address", e);
+      throw new IllegalStateException("cannot convert [" + jar + "] to a URL", e);
     }
   }
 }

@@ -170,7 +170,7 @@ public final class IntegrationLink implements AutoCloseable {
       throw new IOException(
           "the component for ["
               + integration.kind().text()
-              + "] is not installed: the folder integrations of this program lacks it");
+              + "] is missing from the integrations directory of this installation");
     }
     return context.getComponent(scheme).createEndpoint(uri, options);
   }
@@ -260,7 +260,8 @@ public final class IntegrationLink implements AutoCloseable {
   private Processor syslog() throws IOException {
     URI server = URI.create("udp://" + integration.get("server", ""));
     if (server.getHost() == null) {
-      throw new IOException("server [" + integration.get("server", "") + "] is no HOST[:PORT]");
+      throw new IOException(
+          "invalid server [" + integration.get("server", "") + "]; expected HOST[:PORT]");
     }
     return new SyslogSender(server.getHost(), server.getPort() < 0 ? 514 : server.getPort());
   }

@@ -39,7 +39,7 @@ final class Addresses {
       return new InetSocketAddress(InetAddress.getByName(host), port);
     } catch (UnknownHostException e) {
       throw new LinkException(
-          what + " [" + text + "] cannot be resolved; write an IP address or mend the name service",
+          what + " [" + text + "] cannot be resolved; specify an IP address or fix name resolution",
           e);
     }
   }
@@ -67,13 +67,13 @@ final class Addresses {
         throw new LinkException(
             "address of node ["
                 + (ownIsLocal ? node : peer)
-                + "] is ["
+                + "] resolves to ["
                 + text(local)
-                + "] here, at which no other host can reach it; write its IP address, or take ["
+                + "], which other hosts cannot reach; specify its IP address, or remove ["
                 + (ownIsLocal ? node : peer)
-                + "] out of the line with ["
+                + "] from the ["
                 + local.getAddress().getHostAddress()
-                + "] in /etc/hosts",
+                + "] line in /etc/hosts",
             null);
       }
     }

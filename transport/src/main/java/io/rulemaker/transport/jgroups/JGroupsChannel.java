@@ -77,7 +77,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
     if (settings.lossDetectionMs() < LinkSettings.MIN_FAILURE_TIMEOUT_MS) {
       throw new LinkException(
-          "loss-detection time [%s ms] is less than [%s ms]: a busy host would look lost"
+          ("loss-detection time [%s ms] is below the minimum of [%s ms]: a busy host"
+                  + " would be declared lost")
               .formatted(settings.lossDetectionMs(), LinkSettings.MIN_FAILURE_TIMEOUT_MS),
           null);
     }
@@ -211,14 +212,14 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof BindException) {
         return new LinkException(
-            "address ["
+            "cannot listen on ["
                 + addresses()
-                + "] cannot be listened on: it is in use, or not an address of this host",
+                + "]: the address is in use, or does not belong to this host",
             thrown);
       }
     }
     return new LinkException(
-        "the members cannot be joined from [" + addresses() + "]: " + thrown.getMessage(), thrown);
+        "cannot join the cluster from [" + addresses() + "]: " + thrown.getMessage(), thrown);
   }
 
   private String addresses() {

@@ -36,28 +36,27 @@ final class LinkFailures {
 
   /** Returns why a member cannot be reached on a link. */
   String text(Address member, int link) {
-    return latest.getOrDefault(
-        new Way(member, link), "the connection is made, but nothing is heard on it");
+    return latest.getOrDefault(new Way(member, link), "connected, but no traffic received");
   }
 
   private static String text(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException && !isTimeoutError(cause)) {
-        return "connection refused: no node service listens there";
+        return "connection refused: the node service is not listening";
       }
       if (cause instanceof SocketTimeoutException
           || cause instanceof NoRouteToHostException
           || isTimeoutError(cause)) {
-        return "no answer: the host is down, or a firewall is in between";
+        return "no response: the host is down, or blocked by a firewall";
       }
       if (cause instanceof GeneralSecurityException) {
-        return "it shows the certificate of another cluster: let one of the two hosts join anew";
+        return "its certificate belongs to another cluster: rejoin one of the two hosts";
       }
     }
     if (thrown instanceof SSLException && !(thrown.getCause() instanceof IOException)) {
-      return "what listens there is no node service: " + thrown.getMessage();
+      return "the peer is not a node service: " + thrown.getMessage();
     }
-    return "the connection broke off: " + thrown.getMessage();
+    return "the connection failed: " + thrown.getMessage();
   }
 
   /**

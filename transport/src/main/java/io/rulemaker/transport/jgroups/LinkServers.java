@@ -89,12 +89,11 @@ final class LinkServers {
     if (!complained[link]) {
       complained[link] = true;
       LOG.warn(
-          "Link {}: address [{}] cannot be listened on ({}); trying again, while the other links"
-              + " are used",
+          "Link {}: cannot listen on [{}] ({}); retrying, and using the other links meanwhile",
           link,
           text(link),
           why instanceof BindException
-              ? "it is in use, or not an address of this host now"
+              ? "the address is in use, or is not currently assigned to this host"
               : why.getMessage());
     }
   }

@@ -93,7 +93,7 @@ final class SenderAuthentication {
       mac.update(body, 0, length);
       return Arrays.copyOf(mac.doFinal(), BYTES);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a message cannot be signed", e);
+      throw new IllegalStateException("cannot sign a message", e);
     }
   }
 
@@ -101,7 +101,7 @@ final class SenderAuthentication {
     try {
       return new SecretKeySpec(key.secret(executor, PURPOSE), ALGORITHM);
     } catch (LinkException e) {
-      throw new IllegalStateException("a key that was used before", e);
+      throw new IllegalStateException("cannot derive the message authentication key", e);
     }
   }
 }

@@ -87,34 +87,33 @@ final class BrokerErrors {
       return new BrokerProbe(settings)
           .trouble()
           .orElse(
-              "do not answer; check bootstrap and security.protocol in node.yaml, and the log of"
-                  + " the brokers");
+              "are not responding; check bootstrap and security.protocol in node.yaml,"
+                  + " and the broker logs");
     }
     if (isUnresolved(cause)) {
-      return "have no address that this node can find; check bootstrap in node.yaml, and the name"
-          + " service";
+      return "cannot be resolved; check bootstrap in node.yaml, and name resolution";
     }
     if (cause instanceof SslAuthenticationException) {
-      return "are not reached by TLS: "
+      return "failed the TLS handshake: "
           + said
           + " ("
           + firstLine(last(cause))
           + "); check security.protocol, ssl.truststore.* and ssl.keystore.* of the bus in"
-          + " node.yaml, and the certificate of the brokers";
+          + " node.yaml, and the broker certificates";
     }
     if (cause instanceof AuthenticationException) {
-      return "refuse this node: "
+      return "failed to authenticate this node: "
           + said
-          + "; check sasl.mechanism and sasl.jaas.config of the bus in node.yaml, and the user at"
-          + " the brokers";
+          + "; check sasl.mechanism and sasl.jaas.config of the bus in node.yaml, and the"
+          + " user's credentials on the brokers";
     }
     if (cause instanceof AuthorizationException) {
       return forbidden(settings, cause, doing);
     }
     if (cause instanceof InvalidReplicationFactorException) {
-      return "cannot keep ["
+      return "cannot provide replication factor ["
           + settings.replication()
-          + "] copies of a topic: "
+          + "]: "
           + said
           + "; start more brokers, or lower replication in node.yaml";
     }

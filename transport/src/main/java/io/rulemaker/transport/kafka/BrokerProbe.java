@@ -69,10 +69,10 @@ final class BrokerProbe {
       first = firstByte();
     } catch (IOException e) {
       return Optional.of(
-          "are not there ("
+          "are unreachable ("
               + e.getMessage()
-              + "); check bootstrap in node.yaml, that they run, and what filters packets on the"
-              + " way");
+              + "); check bootstrap in node.yaml, that the brokers are running, and any"
+              + " firewalls");
     }
     if (first == TLS_ALERT && !usesTls) {
       return Optional.of(expectTls());
@@ -80,8 +80,8 @@ final class BrokerProbe {
     if (first == RESPONSE_FIRST_BYTE && usesTls) {
       String plain = protocol().startsWith("SASL_") ? "SASL_PLAINTEXT" : "PLAINTEXT";
       return Optional.of(
-          "do not speak TLS at this port; check bootstrap in node.yaml, or set security.protocol of"
-              + " the bus to ["
+          "do not use TLS on this port; check bootstrap in node.yaml, or set"
+              + " security.protocol of the bus to ["
               + plain
               + "]");
     }
@@ -89,8 +89,8 @@ final class BrokerProbe {
   }
 
   private String expectTls() {
-    return "expect TLS at this port; check bootstrap in node.yaml, or set security.protocol of the"
-        + " bus to ["
+    return "require TLS on this port; check bootstrap in node.yaml, or set"
+        + " security.protocol of the bus to ["
         + (protocol().startsWith("SASL_") ? "SASL_SSL" : "SSL")
         + "]";
   }

@@ -102,7 +102,7 @@ final class EncryptedRecordCodec {
     try {
       return record(topic, 0, kind, "", "", json.writeValueAsBytes(presence));
     } catch (IOException e) {
-      throw new IllegalStateException("a record of ours cannot be written: " + presence, e);
+      throw new IllegalStateException("cannot serialize record: " + presence, e);
     }
   }
 
@@ -162,7 +162,7 @@ final class EncryptedRecordCodec {
       System.arraycopy(proof, 0, all, body.length, proof.length);
       return all;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a record cannot be sealed", e);
+      throw new IllegalStateException("cannot encrypt a record", e);
     }
   }
 
@@ -226,7 +226,7 @@ final class EncryptedRecordCodec {
         }
       }
     } catch (IOException e) {
-      warnings.say("A record of member [" + label.from() + "] is malformed: " + e.getMessage());
+      warnings.say("Malformed record from member [" + label.from() + "]: " + e.getMessage());
     }
     return Optional.empty();
   }
@@ -275,8 +275,8 @@ final class EncryptedRecordCodec {
     if (!header(record, "format").equals(FORMAT)) {
       warnings.say(
           String.format(
-              "A record in topic [%s] has format [%s], but this version reads [%s]; upgrade"
-                  + " this node, or keep others from writing there",
+              "A record in topic [%s] has format [%s], but this version reads [%s];"
+                  + " upgrade this node, or restrict write access to the topic",
               record.topic(), printable(header(record, "format")), FORMAT));
       return Optional.empty();
     }
@@ -285,8 +285,9 @@ final class EncryptedRecordCodec {
     if (body.isEmpty()) {
       warnings.say(
           String.format(
-              "A record of [%s] in topic [%s] was not sealed with key [%s]: copy"
-                  + " cluster.key from one member to all, or keep others from writing there",
+              "A record from [%s] in topic [%s] was not encrypted with key [%s]: copy"
+                  + " cluster.key from one member to all others, or restrict write access to"
+                  + " the topic",
               printable(label.from()), record.topic(), settings.key()));
       return Optional.empty();
     }

@@ -95,7 +95,7 @@ record KafkaAclChecker(KafkaSettings settings) {
       Set<String> names,
       Set<AclOperation> add,
       String option) {
-    return "do not allow this node "
+    return "deny this node "
         + missing.stream().sorted().map(KafkaAclChecker::word).collect(Collectors.joining(", "))
         + " on "
         + kind

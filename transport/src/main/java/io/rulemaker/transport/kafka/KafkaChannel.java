@@ -205,7 +205,7 @@ public final class KafkaChannel implements MemberChannel {
       } catch (RetriableBrokerException e) {
         handleBrokersUnavailable(e);
       } catch (LinkException e) {
-        LOG.error("{}; trying again", e.getMessage());
+        LOG.error("{}; retrying", e.getMessage());
         tell(List.of(settings.node()), true);
       } catch (KafkaException e) {
         warnings.say(BrokerErrors.text(settings, e, AclOperation.READ));
@@ -290,7 +290,7 @@ public final class KafkaChannel implements MemberChannel {
 
   /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
   private void handleBrokersUnavailable(RetriableBrokerException e) {
-    warnings.say(e.getMessage() + "; trying again");
+    warnings.say(e.getMessage() + "; retrying");
     tell(List.of(settings.node()), true);
   }
 
@@ -315,7 +315,7 @@ public final class KafkaChannel implements MemberChannel {
     } else if (!settings.executor()
         && !presencePublisher.isJoining()
         && view.members().size() > 1) {
-      outranked("it was silent for so long that the others hold it lost");
+      outranked("it was silent for so long that the other members consider it lost");
     }
   }
 
@@ -378,8 +378,8 @@ public final class KafkaChannel implements MemberChannel {
   private void reportBrokerConnectivity(boolean cutOff) {
     if (cutOff) {
       LOG.warn(
-          "Cut off from brokers [{}]: what runs here is kept running, nothing is decided; after"
-              + " further {} ms no-quorum-policy is followed. Waiting for the brokers",
+          "Disconnected from brokers [{}]: resources keep running, but no decisions"
+              + " are made; no-quorum-policy applies in {} ms. Reconnecting",
           settings.brokers(),
           2L * settings.lossDetectionMs());
     } else {

@@ -82,7 +82,7 @@ public record KafkaSettings(
   /** Returns the reason why operators may not set a client property; empty if they may. */
   public static Optional<String> whyNot(String property) {
     if (RESERVED_PROPERTIES.contains(property)) {
-      return Optional.of("is set by Rulemaker itself; take it out");
+      return Optional.of("is managed by Rulemaker; remove it");
     }
     Set<String> known = new HashSet<>(AdminClientConfig.configNames());
     known.addAll(ProducerConfig.configNames());
@@ -92,7 +92,7 @@ public record KafkaSettings(
     if (known.contains(property) || property.startsWith("sasl.") || property.startsWith("ssl.")) {
       return Optional.empty();
     }
-    return Optional.of("is no property of a Kafka client; see its documentation");
+    return Optional.of("is not a Kafka client property; see the Kafka documentation");
   }
 
   /** Returns whether the value of a property is secret. */

@@ -93,7 +93,7 @@ final class KafkaTopics {
       throw BrokerErrors.of(settings, e, doing);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LinkException("interrupted while the topics were made", e);
+      throw new LinkException("interrupted while creating the topics", e);
     }
   }
 
@@ -210,14 +210,14 @@ final class KafkaTopics {
       throws RetriableBrokerException {
     TopicDescription topic = topics.get(name);
     if (topic == null) {
-      throw wrong(name, "was made, but does not appear", "look at the log of the brokers");
+      throw wrong(name, "was created, but is not visible", "check the broker logs");
     }
     int there = topic.partitions().size();
     if (partitions != 0 && there != partitions) {
       throw wrong(
           name,
           "has [" + there + "] partitions, but must have [" + partitions + "]",
-          "stop all members and delete it: it is made anew");
+          "stop all members and delete the topic; it is recreated automatically");
     }
     Config config = configs.get(name);
     for (Map.Entry<String, String> must : required().entrySet()) {
@@ -252,9 +252,9 @@ final class KafkaTopics {
     int fewest = topics.stream().mapToInt(KafkaTopics::copies).min().orElse(0);
     if (fewest < settings.replication()) {
       LOG.warn(
-          "Topics {} are kept on [{}] brokers each, but node.yaml asks for [{}]: the loss of a"
-              + " broker may stop the cluster; add copies with kafka-reassign-partitions.sh, or set"
-              + " replication to [{}]",
+          "Topics {} have replication factor [{}], but node.yaml specifies [{}]:"
+              + " losing a broker may stop the cluster; add replicas with"
+              + " kafka-reassign-partitions.sh, or set replication to [{}]",
           topics.stream()
               .filter(topic -> copies(topic) == fewest)
               .map(TopicDescription::name)

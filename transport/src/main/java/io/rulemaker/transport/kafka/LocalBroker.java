@@ -63,7 +63,7 @@ public final class LocalBroker implements AutoCloseable {
     format.addAll(List.of("-c", properties.toString()));
     format.addAll(settings.format());
     if (java(format).waitFor() != 0) {
-      throw new IOException("the broker's storage was not made: " + Files.readString(log));
+      throw new IOException("cannot format the broker's storage: " + Files.readString(log));
     }
     begin();
   }
@@ -113,7 +113,7 @@ public final class LocalBroker implements AutoCloseable {
     while (!isListening()) {
       if (!process.isAlive() || System.currentTimeMillis() > deadline) {
         process.destroyForcibly();
-        throw new IOException("the broker does not start: " + Files.readString(log));
+        throw new IOException("the broker failed to start: " + Files.readString(log));
       }
       Thread.sleep(100);
     }

@@ -174,7 +174,7 @@ final class MessageSender implements AutoCloseable {
   private boolean isObsolete(long atNs) {
     boolean late = isStale(atNs);
     if (late && leader != null) {
-      lost(new KafkaException("they waited too long"));
+      lost(new KafkaException("the messages expired in the send queue"));
     }
     return late;
   }
@@ -229,7 +229,7 @@ final class MessageSender implements AutoCloseable {
       }
       leader.commitTransaction();
       if (isStale(begunNs)) {
-        lost(new KafkaException("the brokers took too long to confirm"));
+        lost(new KafkaException("the brokers did not acknowledge in time"));
         return;
       }
       acts.forEach(Runnable::run);
@@ -276,10 +276,10 @@ final class MessageSender implements AutoCloseable {
     discardLeaderProducer();
     outranked.accept(
         e instanceof ProducerFencedException || e instanceof InvalidProducerEpochException
-            ? "the brokers refuse its orders: another member leads"
+            ? "the brokers fenced its producer because another member is the leader"
             : BrokerErrors.isAuthFailure(e)
                 ? BrokerErrors.text(settings, e, AclOperation.WRITE)
-                : "the brokers did not confirm its orders: " + e.getMessage());
+                : "the brokers did not acknowledge its messages: " + e.getMessage());
   }
 
   private void discardLeaderProducer() {

@@ -114,7 +114,7 @@ final class RecordCipher {
     try {
       return cipher(Cipher.ENCRYPT_MODE, by, label).doFinal(plain);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a record cannot be sealed", e);
+      throw new IllegalStateException("cannot encrypt a record", e);
     }
   }
 

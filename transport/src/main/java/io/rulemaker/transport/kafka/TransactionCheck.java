@@ -66,9 +66,10 @@ record TransactionCheck(KafkaSettings settings, int patienceMs) {
     return new RetriableBrokerException(
         "brokers ["
             + settings.brokers()
-            + "] answer, but none of them coordinates transactions; check whether topic"
-            + " [__transaction_state] has a leader, and transaction.state.log.replication.factor of"
-            + " the brokers asks for more of them than there are",
+            + "] are reachable, but no transaction coordinator is available; check that"
+            + " topic [__transaction_state] has a leader, and that"
+            + " transaction.state.log.replication.factor does not exceed the number of"
+            + " brokers",
         cause);
   }
 }

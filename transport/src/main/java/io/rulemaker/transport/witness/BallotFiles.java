@@ -37,7 +37,11 @@ public final class BallotFiles {
       return WitnessState.blank(UUID.randomUUID().toString().substring(0, 8));
     } catch (JsonProcessingException e) {
       throw new IOException(
-          "[" + file + "] is damaged; remove it, and the cluster takes this for a new witness", e);
+          "["
+              + file
+              + "] is corrupt; remove it, after which the cluster treats this witness as a"
+              + " new one",
+          e);
     }
   }
 
@@ -48,7 +52,7 @@ public final class BallotFiles {
       durable.write(json.writeValueAsBytes(ballot)).commit();
     } catch (IOException e) {
       throw new UncheckedIOException(
-          new IOException("[" + file + "] cannot be written: " + e.getMessage(), e));
+          new IOException("cannot write [" + file + "]: " + e.getMessage(), e));
     }
   }
 

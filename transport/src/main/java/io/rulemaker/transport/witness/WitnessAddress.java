@@ -46,11 +46,11 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     Matcher parts = ADDRESS_PATTERN.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "[" + text + "] is no address of a witness; write HOST or HOST:PORT");
+          "invalid witness address [" + text + "]; expected HOST or HOST:PORT");
     }
     int port = parts.group(2) == null ? PORT : Integer.parseInt(parts.group(2));
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("[" + port + "] is no port; write 1 to 65535");
+      throw new IllegalArgumentException("invalid port [" + port + "]; expected 1 to 65535");
     }
     return new WitnessAddress(parts.group(1).replaceAll("[\\[\\]]", ""), port, parts.group(3));
   }
@@ -61,7 +61,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
       return HexFormat.of().formatHex(digest, 0, FINGERPRINT_BYTES);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a certificate that was read", e);
+      throw new IllegalStateException("cannot encode the certificate", e);
     }
   }
 
@@ -93,7 +93,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
         return new WitnessAddress(host, port, fingerprint(peerCertificate(socket)));
       }
     } catch (GeneralSecurityException e) {
-      throw new IOException("TLS cannot be used: " + e.getMessage(), e);
+      throw new IOException("cannot initialize TLS: " + e.getMessage(), e);
     }
   }
 
@@ -120,16 +120,17 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   /** Describes why a witness is unreachable and how to fix it. */
   public static String obstacle(IOException e) {
     if (e instanceof ConnectException) {
-      return "connection refused: no witness listens there; start 'rulemaker witness run'";
+      return "connection refused: the witness is not listening; start it with 'rulemaker"
+          + " witness run'";
     }
     if (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException) {
-      return "no answer: switch the host on, or open the port in its firewall";
+      return "no response: check that the host is up and that its firewall allows the port";
     }
     if (e instanceof UnknownHostException) {
-      return "the name is not known here";
+      return "the host name cannot be resolved";
     }
     if (e instanceof SSLException) {
-      return "it is not the witness that was added: if it was set up anew, add it again by"
+      return "its certificate has changed: if the witness was reinstalled, add it again with"
           + " 'rulemaker cluster witness add'";
     }
     return String.valueOf(e.getMessage());
@@ -138,7 +139,8 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   /** Accepts the certificate with the known fingerprint, or any if none is known. */
   private void check(X509Certificate[] chain) throws CertificateException {
     if (fingerprint != null && !fingerprint.equals(fingerprint(chain[0]))) {
-      throw new CertificateException("another certificate than that of the witness");
+      throw new CertificateException(
+          "the certificate does not match the pinned witness certificate");
     }
   }
 

@@ -191,7 +191,8 @@ public final class WitnessLink implements AutoCloseable {
    */
   private boolean connect(String address) throws IOException {
     if (connection != null && connection.isResponseOverdue()) {
-      failed(address, "no answer: switch the host on, or open the port in its firewall");
+      failed(
+          address, "no response: check that the host is up and that its firewall allows the port");
     }
     if (connection != null && (connection.over || !connection.address.equals(address))) {
       connection.end();

@@ -72,7 +72,12 @@ public final class WitnessServer implements AutoCloseable {
     } catch (IOException e) {
       door.close();
       throw new IOException(
-          "cannot listen at [" + listen + "]: " + e.getMessage() + "; name another by --listen", e);
+          "cannot listen on ["
+              + listen
+              + "]: "
+              + e.getMessage()
+              + "; specify another address with --listen",
+          e);
     }
   }
 
@@ -167,7 +172,7 @@ public final class WitnessServer implements AutoCloseable {
    */
   private static void requireMember(X509Certificate[] chain) throws CertificateException {
     if (chain.length != 1) {
-      throw new CertificateException("executors have no vote, and need no witness");
+      throw new CertificateException("executors have no vote and cannot use a witness");
     }
   }
 }

@@ -51,7 +51,7 @@ class KafkaPermissionsTest {
 
   /** Runs the command suggested in a log line. */
   private static void obey(String line) throws Exception {
-    String command = line.replaceFirst("^.*; run: ", "").replaceFirst("; trying again$", "");
+    String command = line.replaceFirst("^.*; run: ", "").replaceFirst("; retrying$", "");
     broker.allow(AclCommand.bindings(command));
   }
 
@@ -91,7 +91,7 @@ class KafkaPermissionsTest {
     broker.allow(all);
     try (WatchedMember member = member(cluster)) {
       String line = member.awaitTrouble(0);
-      String says = "brokers [" + broker.sasl() + "] do not allow this node ";
+      String says = "brokers [" + broker.sasl() + "] deny this node ";
       assertTrue(line.startsWith(says + missing.replace("NAME", cluster)), line);
       int mark = member.mark();
       obey(line);

@@ -55,8 +55,8 @@ class KafkaSecurityTest {
   @Test
   void reportsPlaintextClientOnTlsPort() throws Exception {
     assertTrouble(
-        "expect TLS at this port; check bootstrap in node.yaml, or set security.protocol of the bus"
-            + " to [SSL]; trying again",
+        "require TLS on this port; check bootstrap in node.yaml, or set"
+            + " security.protocol of the bus to [SSL]; retrying",
         "plain",
         broker.tls(),
         Map.of());
@@ -65,8 +65,8 @@ class KafkaSecurityTest {
   @Test
   void reportsTlsClientOnPlaintextPort() throws Exception {
     assertTrouble(
-        "do not speak TLS at this port; check bootstrap in node.yaml, or set security.protocol of"
-            + " the bus to [PLAINTEXT]; trying again",
+        "do not use TLS on this port; check bootstrap in node.yaml, or set"
+            + " security.protocol of the bus to [PLAINTEXT]; retrying",
         "over",
         broker.plain(),
         broker.trusting("broker"));
@@ -77,12 +77,12 @@ class KafkaSecurityTest {
     try (WatchedMember member = member("strange", broker.tls(), broker.trusting("stranger"))) {
       String line = member.awaitTrouble(0);
       String start =
-          "brokers [" + broker.tls() + "] are not reached by TLS: SSL handshake failed (";
+          "brokers [" + broker.tls() + "] failed the TLS handshake: SSL handshake failed (";
       assertTrue(line.startsWith(start), line);
       assertTrue(
           line.endsWith(
-              "; check security.protocol, ssl.truststore.* and ssl.keystore.* of the bus in"
-                  + " node.yaml, and the certificate of the brokers; trying again"),
+              "; check security.protocol, ssl.truststore.* and ssl.keystore.* of the"
+                  + " bus in node.yaml, and the broker certificates; retrying"),
           line);
     }
   }
@@ -109,10 +109,10 @@ class KafkaSecurityTest {
       assertEquals(
           "brokers ["
               + broker.saslTls()
-              + "] refuse this node: Authentication failed during authentication due to invalid"
-              + " credentials with SASL mechanism SCRAM-SHA-256; check sasl.mechanism and"
-              + " sasl.jaas.config of the bus in node.yaml, and the user at the brokers; trying"
-              + " again",
+              + "] failed to authenticate this node: Authentication failed during"
+              + " authentication due to invalid credentials with SASL mechanism"
+              + " SCRAM-SHA-256; check sasl.mechanism and sasl.jaas.config of the bus in"
+              + " node.yaml, and the user's credentials on the brokers; retrying",
           line);
       Thread.sleep(3_000); // Leave time to count the retries and log lines.
       long attempts = member.since(0).stream().filter(one -> one.startsWith("REFUSED")).count();
@@ -147,7 +147,7 @@ class KafkaSecurityTest {
       long begunNs = System.nanoTime();
       try (WatchedMember member = member("closed", address, Map.of())) {
         String line = member.awaitTrouble(0);
-        assertTrue(line.startsWith("brokers [" + address + "] do not answer; check "), line);
+        assertTrue(line.startsWith("brokers [" + address + "] are not responding; check "), line);
         Thread.sleep(2_000); // Leave time to count the connection attempts.
       }
       double seconds = (System.nanoTime() - begunNs) / 1e9;

@@ -169,9 +169,10 @@ class KafkaTopicsTest {
       assertEquals(
           List.of(
               "LOG Topics [rulemaker.copies.executors, rulemaker.copies.messages,"
-                  + " rulemaker.copies.orders, rulemaker.copies.presence] are kept on [1] brokers"
-                  + " each, but node.yaml asks for [3]: the loss of a broker may stop the cluster;"
-                  + " add copies with kafka-reassign-partitions.sh, or set replication to [1]"),
+                  + " rulemaker.copies.orders, rulemaker.copies.presence] have replication"
+                  + " factor [1], but node.yaml specifies [3]: losing a broker may stop the"
+                  + " cluster; add replicas with kafka-reassign-partitions.sh, or set"
+                  + " replication to [1]"),
           member.since(0).stream().filter(line -> line.startsWith("LOG Topics")).toList());
     }
   }
@@ -193,9 +194,10 @@ class KafkaTopicsTest {
       assertEquals(
           "brokers ["
               + lonely.address()
-              + "] answer, but none of them coordinates transactions; check whether topic"
-              + " [__transaction_state] has a leader, and transaction.state.log.replication.factor"
-              + " of the brokers asks for more of them than there are",
+              + "] are reachable, but no transaction coordinator is available; check that"
+              + " topic [__transaction_state] has a leader, and that"
+              + " transaction.state.log.replication.factor does not exceed the number of"
+              + " brokers",
           line);
     }
   }
@@ -207,15 +209,15 @@ class KafkaTopicsTest {
       admin.createTopics(List.of(new NewTopic(settings.presenceTopic(), 3, (short) 1))).all().get();
     }
     assertEquals(
-        "topic [rulemaker.third.presence] has [3] partitions, but must have [1]; stop all members"
-            + " and delete it: it is made anew",
+        "topic [rulemaker.third.presence] has [3] partitions, but must have [1]; stop"
+            + " all members and delete the topic; it is recreated automatically",
         refusal(settings));
   }
 
   @Test
   void reportsTooFewBrokersForReplicationFactor() {
     String text = refusal(settings("fourth", 3));
-    assertTrue(text.contains("cannot keep [3] copies of a topic"), text);
+    assertTrue(text.contains("cannot provide replication factor [3]"), text);
     assertTrue(text.endsWith("start more brokers, or lower replication in node.yaml"), text);
   }
 
@@ -224,8 +226,8 @@ class KafkaTopicsTest {
     KafkaSettings nowhere =
         new KafkaSettings("a", "x", "127.0.0.1:1", Map.of(), 1, Path.of("key"), 3_000, false);
     assertEquals(
-        "brokers [127.0.0.1:1] are not there (127.0.0.1:1: Connection refused); check bootstrap in"
-            + " node.yaml, that they run, and what filters packets on the way",
+        "brokers [127.0.0.1:1] are unreachable (127.0.0.1:1: Connection refused);"
+            + " check bootstrap in node.yaml, that the brokers are running, and any firewalls",
         assertThrows(
                 RetriableBrokerException.class,
                 () -> new KafkaTopics(nowhere, 1_000).ensureTopics())
@@ -238,8 +240,8 @@ class KafkaTopicsTest {
         new KafkaSettings(
             "a", "x", "no-such-host.invalid:9092", Map.of(), 1, Path.of("k"), 3_000, false);
     assertEquals(
-        "brokers [no-such-host.invalid:9092] have no address that this node can find; check"
-            + " bootstrap in node.yaml, and the name service",
+        "brokers [no-such-host.invalid:9092] cannot be resolved; check bootstrap in"
+            + " node.yaml, and name resolution",
         refusal(unknown));
     KafkaSettings wrong =
         new KafkaSettings(

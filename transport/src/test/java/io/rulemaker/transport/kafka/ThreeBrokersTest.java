@@ -110,7 +110,7 @@ class ThreeBrokersTest {
       next.close();
       a.await(markA, "CUT OFF [a]"::equals, "that it is cut off");
       b.await(markB, "CUT OFF [b]"::equals, "that it is cut off");
-      a.await(markA, line -> line.endsWith("Waiting for the brokers"), "what it waits for");
+      a.await(markA, line -> line.endsWith(" ms. Reconnecting"), "what it waits for");
       a.channel()
           .confirm(
               () ->
@@ -156,7 +156,8 @@ class ThreeBrokersTest {
   private static void assertNobodyHeldLost(List<String> lines) {
     assertFalse(lines.contains("VIEW [a]"), lines::toString);
     assertFalse(lines.contains("VIEW [b, a]"), lines::toString);
-    assertTrue(lines.stream().noneMatch(line -> line.contains("hold it lost")), lines::toString);
+    assertTrue(
+        lines.stream().noneMatch(line -> line.contains("consider it lost")), lines::toString);
   }
 
   /**
