@@ -66,7 +66,8 @@ public final class WireFormat {
 
   static final Map<String, Class<? extends Message>> TYPES = types();
 
-  private final ObjectMapper json;
+  /** Shared, because a new mapper must introspect every message type again. */
+  private static final ObjectMapper JSON = mapper();
 
   /**
    * A Jackson mix-in that adds the type name to every message, including messages nested in others.
@@ -74,18 +75,17 @@ public final class WireFormat {
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
-  public WireFormat() {
+  private static ObjectMapper mapper() {
     SimpleModule documents = new SimpleModule("documents");
     documents.addSerializer(Element.class, new ElementWriter());
     documents.addDeserializer(Element.class, new ElementReader());
     TYPES.forEach((name, type) -> documents.registerSubtypes(new NamedType(type, name)));
-    json =
-        JsonMapper.builder()
-            .addModule(documents)
-            .addMixIn(Message.class, Typed.class)
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-            .build();
+    return JsonMapper.builder()
+        .addModule(documents)
+        .addMixIn(Message.class, Typed.class)
+        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+        .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+        .build();
   }
 
   private static Map<String, Class<? extends Message>> types() {
@@ -127,13 +127,13 @@ public final class WireFormat {
 
   /** Encodes an envelope. */
   public byte[] write(Envelope envelope) {
-    ObjectNode root = json.createObjectNode();
+    ObjectNode root = JSON.createObjectNode();
     root.put("schema", SCHEMA);
     root.put("sender", envelope.sender());
     root.put("number", envelope.number());
-    root.set("body", json.valueToTree(envelope.message()));
+    root.set("body", JSON.valueToTree(envelope.message()));
     try {
-      return json.writeValueAsBytes(root);
+      return JSON.writeValueAsBytes(root);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot serialize message: " + envelope, e);
     }
@@ -148,7 +148,7 @@ public final class WireFormat {
   public Optional<Envelope> read(byte[] bytes) throws WireException {
     long number = 0;
     try {
-      JsonNode root = json.readTree(bytes);
+      JsonNode root = JSON.readTree(bytes);
       number = root.path("number").asLong();
       int schema = root.path("schema").asInt(0);
       if (schema < 1 || schema > SCHEMA) {
@@ -159,7 +159,7 @@ public final class WireFormat {
             number,
             null);
       }
-      Message message = json.treeToValue(root.path("body"), Message.class);
+      Message message = JSON.treeToValue(root.path("body"), Message.class);
       if (message == null) {
         throw new WireException("the message has no body", number, null);
       }
