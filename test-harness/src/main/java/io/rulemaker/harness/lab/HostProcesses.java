@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The processes of a lab host, identified by its PID namespace. */
@@ -12,6 +13,23 @@ record HostProcesses(Path namespace) {
   /** Returns the processes of the host whose init process has the given PID. */
   static HostProcesses of(String initPid) throws IOException {
     return new HostProcesses(Files.readSymbolicLink(Path.of("/proc", initPid, "ns/pid")));
+  }
+
+  /** Returns the PID of the init process of the host with this directory, if it is running. */
+  static Optional<String> runningInit(Path hostDirectory) {
+    try {
+      // The file also holds the start time, which distinguishes a process that reuses the PID.
+      String[] init = Files.readString(hostDirectory.resolve("init")).strip().split(" ");
+      if (init.length != 2) {
+        return Optional.empty();
+      }
+      String text = Files.readString(Path.of("/proc", init[0], "stat"));
+      String[] stat = text.substring(text.lastIndexOf(')') + 2).split(" ");
+      boolean running = stat[19].equals(init[1]) && !stat[0].equals("Z");
+      return running ? Optional.of(init[0]) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The host is off, or the process has exited.
+    }
   }
 
   /** Freezes all processes. */

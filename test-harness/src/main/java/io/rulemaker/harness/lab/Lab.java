@@ -200,7 +200,10 @@ public final class Lab implements AutoCloseable {
 
   /** Returns whether a host is powered on and has booted, so that commands can run on it. */
   public boolean isOn(String host) throws LabException {
-    return status(host).equals("on");
+    // Does not ask the power script, because every command and every poll checks this first.
+    Path directory = hostDirectory(plan.host(host).name());
+    return Files.exists(directory.resolve("booted"))
+        && HostProcesses.runningInit(directory).isPresent();
   }
 
   /** Returns the power state of a host: {@code on}, {@code off} or {@code booting}. */

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * killed process.
  */
 final class LabTeardown {
-  private static final int ATTEMPTS = 200;
+  /** On a busy machine, a process with idle priority can take many seconds to exit. */
+  private static final int ATTEMPTS = 6_000;
 
   private LabTeardown() {}
 
@@ -21,7 +22,7 @@ final class LabTeardown {
       stopPowerSwitch(folder);
       for (Path host : children(folder.resolve("hosts"))) {
         // Does not use the lab's scripts, which may not exist yet.
-        killInitProcess(host.resolve("init"));
+        killInitProcess(host);
         unmount(host.resolve("disk"));
       }
       String prefix = "rmlab-" + folder.getFileName() + "-";
@@ -66,36 +67,22 @@ final class LabTeardown {
   }
 
   /** Kills the init process of a host, which terminates all its other processes. */
-  private static void killInitProcess(Path file) throws IOException, LabException {
-    if (!Files.exists(file)) {
+  private static void killInitProcess(Path host) throws IOException, LabException {
+    String pid = HostProcesses.runningInit(host).orElse(null);
+    if (pid == null) {
       return;
     }
-    String[] known = Files.readString(file).strip().split(" ");
-    if (known.length != 2 || !isAlive(known[0], known[1])) {
-      return;
-    }
-    HostProcesses processes = HostProcesses.of(known[0]);
-    for (int i = 0; isAlive(known[0], known[1]); i++) {
+    HostProcesses processes = HostProcesses.of(pid);
+    for (int i = 0; HostProcesses.runningInit(host).isPresent(); i++) {
       if (i == ATTEMPTS) {
-        throw new LabException("process " + known[0] + " does not end");
+        throw new LabException("process " + pid + " does not end");
       }
-      LocalCommandRunner.attempt("kill", "-KILL", known[0]);
+      LocalCommandRunner.attempt("kill", "-KILL", pid);
       // Outside processes that wait for a process of a frozen host were stopped with it and must be
       // resumed to see it exit.
       processes.proceed();
       Lab.pause(10);
     }
-  }
-
-  private static boolean isAlive(String pid, String born) {
-    String text;
-    try {
-      text = Files.readString(Path.of("/proc/" + pid + "/stat"));
-    } catch (IOException e) {
-      return false; // The process has exited.
-    }
-    String[] stat = text.substring(text.lastIndexOf(')') + 2).split(" ");
-    return stat[19].equals(born) && !stat[0].equals("Z");
   }
 
   private static void unmount(Path disk) throws LabException {
