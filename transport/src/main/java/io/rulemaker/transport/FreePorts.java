@@ -2,10 +2,13 @@ package io.rulemaker.transport;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -17,6 +20,13 @@ public final class FreePorts {
   private static final int MIN_PORT = 10_000;
   private static final int MAX_PORT = 32_000;
   private static final int MAX_ATTEMPTS = 100;
+
+  /**
+   * A port stays free until its server starts, and again while that restarts. To keep concurrent
+   * callers in any process from choosing it too, this process holds the UDP port of the same
+   * number.
+   */
+  private static final Queue<DatagramSocket> RESERVATIONS = new ConcurrentLinkedQueue<>();
 
   private FreePorts() {}
 
@@ -45,6 +55,7 @@ public final class FreePorts {
     for (int tries = 1; ; tries++) {
       int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
       try {
+        RESERVATIONS.add(new DatagramSocket(port, address));
         return new ServerSocket(port, 1, address);
       } catch (BindException e) {
         if (tries == MAX_ATTEMPTS) {

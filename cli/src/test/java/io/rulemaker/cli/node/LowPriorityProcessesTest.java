@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+/** The time limits are long, because the child process runs only when the CPU is otherwise idle. */
+@Timeout(value = 8, unit = TimeUnit.MINUTES)
 class LowPriorityProcessesTest {
   /** A program that keeps running until it is killed. */
   static final class Endless {
     private Endless() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-      Thread.sleep(TimeUnit.MINUTES.toMillis(5));
+      Thread.sleep(TimeUnit.MINUTES.toMillis(15));
     }
   }
 
@@ -44,16 +47,15 @@ class LowPriorityProcessesTest {
     ProcessHandle process;
     try (LowPriorityProcesses idle = new LowPriorityProcesses()) {
       idle.run(Endless.class, List.of(), "", outcome -> {});
-      while (endless().isEmpty()) {
+      while ((process = endless().orElse(null)) == null) {
         Thread.sleep(20);
       }
-      process = endless().orElseThrow();
     }
     assertTrue(
         process
             .onExit()
             .thenApply(ended -> true)
-            .completeOnTimeout(false, 20, TimeUnit.SECONDS)
+            .completeOnTimeout(false, 3, TimeUnit.MINUTES)
             .get());
   }
 }

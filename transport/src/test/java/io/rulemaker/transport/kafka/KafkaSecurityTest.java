@@ -114,11 +114,14 @@ class KafkaSecurityTest {
               + " SCRAM-SHA-256; check sasl.mechanism and sasl.jaas.config of the bus in"
               + " node.yaml, and the user's credentials on the brokers; retrying",
           line);
-      Thread.sleep(3_000); // Leave time to count the retries and log lines.
+      AtomicInteger refusals = new AtomicInteger();
+      member.await(
+          0, one -> one.startsWith("REFUSED") && refusals.incrementAndGet() == 2, "a retry");
+      Thread.sleep(3_000); // Leave time to count further retries and log lines.
       long attempts = member.since(0).stream().filter(one -> one.startsWith("REFUSED")).count();
       long told = member.since(0).stream().filter(("LOG " + line)::equals).count();
       // Retries follow after 0.25 s, 0.5 s, 1 s, 2 s and 4 s; there are fewer on a busy machine.
-      assertTrue(attempts >= 2 && attempts <= 7, attempts + " attempts");
+      assertTrue(attempts <= 7, attempts + " attempts");
       assertEquals(1, told);
       int mark = member.mark();
       broker.setPassword("alice", "other");
