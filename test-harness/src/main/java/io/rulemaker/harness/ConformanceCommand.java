@@ -42,7 +42,7 @@ final class ConformanceCommand implements Callable<Integer> {
     @Parameters(
         index = "0",
         paramLabel = "DIR",
-        description = "Corpus directory, containing cases.tsv, xml/, summary/, exp/ and scores/.")
+        description = "Corpus directory, containing xml/, summary/, exp/ and scores/.")
     private Path folder;
 
     @Option(
@@ -126,7 +126,7 @@ final class ConformanceCommand implements Callable<Integer> {
           ExitCodes.NO_SUCH_THING,
           "no corpus in ["
               + folder
-              + "]: a folder with cases.tsv, xml/, summary/, exp/, scores/ is needed",
+              + "]: expected a directory with xml/, summary/, exp/ and scores/",
           e);
     }
   }

@@ -28,7 +28,8 @@ class CorpusReadingTest {
   @Test
   void readsUpgradesAndUnpacksEveryRecordedCluster() throws Exception {
     assumeTrue(
-        Files.isDirectory(FOLDER), () -> "no corpus at " + FOLDER + " (set -Drulemaker.cts=…)");
+        Files.isDirectory(FOLDER),
+        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
     List<Path> files;
     try (Stream<Path> list = Files.list(FOLDER)) {
       files = list.filter(file -> file.toString().endsWith(".xml")).sorted().toList();

@@ -124,7 +124,9 @@ class CrmshRoundTripTest extends CrmshTest {
   @Test
   void roundTripsRecordedConfigurations() throws IOException, CibException, EditException {
     Path corpus = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"), "xml");
-    Assumptions.assumeTrue(Files.isDirectory(corpus), "the corpus is not here");
+    Assumptions.assumeTrue(
+        Files.isDirectory(corpus),
+        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
     List<Path> files;
     try (Stream<Path> all = Files.list(corpus)) {
       files = all.filter(file -> file.toString().endsWith(".xml")).sorted().toList();

@@ -2,16 +2,20 @@ package io.rulemaker.harness.corpus;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * A directory of recorded clusters. {@code cases.tsv} lists the cases; {@code xml/}, {@code
- * summary/}, {@code exp/} and {@code scores/} hold their input and expected output.
+ * A directory of recorded clusters. {@code xml/}, {@code summary/}, {@code exp/} and {@code
+ * scores/} hold their input and expected output. An optional {@code cases.tsv} lists the cases with
+ * their tier and arguments.
  */
 public final class Corpus {
   private static final Pattern TIME = Pattern.compile("-t\\s+(?:\"([^\"]*)\"|'([^']*)'|(\\S+))");
@@ -27,18 +31,46 @@ public final class Corpus {
   /**
    * Opens a corpus.
    *
-   * @throws IOException if the directory has no readable {@code cases.tsv}
+   * @throws IOException if the directory is not a corpus, or cannot be read
    */
   public static Corpus open(Path folder) throws IOException {
+    Path index = folder.resolve("cases.tsv");
+    return new Corpus(folder, Files.exists(index) ? listedCases(index) : discoveredCases(folder));
+  }
+
+  /**
+   * Returns every input that has all its expected output, in tier 0. Omits inputs with date rules
+   * and no recorded time, because their output depends on an argument that only the index has.
+   */
+  private static List<CorpusCase> discoveredCases(Path folder) throws IOException {
     List<CorpusCase> cases = new ArrayList<>();
-    List<String> lines = Files.readAllLines(folder.resolve("cases.tsv"), StandardCharsets.UTF_8);
+    try (DirectoryStream<Path> inputs = Files.newDirectoryStream(folder.resolve("xml"), "*.xml")) {
+      for (Path input : inputs) {
+        String name = input.getFileName().toString().replaceFirst("\\.xml$", "");
+        CorpusCase found = new CorpusCase(name, 0, null);
+        String cib = Files.readString(input, StandardCharsets.ISO_8859_1);
+        boolean needsTime = cib.contains("<date_expression") && !cib.contains("execution-date=");
+        if (!needsTime
+            && Stream.of("summary", "exp", "scores")
+                .allMatch(part -> Files.exists(file(folder, part, found)))) {
+          cases.add(found);
+        }
+      }
+    }
+    cases.sort(Comparator.comparing(CorpusCase::name));
+    return cases;
+  }
+
+  private static List<CorpusCase> listedCases(Path index) throws IOException {
+    List<CorpusCase> cases = new ArrayList<>();
+    List<String> lines = Files.readAllLines(index, StandardCharsets.UTF_8);
     for (String line : lines.subList(1, lines.size())) {
       String[] columns = line.split("\t", -1);
       if (columns.length > 2) {
         cases.add(new CorpusCase(columns[0], Integer.parseInt(columns[1]), time(columns[2])));
       }
     }
-    return new Corpus(folder, cases);
+    return cases;
   }
 
   private static String time(String arguments) {
@@ -61,19 +93,19 @@ public final class Corpus {
 
   /** Returns the path of a case's recorded cluster. */
   public Path input(CorpusCase corpusCase) {
-    return folder.resolve("xml").resolve(corpusCase.name() + ".xml");
+    return file(folder, "xml", corpusCase);
   }
 
   /** Returns the expected output of a case. */
   public CaseOutput expected(CorpusCase corpusCase) throws IOException {
     return new CaseOutput(
-        read("summary", corpusCase, ".summary"),
-        read("exp", corpusCase, ".exp"),
-        read("scores", corpusCase, ".scores"),
+        Files.readString(file(folder, "summary", corpusCase)),
+        Files.readString(file(folder, "exp", corpusCase)),
+        Files.readString(file(folder, "scores", corpusCase)),
         null);
   }
 
-  private String read(String part, CorpusCase corpusCase, String ending) throws IOException {
-    return Files.readString(folder.resolve(part).resolve(corpusCase.name() + ending));
+  private static Path file(Path folder, String part, CorpusCase corpusCase) {
+    return folder.resolve(part).resolve(corpusCase.name() + "." + part);
   }
 }

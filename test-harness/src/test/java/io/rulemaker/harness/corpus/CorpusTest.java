@@ -1,6 +1,7 @@
 package io.rulemaker.harness.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.engine.Scheduler;
@@ -27,10 +28,11 @@ class CorpusTest {
   void hasNoRegressionsAgainstBaseline() throws Exception {
     Path folder = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
     assumeTrue(
-        Files.isReadable(folder.resolve("cases.tsv")),
-        "no conformance corpus in [" + folder + "]: give its folder by -Drulemaker.cts=DIR");
+        Files.isDirectory(folder.resolve("xml")),
+        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
     Corpus corpus = Corpus.open(folder);
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
+    assertFalse(corpus.cases().isEmpty(), "no complete case in " + folder);
     List<CaseResult> results =
         new CorpusRun(corpus, scheduler, CLOCK_SECONDS).run(corpus.cases(), 2);
     new CorpusReport(results).table().forEach(System.out::println);

@@ -41,7 +41,9 @@ class ExplainedClustersTest {
   @Test
   void explainsSameLocationsAsSimulation() throws Exception {
     Path folder = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
-    assumeTrue(Files.isReadable(folder.resolve("cases.tsv")), "no corpus in [" + folder + "]");
+    assumeTrue(
+        Files.isDirectory(folder.resolve("xml")),
+        "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
     Corpus corpus = Corpus.open(folder);
     List<String> differences = new ArrayList<>();
     int places = 0;
