@@ -35,15 +35,18 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <archunit.version>1.4.1</archunit.version>
     <errorprone.version>2.31.0</errorprone.version>
-    <surefire.version>3.5.3</surefire.version>
-    <!-- Tests of the corpus, and those that take long, are tagged; -DexcludedGroups=none runs all. -->
+    <!-- Earlier versions do not report the tests that an assumption in @BeforeAll skips. -->
+    <surefire.version>3.6.0</surefire.version>
+    <jacoco.version>0.8.13</jacoco.version>
+    <!-- -DexcludedGroups=none also runs the tests tagged "long". -->
     <excludedGroups>long</excludedGroups>
-    <argLine/>
-    <!-- How many processes share the test classes of a module: 2 where they mostly wait. -->
+    <!-- The conformance corpus, which is not part of this repository; see CONTRIBUTING.md. -->
+    <rulemaker.cts>${maven.multiModuleProjectDirectory}/../shared/cts-scheduler</rulemaker.cts>
+    <!-- The number of JVMs that share the test classes of a module. Modules whose tests mostly
+         wait for real processes raise it. -->
     <test.processes>1</test.processes>
-    <!-- Modules whose tests run real hosts and clocks set this to 1: a failed test is tried once
-         more, and listed as a flake in the summary of the build. A flake is a fault to look into. -->
-    <surefire.rerunFailingTestsCount>0</surefire.rerunFailingTestsCount>
+    <!-- Set by JaCoCo in the coverage profile. -->
+    <argLine/>
   </properties>
 
   <dependencyManagement>
@@ -283,7 +286,12 @@
         <configuration>
           <trimStackTrace>false</trimStackTrace>
           <forkCount>${test.processes}</forkCount>
-          <!-- The longest ones, which use real processes, come first. -->
+          <!-- Test JVMs are too short-lived for the optimizing compiler to repay its CPU time. -->
+          <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</argLine>
+          <systemPropertyVariables>
+            <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
+          </systemPropertyVariables>
+          <!-- This order happens to start the slowest classes first. -->
           <runOrder>reversealphabetical</runOrder>
         </configuration>
       </plugin>
@@ -398,6 +406,54 @@
                     <ignoredUnusedDeclaredDependency>org.apache.camel:*</ignoredUnusedDeclaredDependency>
                     <ignoredUnusedDeclaredDependency>org.drools:*</ignoredUnusedDeclaredDependency>
                   </ignoredUnusedDeclaredDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- All test JVMs append to one file, from which ./check generates the report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <destFile>${maven.multiModuleProjectDirectory}/target/coverage/jacoco.exec</destFile>
+                  <includes>
+                    <include>io.rulemaker.*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>io.rulemaker.policies.*</exclude>
+                  </excludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-report-tool</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.jacoco:org.jacoco.cli:${jacoco.version}:jar:nodeps</artifact>
+                  <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
+                  <stripVersion>true</stripVersion>
                 </configuration>
               </execution>
             </executions>

@@ -10,8 +10,7 @@
   <name>Rulemaker cli</name>
 
   <properties>
-    <test.processes>2</test.processes>
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
+    <test.processes>3</test.processes>
   </properties>
 
   <dependencies>

@@ -10,8 +10,7 @@
   <name>Rulemaker transport</name>
 
   <properties>
-    <test.processes>3</test.processes>
-    <surefire.rerunFailingTestsCount>1</surefire.rerunFailingTestsCount>
+    <test.processes>4</test.processes>
   </properties>
 
   <dependencies>
