@@ -116,4 +116,14 @@ final class PcsArguments {
       throw new EditException("unexpected [" + peek() + "] in [" + String.join(" ", words) + "]");
     }
   }
+
+  /** Returns the next word, which must be one of the given subcommands. */
+  String verb(String... valid) throws EditException {
+    String expected = "one of " + String.join(", ", valid);
+    String verb = next(expected);
+    if (!List.of(valid).contains(verb)) {
+      throw new EditException("unknown subcommand [" + verb + "]; expected " + expected);
+    }
+    return verb;
+  }
 }

@@ -20,7 +20,7 @@ final class PcsFencingLevels {
    * clear}.
    */
   String carryOut() throws EditException {
-    String verb = words.next("add, remove or clear");
+    String verb = words.verb("add", "remove", "delete", "clear");
     Element topology = edit.result().getOrCreateChild("fencing-topology");
     if (verb.equals("clear")) {
       words.take("target");

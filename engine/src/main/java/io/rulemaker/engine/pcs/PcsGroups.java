@@ -6,7 +6,9 @@ import io.rulemaker.engine.admin.EditException;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.crmsh.CrmshLoader;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Adds resources to groups and removes them. */
 final class PcsGroups {
@@ -82,16 +84,22 @@ final class PcsGroups {
    */
   String removeFromGroup(String id, List<String> members) throws EditException {
     Element group = edit.tree().resource(id);
-    long all = group.children().stream().filter(ConfigurationTree::isResource).count();
-    if (members.isEmpty() || members.size() == all) {
-      edit.delete(id);
-      return "removed group " + id;
+    if (!group.is("group")) {
+      throw new EditException("[" + id + "] is a " + group.name() + ", not a group");
     }
+    Set<Element> leaving = new LinkedHashSet<>();
     for (String name : members) {
       Element member = edit.tree().resource(name);
       if (member.parent() != group) {
         throw new EditException("[" + name + "] is not in group [" + id + "]");
       }
+      leaving.add(member);
+    }
+    if (leaving.isEmpty() || leaving.size() == group.children("primitive").size()) {
+      edit.delete(id);
+      return "removed group " + id;
+    }
+    for (Element member : leaving) {
       Element outer = group.parent();
       member.detach();
       outer.insert(outer.children().indexOf(group) + 1, member);

@@ -266,7 +266,7 @@ final class PcsResources {
   }
 
   private String operation() throws EditException {
-    String verb = words.next("add or remove");
+    String verb = words.verb("add", "remove", "delete", "defaults");
     if (verb.equals("defaults")) {
       return new PcsDefaults(edit, words, "op_defaults").carryOut();
     }
