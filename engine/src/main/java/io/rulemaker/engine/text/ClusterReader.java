@@ -56,10 +56,7 @@ public final class ClusterReader {
                 + name
                 + "]: the file is empty: expected a CIB, or a crmsh or pcs configuration");
       }
-      Element cib =
-          isText(plain)
-              ? cluster(new String(plain.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8), name)
-              : CibReader.read(plain, name);
+      Element cib = isText(plain) ? cluster(text(plain, name), name) : CibReader.read(plain, name);
       if (unsaid == Status.NODES_UP && neverRan(cib)) {
         nodesUp(cib);
       }
@@ -79,6 +76,15 @@ public final class ClusterReader {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       return isText(new BufferedInputStream(CibReader.decompressed(in)));
     }
+  }
+
+  private static String text(InputStream in, String name) throws IOException, CibException {
+    byte[] bytes = in.readNBytes(MAX_TEXT_BYTES);
+    if (in.read() >= 0) {
+      throw new CibException(
+          "Cannot read [" + name + "]: a text configuration is limited to 16 MiB; use CIB XML");
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 
   private static boolean isEmpty(BufferedInputStream in) throws IOException {
