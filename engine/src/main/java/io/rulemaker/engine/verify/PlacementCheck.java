@@ -7,6 +7,7 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.model.Role;
+import io.rulemaker.engine.place.ResourcePattern;
 import io.rulemaker.engine.value.Score;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,8 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** Checks that each resource is allowed to run on some node and that each node can be fenced. */
 final class PlacementCheck {
@@ -81,21 +80,14 @@ final class PlacementCheck {
         set.children("resource_ref").forEach(r -> resources.addAll(names.resources(r.id())));
       }
     }
-    String pattern = location.get("rsc-pattern");
-    if (pattern != null) {
-      cluster.resources.stream().filter(r -> matches(pattern, r.id)).forEach(resources::add);
+    if (location.has("rsc-pattern")) {
+      // ConstraintCheck reports an invalid pattern. Matching everything avoids follow-up warnings.
+      ResourcePattern pattern = ResourcePattern.compile(location.get("rsc-pattern"));
+      cluster.resources.stream()
+          .filter(resource -> pattern == null || pattern.match(resource.id) != null)
+          .forEach(resources::add);
     }
     return resources;
-  }
-
-  private static boolean matches(String pattern, String id) {
-    boolean inverted = pattern.startsWith("!");
-    try {
-      return Pattern.compile(inverted ? pattern.substring(1) : pattern).matcher(id).find()
-          != inverted;
-    } catch (PatternSyntaxException e) {
-      return true; // reported by ConstraintCheck
-    }
   }
 
   private void checkContradictions() {

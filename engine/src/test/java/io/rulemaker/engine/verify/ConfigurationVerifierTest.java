@@ -412,4 +412,15 @@ class ConfigurationVerifierTest {
         ofConstraints(
             colocation("c1", "g1", "a", "INFINITY"), colocation("c2", "a", "g", "INFINITY")));
   }
+
+  /** In POSIX syntax, {@code [[:lower:]]} is a character class; in java.util.regex it is not. */
+  @Test
+  void matchesResourcePatternLikeScheduler() {
+    String ban =
+        "<rsc_location id='not-%1$s' rsc-pattern='^[[:lower:]]r$' node='%1$s' score='-INFINITY'/>";
+    List<String> found = ofConstraints(ban.formatted("n1"), ban.formatted("n2"));
+    assertTrue(
+        found.stream().anyMatch(p -> p.contains("[pr]") && p.contains("every node")),
+        found::toString);
+  }
 }
