@@ -36,6 +36,9 @@ public final class Secrets {
               + "\\s+)"
               + "(\"[^\"]*\"|'[^']*'|[^\\s\"',;&<>]+)");
 
+  /** The {@code user:password} of a URL. */
+  private static final Pattern URL_CREDENTIALS = Pattern.compile("(?<=://)[^\\s/?#\"<>]+(?=@)");
+
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)");
 
@@ -104,15 +107,17 @@ public final class Secrets {
 
   /** Returns the value of an integration parameter with secrets redacted. */
   public static String shown(String name, String value) {
+    String clean = URL_CREDENTIALS.matcher(value).replaceAll(HIDDEN);
     if (name.equals("url")) {
-      return value.replaceFirst("^(\\w+://[^/?#]*).*$", "$1/" + HIDDEN);
+      return clean.replaceFirst("^(\\w+://[^/?#]*).*$", "$1/" + HIDDEN);
     }
-    return NAME.matcher(name).matches() ? HIDDEN : value;
+    return NAME.matcher(name).matches() ? HIDDEN : clean;
   }
 
   /** Returns the text with secrets redacted. */
   public String without(String text) {
     String clean = PRIVATE_KEY.matcher(text).replaceAll(HIDDEN);
+    clean = URL_CREDENTIALS.matcher(clean).replaceAll(HIDDEN);
     clean = ASSIGNMENT.matcher(clean).replaceAll("$1" + Matcher.quoteReplacement(HIDDEN));
     for (String value : values) {
       clean = clean.replace(value, HIDDEN);

@@ -53,6 +53,9 @@ class SecretsTest {
           {"mysql --password=abc -u root", "mysql --password=****** -u root"},
           {"mysql --password abc -u root", "mysql --password ****** -u root"},
           {"PGPASSWORD='a b' psql", "PGPASSWORD=****** psql"},
+          {"GET https://bob:p%40ss@db.example/x?to=a@b", "GET https://******@db.example/x?to=a@b"},
+          {"redis://:a@b@host:6379", "redis://******@host:6379"},
+          {"http://host:80/a@b", "http://host:80/a@b"},
           {"token: abc", "token: ******"},
           {"login with k4fka! failed", "login with ****** failed"},
           {"-----BEGIN RSA PRIVATE KEY-----\nMII\n-----END RSA PRIVATE KEY-----\nx", "******\nx"},
@@ -60,5 +63,11 @@ class SecretsTest {
         }) {
       assertEquals(text[1], secrets.without(text[0]));
     }
+  }
+
+  @Test
+  void hidesCredentialsInDisplayedUrl() {
+    assertEquals("https://******@host/******", Secrets.shown("url", "https://bob:pw@host/hook"));
+    assertEquals("smtp://******@host", Secrets.shown("uri", "smtp://bob:pw@host"));
   }
 }
