@@ -10,8 +10,13 @@ import io.rulemaker.cli.node.Bus;
 import io.rulemaker.cli.node.NodeConfig;
 import io.rulemaker.cli.node.NodeConfigReader;
 import io.rulemaker.engine.store.DocumentFile;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
+import java.io.SequenceInputStream;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -302,5 +307,25 @@ class ClusterCommandTest {
         config("s1"), Files.readString(config("s1")) + "socket: " + folder.resolve("none") + "\n");
     assertEquals(ExitCodes.NOT_CONNECTED, run("s1", "leave"));
     assertEquals(1, err.toString().lines().count());
+  }
+
+  @Test
+  void joinReadsCodeWithoutWaitingForEndOfInput() {
+    InputStream terminal =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            throw new IOException("a terminal would block here");
+          }
+        };
+    InputStream original = System.in;
+    byte[] line = "typed\n".getBytes(StandardCharsets.UTF_8);
+    System.setIn(new SequenceInputStream(new ByteArrayInputStream(line), terminal));
+    try {
+      assertEquals(ExitCodes.USAGE, run("s2", "join", "127.0.0.1:1"));
+    } finally {
+      System.setIn(original);
+    }
+    assertTrue(err.toString().contains("[typed]"), err.toString());
   }
 }

@@ -11,7 +11,9 @@ import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.DurableFile;
 import io.rulemaker.transport.DurableFile.Access;
 import io.rulemaker.transport.PrivateFiles;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
@@ -172,8 +174,9 @@ public final class JoinCommand implements Callable<Integer> {
 
   private static String firstLine() throws CommandFailure {
     try {
-      byte[] all = System.in.readNBytes(200);
-      return new String(all, StandardCharsets.UTF_8).lines().findFirst().orElse("");
+      String line =
+          new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+      return line == null ? "" : line;
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.USAGE, "cannot read CODE from standard input: " + e.getMessage(), e);
