@@ -8,6 +8,7 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.engine.config.OperationSettings;
+import io.rulemaker.engine.graph.ActionAttributes;
 import io.rulemaker.engine.member.Command.Query;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
@@ -123,7 +124,7 @@ public final class AgentActionCommand implements Callable<Integer> {
     }
   }
 
-  private OperationRequest request(Cluster cluster, Primitive primitive, String node, Path lines) {
+  OperationRequest request(Cluster cluster, Primitive primitive, String node, Path lines) {
     Node here = cluster.nodes.named(node);
     Map<String, String> parameters =
         new HashMap<>(io.rulemaker.engine.config.Parameters.of(cluster, primitive, here));
@@ -134,7 +135,9 @@ public final class AgentActionCommand implements Callable<Integer> {
       parameters.put("trace_file", lines.toString());
     }
     long timeoutMs = OperationRequest.DEFAULT_TIMEOUT_MS;
-    Map<String, String> meta = OperationSettings.meta(cluster, primitive, definition, task, 0);
+    Map<String, String> meta =
+        ActionAttributes.meta(
+            OperationSettings.meta(cluster, primitive, definition, task, 0), primitive, here);
     String timeout = meta.get("timeout");
     if (timeout != null && timeout.matches("\\d{1,15}")) {
       timeoutMs = Long.parseLong(timeout);
@@ -144,8 +147,7 @@ public final class AgentActionCommand implements Callable<Integer> {
             primitive.config.agent().agentClass(),
             primitive.config.agent().provider(),
             primitive.config.agent().type());
-    return new OperationRequest(
-        primitive.id, agent, task, 0, node, parameters, Map.of(), timeoutMs, 0);
+    return new OperationRequest(primitive.id, agent, task, 0, node, parameters, meta, timeoutMs, 0);
   }
 
   private static Reply.State state(NodeConfig config) throws CommandFailure {

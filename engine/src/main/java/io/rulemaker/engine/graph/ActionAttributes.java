@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Computes the parameters and meta-attributes of an action (AC-54). */
-final class ActionAttributes {
+public final class ActionAttributes {
   /** The feature set version passed to agents and executors. */
   private static final String FEATURE_SET = "3.20.0";
 
@@ -43,22 +43,33 @@ final class ActionAttributes {
 
   /** Returns the meta-attributes, by name. */
   static SortedMap<String, String> meta(Action action) {
+    Node node = ActionRecords.includesNode(action) ? action.node() : null;
+    SortedMap<String, String> meta = meta(action.meta, action.resource, node);
+    if (action.resource != null && action.node() != null && action.node().isGuest()) {
+      addGuest(action, meta);
+    }
+    return meta;
+  }
+
+  /**
+   * Returns an operation's meta-attributes, extended by those that describe its resource and node.
+   * The resource and the node may be null.
+   */
+  public static SortedMap<String, String> meta(
+      Map<String, String> operation, Resource resource, Node node) {
     SortedMap<String, String> meta = new TreeMap<>();
-    action.meta.forEach(
+    operation.forEach(
         (name, value) -> {
           if (name.indexOf('#') < 0 && name.indexOf(':') < 0) {
             meta.put(name.replace('-', '_'), value);
           }
         });
-    for (Resource r = action.resource; r != null; r = r.parent) {
+    for (Resource r = resource; r != null; r = r.parent) {
       addHierarchyAttributes(r, meta);
     }
-    if (ActionRecords.includesNode(action)) {
-      meta.put("on_node", action.node().name);
-      meta.put("on_node_uuid", action.node().id);
-    }
-    if (action.resource != null && action.node() != null && action.node().isGuest()) {
-      addGuest(action, meta);
+    if (node != null) {
+      meta.put("on_node", node.name);
+      meta.put("on_node_uuid", node.id);
     }
     return meta;
   }

@@ -1,0 +1,47 @@
+package io.rulemaker.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.engine.ClusterSnapshot;
+import io.rulemaker.engine.Scheduler;
+import io.rulemaker.engine.cib.Element;
+import io.rulemaker.engine.model.Cluster;
+import io.rulemaker.engine.model.Primitive;
+import io.rulemaker.engine.text.ClusterReader;
+import io.rulemaker.rules.PolicySet;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class AgentActionCommandTest {
+
+  @Test
+  void passesMetaAttributesOfOperationAndClone() throws Exception {
+    String text =
+        """
+        node 1: n1
+        primitive db ocf:pacemaker:Stateful op start timeout=45s
+        clone db-clone db meta promotable=true notify=true clone-max=2
+        """;
+    Element cib = ClusterReader.parse(text, "test", ClusterReader.Status.NODES_UP);
+    Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(cib, 0));
+    AgentActionCommand command =
+        CommandLine.populateCommand(new AgentActionCommand(null), "db", "start");
+
+    Map<String, String> meta =
+        command.request(cluster, (Primitive) cluster.resource("db:0"), "n1", null).meta();
+
+    Map.of(
+            "timeout",
+            "45000",
+            "on_node",
+            "n1",
+            "notify",
+            "true",
+            "clone_max",
+            "2",
+            "promoted_max",
+            "1")
+        .forEach((name, value) -> assertEquals(value, meta.get(name), name));
+  }
+}
