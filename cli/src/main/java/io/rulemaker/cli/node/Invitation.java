@@ -3,6 +3,7 @@ package io.rulemaker.cli.node;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.https.ServerCertificate;
+import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.PeerTls;
@@ -108,7 +109,7 @@ final class Invitation implements AutoCloseable {
               + " --listen",
           e);
     }
-    DaemonThread.begin(this::takeConnections, "invitation");
+    DaemonThread.begin(() -> AcceptLoop.run(door, this::admit), "invitation");
   }
 
   /** Returns the port on which join requests are accepted. */
@@ -137,16 +138,9 @@ final class Invitation implements AutoCloseable {
     return joined.poll(ms, TimeUnit.MILLISECONDS);
   }
 
-  private void takeConnections() {
-    while (!door.isClosed()) {
-      try {
-        Socket raw = door.accept();
-        HandshakeLimiter.Place place = handshakes.take(raw);
-        DaemonThread.begin(() -> answer(raw, place), "invitation");
-      } catch (IOException e) {
-        LOG.debug("Cannot accept a join connection: {}", e.getMessage());
-      }
-    }
+  private void admit(Socket raw) {
+    HandshakeLimiter.Place place = handshakes.take(raw);
+    DaemonThread.begin(() -> answer(raw, place), "invitation");
   }
 
   private void answer(Socket raw, HandshakeLimiter.Place place) {

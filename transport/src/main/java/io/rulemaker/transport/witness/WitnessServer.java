@@ -4,6 +4,7 @@ import io.rulemaker.engine.member.WitnessMessage.AskVote;
 import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
 import io.rulemaker.engine.member.voter.Witness;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.HandshakeLimiter;
@@ -88,22 +89,19 @@ public final class WitnessServer implements AutoCloseable {
 
   /** Accepts connections until the server is closed. */
   public void serve() {
-    while (!door.isClosed()) {
-      try {
-        Socket raw = door.accept();
-        if (places.tryAcquire()) {
-          HandshakeLimiter.Place place = handshakes.take(raw);
-          DaemonThread.begin(() -> serve(raw, place), "cluster");
-        } else {
-          LOG.warn(
-              "Reached the limit of {} connections; rejecting a connection from [{}]",
-              CONNECTIONS,
-              raw.getInetAddress());
-          HandshakeLimiter.close(raw);
-        }
-      } catch (IOException e) {
-        LOG.debug("Failed to accept a connection: {}", e.getMessage());
-      }
+    AcceptLoop.run(door, this::admit);
+  }
+
+  private void admit(Socket raw) {
+    if (places.tryAcquire()) {
+      HandshakeLimiter.Place place = handshakes.take(raw);
+      DaemonThread.begin(() -> serve(raw, place), "cluster");
+    } else {
+      LOG.warn(
+          "Reached the limit of {} connections; rejecting a connection from [{}]",
+          CONNECTIONS,
+          raw.getInetAddress());
+      HandshakeLimiter.close(raw);
     }
   }
 

@@ -1,0 +1,35 @@
+package io.rulemaker.transport;
+
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts the connections of a server socket. */
+public final class AcceptLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(AcceptLoop.class);
+
+  /** The pause after a failure. Without file descriptors, every attempt fails immediately. */
+  private static final long RETRY_DELAY_MS = 250;
+
+  private AcceptLoop() {}
+
+  /** Passes each connection to a handler on the calling thread, until the socket is closed. */
+  public static void run(ServerSocket server, Consumer<Socket> handler) {
+    while (!server.isClosed()) {
+      try {
+        handler.accept(server.accept());
+      } catch (IOException e) {
+        if (!server.isClosed()) {
+          LOG.warn(
+              "Cannot accept a connection on port {}: {}", server.getLocalPort(), e.getMessage());
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_DELAY_MS));
+        }
+      }
+    }
+  }
+}
