@@ -1,7 +1,6 @@
 title: A node with many failures is avoided
 cluster: cluster.xml
 policies: [../policy.drl]
-timing: {loss: 20s}  # fewer heartbeats make the hours of waiting quick to replay
 steps:
   - expect: {running: {a: n1, b: n2, c: n3}}
   - step: a fails on n1

@@ -2,6 +2,8 @@
   <configuration>
     <crm_config>
       <cluster_property_set id="opts">
+        <!-- Fewer heartbeats make the hours of waiting quick to replay. -->
+        <nvpair id="slow-heartbeats" name="loss-detection" value="20s"/>
         <nvpair id="opts-stonith-enabled" name="stonith-enabled" value="false"/>
       </cluster_property_set>
     </crm_config>

@@ -1,7 +1,6 @@
 title: Six services spread over the available nodes
 cluster: cluster.xml
 policies: [../policy.drl]
-timing: {loss: 20s}  # fewer heartbeats make the hours of waiting quick to replay
 steps:
   - step: each node runs two, although all prefer n1
     expect: {running: {w1: n1, w2: n2, w3: n3, w4: n1, w5: n2, w6: n3}}

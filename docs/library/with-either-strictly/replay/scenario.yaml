@@ -1,7 +1,6 @@
 title: The backup runs only on a node with a replica
 cluster: cluster.xml
 policies: [../policy.drl]
-timing: {loss: 20s}  # fewer heartbeats make the hours of waiting quick to replay
 steps:
   - expect: {running: {r1: n1, r2: n2, backup: n1}}
   - wait: 2h
