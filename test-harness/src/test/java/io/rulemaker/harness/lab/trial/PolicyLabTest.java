@@ -125,7 +125,7 @@ class PolicyLabTest {
     areEverywhere(one, odd, one, two);
     cluster.lab().run(odd, "rm", "/etc/rulemaker/own/own.drl");
     cluster.await(
-        "it is not named any more", () -> !cluster.command(one, "status").contains("REFUSED"));
+        "it is not named any more", () -> !cluster.command(one, "status").contains("REJECTED"));
   }
 
   @Test
