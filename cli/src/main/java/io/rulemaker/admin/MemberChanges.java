@@ -12,6 +12,7 @@ import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.engine.cib.CibVersion;
+import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.Reply;
@@ -45,6 +46,17 @@ public final class MemberChanges {
                     .formatted(member.node(), member.addresses())
                 : "Added member " + member.node() + "; it gets a vote when its service is running");
       }
+    };
+  }
+
+  /** Moves all resources off a node and stops its service. The node remains a member. */
+  public static Change leave(String node) {
+    return context -> {
+      Reply reply = context.connection().ask(new Command.Happen(new Event.ShutdownRequested(node)));
+      if (reply instanceof Reply.Refused refused) {
+        throw new AdminException(TRY_AGAIN, refused.text());
+      }
+      context.completed(node + " will leave the cluster once its resources have moved.");
     };
   }
 

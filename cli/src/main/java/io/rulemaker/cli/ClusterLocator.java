@@ -1,18 +1,14 @@
 package io.rulemaker.cli;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.channel.LiveClient;
+import io.rulemaker.cli.channel.SocketConnection;
 import io.rulemaker.cli.https.RemoteMember;
 import io.rulemaker.cli.live.FileCluster;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.PacemakerCluster;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -49,7 +45,7 @@ final class ClusterLocator {
                 && !Files.exists(socket)
                 && PacemakerCluster.possible()
             ? PacemakerCluster.read()
-            : new Member(socket);
+            : new SocketConnection(socket);
       }
       return new RemoteMember(
           server,
@@ -67,42 +63,5 @@ final class ClusterLocator {
   private static Path or(Path option, String variable, Path absent) {
     String named = or(null, variable);
     return option != null ? option : named == null ? absent : Path.of(named);
-  }
-
-  /** A connection to a member over its local socket. */
-  private static final class Member implements LiveConnection {
-    private final LiveClient client;
-
-    Member(Path socket) {
-      try {
-        client = LiveClient.connect(socket);
-      } catch (IOException e) {
-        throw new AdminException(UNREACHABLE, e.getMessage(), e);
-      }
-    }
-
-    @Override
-    public Reply ask(Command command) {
-      try {
-        return client.ask(command);
-      } catch (IOException e) {
-        throw new AdminException(UNREACHABLE, e.getMessage(), e);
-      }
-    }
-
-    @Override
-    public boolean isOnThisMachine() {
-      return true;
-    }
-
-    @Override
-    public void close() {
-      try {
-        client.close();
-      } catch (IOException e) {
-        // Safe to ignore: no further responses are needed, and the socket is closed on exit.
-        return;
-      }
-    }
   }
 }

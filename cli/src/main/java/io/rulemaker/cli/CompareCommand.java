@@ -4,6 +4,7 @@ import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.CibException;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -45,9 +47,11 @@ final class CompareCommand implements Callable<Integer> {
   private static final long PAUSE_MS = 1_000;
 
   private final Console console;
+
+  @Mixin private Output output;
   private final Map<Path, Long> seen = new HashMap<>();
   private int decisions;
-  private int different;
+  private final List<PolicyComparison.Difference> differences = new ArrayList<>();
 
   @Parameters(
       arity = "0..*",
@@ -66,17 +70,22 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure, CibException {
+    if (follow) {
+      output.requireText();
+    }
+    output.rejectXml();
     do {
       for (Path file : fresh()) {
         compare(file);
       }
-      console.flush();
+
     } while (follow && pause());
     if (decisions == 0) {
       throw new CommandFailure(ExitCodes.NO_SUCH_THING, "No scheduler input found in " + inputs);
     }
-    console.line(different + " of " + decisions + " decisions differ");
-    return different == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    output.progress(differences.size() + " of " + decisions + " decisions differ");
+    output.show(new PolicyComparison(decisions, differences));
+    return differences.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
   private static boolean pause() {
@@ -113,12 +122,14 @@ final class CompareCommand implements Callable<Integer> {
     DecisionDifference difference = DecisionDifference.of(theirs, ours(file));
     decisions++;
     if (!difference.none()) {
-      different++;
-      console.line(file.getFileName() + ":");
-      difference.onlyThen().forEach(line -> console.line("  - " + line));
-      difference.onlyNow().forEach(line -> console.line("  + " + line));
+      differences.add(
+          new PolicyComparison.Difference(
+              file.getFileName().toString(), difference.onlyThen(), difference.onlyNow()));
+      output.progress(file.getFileName() + ":");
+      difference.onlyThen().forEach(line -> output.progress("  - " + line));
+      difference.onlyNow().forEach(line -> output.progress("  + " + line));
     } else if (follow) {
-      console.line(file.getFileName() + ": identical, " + theirs.size() + " actions");
+      output.progress(file.getFileName() + ": identical, " + theirs.size() + " actions");
     }
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.PolicyAdvice;
 import io.rulemaker.cli.report.RuleTrace;
 import io.rulemaker.engine.cib.CibException;
@@ -16,16 +17,20 @@ import io.rulemaker.engine.text.ClusterReader.Status;
 import io.rulemaker.rules.BuiltInTexts;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scenarios.policy.PolicyTestFile;
 import io.rulemaker.transport.yaml.YamlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,6 +64,7 @@ final class PolicyCommand {
         "78:a policy is invalid"
       })
   void check(
+      @Mixin Output output,
       @Parameters(
               arity = "1..*",
               paramLabel = "FILE|DIRECTORY",
@@ -72,6 +78,7 @@ final class PolicyCommand {
                       + " a CIB or the output of 'crm configure show'.")
           Path cluster)
       throws CommandFailure, CibException {
+    output.rejectXml();
     PolicySet policies = EffectivePolicies.of(List.of(), files);
     if (cluster == null) {
       policies.user().ifPresent(user -> user.warnings().forEach(console::error));
@@ -79,7 +86,9 @@ final class PolicyCommand {
       new PolicyAdvice(console).tell(configured(cluster, policies));
     }
     int rules = policies.user().orElseThrow().size();
-    console.line(rules + (rules == 1 ? " rule is" : " rules are") + " valid");
+    output.show(
+        Map.of("rules", rules),
+        () -> console.line(rules + (rules == 1 ? " rule is" : " rules are") + " valid"));
   }
 
   /** Reads the configuration of a cluster using the given policies. */
@@ -101,15 +110,19 @@ final class PolicyCommand {
       },
       exitCodeList = {"0:done", "105:no file or rule matches the name"})
   void rules(
+      @Mixin Output output,
       @Parameters(
               arity = "0..*",
               paramLabel = "NAME",
               description = "Full or partial name of a file or rule to print.")
           List<String> names)
       throws CommandFailure {
+    output.rejectXml();
     SortedMap<String, String> texts = BuiltInTexts.all();
     if (names == null) {
-      texts.forEach(this::list);
+      Map<String, List<BuiltInTexts.Rule>> rules = new TreeMap<>();
+      texts.forEach((file, text) -> rules.put(file, BuiltInTexts.rules(text)));
+      output.show(rules, () -> rules.forEach(this::list));
       return;
     }
     Set<String> files = new LinkedHashSet<>();
@@ -125,12 +138,14 @@ final class PolicyCommand {
       }
       files.addAll(found);
     }
-    files.forEach(file -> console.line(texts.get(file).stripTrailing() + "\n"));
+    output.list(
+        files.stream().map(file -> new PolicySource(file, texts.get(file))).toList(),
+        source -> source.text().stripTrailing() + "\n");
   }
 
-  private void list(String file, String text) {
+  private void list(String file, List<BuiltInTexts.Rule> rules) {
     console.line(file);
-    for (BuiltInTexts.Rule rule : BuiltInTexts.rules(text)) {
+    for (BuiltInTexts.Rule rule : rules) {
       console.line("  " + rule.name() + (rule.protectsData() ? " (protects data)" : ""));
     }
   }
@@ -186,14 +201,16 @@ final class PolicyCommand {
         "105:the directory has no tests"
       })
   int test(
+      @Mixin Output output,
       @Parameters(
               paramLabel = "DIRECTORY",
               description = "Directory that contains the policies and tests.")
           Path directory)
       throws CommandFailure {
+    output.rejectXml();
     PolicySet policies = EffectivePolicies.of(List.of(), List.of(directory));
     int passed = 0;
-    int failed = 0;
+    List<FailedTest> failed = new ArrayList<>();
     Set<Derivation> idle = policies.user().orElseThrow().rules();
     for (Path file : testFiles(directory)) {
       try {
@@ -202,9 +219,10 @@ final class PolicyCommand {
           if (outcome.failures().isEmpty()) {
             passed++;
           } else {
-            failed++;
-            console.line("FAILED " + file.getFileName() + ": " + outcome.name());
-            outcome.failures().forEach(line -> console.line("  " + line));
+            failed.add(
+                new FailedTest(file.getFileName().toString(), outcome.name(), outcome.failures()));
+            output.progress("FAILED " + file.getFileName() + ": " + outcome.name());
+            outcome.failures().forEach(line -> output.progress("  " + line));
           }
         }
       } catch (YamlException e) {
@@ -215,9 +233,12 @@ final class PolicyCommand {
         .map(rule -> rule + " is not covered by any test; add a test in which it fires")
         .sorted()
         .forEach(console::error);
-    console.line(passed + " passed, " + failed + " failed");
-    return failed == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    output.progress(passed + " passed, " + failed.size() + " failed");
+    output.show(Map.of("passed", passed, "failed", failed));
+    return failed.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
+
+  private record FailedTest(String file, String name, List<String> failures) {}
 
   private static List<Path> testFiles(Path directory) throws CommandFailure {
     try (Stream<Path> files = Files.list(directory)) {

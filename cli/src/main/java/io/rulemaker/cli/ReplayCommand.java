@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.https.TimelinePage;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -54,8 +56,7 @@ final class ReplayCommand implements Callable<Integer> {
       description = "Show only the outcome of each scenario and any unmet expectations.")
   private boolean quiet;
 
-  @Option(names = "--json", description = "Print JSON: a list of replays, each with its events.")
-  private boolean json;
+  @Mixin private Output output;
 
   @Option(
       names = "--html",
@@ -79,6 +80,11 @@ final class ReplayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
+    if (html != null) {
+      output.requireText();
+    }
+    output.rejectXml();
+    boolean json = !output.isText();
     List<Path> files = new ArrayList<>();
     for (Path path : paths) {
       files.addAll(scenarios(path));
@@ -107,6 +113,7 @@ final class ReplayCommand implements Callable<Integer> {
   }
 
   private boolean run(Path file, int number, int of, ReplayJson document) throws CommandFailure {
+    boolean json = document != null;
     if (RecordingReader.isRecording(file)) {
       if (html != null) {
         return page(file);

@@ -4,6 +4,7 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
@@ -82,6 +83,8 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Mixin private MemberOptions member;
 
+  @Mixin private Output output;
+
   private final LiveConnector connector;
 
   private List<PolicySource> activePolicies = List.of();
@@ -93,10 +96,12 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure, CibException {
+    output.rejectXml();
     if (shown.verbose.length > 1) {
       Program.enableStackTraces();
     }
     if (stages.profile != null) {
+      output.requireText();
       return new SchedulerProfiler(console, stages.profile, stages.repeat).run();
     }
     if (stages.inPlace && source() == null) {
@@ -156,7 +161,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private Simulation.Result simulate(Element cib, OutputFiles outputs)
       throws CibException, CommandFailure {
-    if (shown.format == SimulateOptions.Format.JSON) {
+    if (!output.isText()) {
       SimulationJson json = new SimulationJson(shown.scores, console::error);
       Simulation.Result result = run(cib, outputs, json);
       console.line(json.text());

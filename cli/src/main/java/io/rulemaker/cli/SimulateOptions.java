@@ -9,12 +9,6 @@ import picocli.CommandLine.Option;
 final class SimulateOptions {
   private SimulateOptions() {}
 
-  /** The output format. */
-  enum Format {
-    TEXT,
-    JSON
-  }
-
   /** Options that select the input. */
   static final class Input {
     @Option(
@@ -117,12 +111,6 @@ final class SimulateOptions {
             "Include action IDs in the dot file. Specify twice to also show where errors"
                 + " originate.")
     boolean[] verbose = {};
-
-    @Option(
-        names = "--output-as",
-        paramLabel = "FORMAT",
-        description = "Output format: text (default) or json.")
-    Format format = Format.TEXT;
   }
 
   /** Options that inject changes before scheduling and failures during the transition. */

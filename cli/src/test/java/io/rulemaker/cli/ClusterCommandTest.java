@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.node.Bus;
@@ -90,6 +93,26 @@ class ClusterCommandTest {
     assertTrue(err.toString().contains("specify its address as none.invalid=IP"), err.toString());
     assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "localhost", "s2=10.0.0.2"));
     assertFalse(Files.exists(config("l1")));
+  }
+
+  private JsonNode json(String command, String... more) throws IOException {
+    assertEquals(ExitCodes.OK, run("s1", command, more), () -> err.toString());
+    return new ObjectMapper()
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .readTree(out.toString());
+  }
+
+  @Test
+  void hostCommandsPrintOneJsonDocument() throws IOException {
+    assertEquals(43, json("user", "add", "ann", "--json").get("token").asText().length());
+    assertEquals(
+        "[{\"name\":\"ann\",\"role\":\"viewer\"}]", json("user", "list", "--json").toString());
+    assertTrue(json("certificate", "make", "--json").get("names").toString().contains("s1"));
+    assertTrue(json("certificate", "show", "--json").get("pem").asText().startsWith("-----BEGIN"));
+    String archive = folder.resolve("backup.tar.gz").toString();
+    assertEquals(archive, json("backup", archive, "--json").get("file").asText());
+    assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
+    assertEquals(4, json("destroy", "--yes", "--json").get("removed").size());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.engine.port.AgentId;
 import java.util.ArrayList;
 import java.util.List;

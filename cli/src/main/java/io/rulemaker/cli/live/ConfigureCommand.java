@@ -144,7 +144,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
     } catch (IOException e) {
       throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + e.getMessage(), e);
     }
-    session.output.show(Map.of("file", file), () -> {});
+    session.output.show(Map.of("file", file));
   }
 
   @Command(
@@ -196,7 +196,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
     List<Problem> problems = session.admin().configuration().verify();
     session.output.list(problems, Problem::toString);
     if (problems.isEmpty()) {
-      session.progress("The configuration is valid.");
+      session.output.progress("The configuration is valid.");
     }
     boolean errors = problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR);
     return errors ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;

@@ -70,7 +70,8 @@ final class FenceCommand {
                 result ->
                     result
                         .findings()
-                        .forEach(finding -> session.progress(result.node() + ": " + finding)),
+                        .forEach(
+                            finding -> session.output.progress(result.node() + ": " + finding)),
                 ChangePrinter.warnings(session.console()));
     session.output.show(
         check, () -> check.warnings().forEach(warning -> session.line(warning.line())));

@@ -11,6 +11,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Output;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
@@ -75,13 +76,5 @@ public class LiveSession {
 
   void line(String text) {
     console.line(text);
-  }
-
-  /** Writes and flushes a line of text output, so that it precedes that of other programs. */
-  public void progress(String text) {
-    if (output.isText()) {
-      console.line(text);
-      console.flush();
-    }
   }
 }

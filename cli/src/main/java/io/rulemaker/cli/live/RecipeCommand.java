@@ -11,6 +11,7 @@ import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Output;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +130,7 @@ public final class RecipeCommand {
           INVALID_ARGUMENT, e.getMessage() + " (see 'rulemaker recipe show " + name + "')", e);
     }
     List<String> nodes = Cibs.nodeNames(session.admin().state().cib());
-    session.progress(
+    session.output.progress(
         recipe.configuration(recipe.shown(recipe.values(values)), nodes).stripTrailing() + "\n");
     ChangeOptions options = session.options();
     if (!yes && !options.dryRun() && !session.isDraft()) {

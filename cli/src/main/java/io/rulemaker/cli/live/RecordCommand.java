@@ -97,7 +97,7 @@ final class RecordCommand implements Callable<Integer> {
     Thread ending = new Thread(this::end, "ending");
     try (RecordingWriter writer = RecordingWriter.create(file, header(state))) {
       Runtime.getRuntime().addShutdownHook(ending);
-      session.progress("Recording to " + file + ". Press Ctrl-C to stop.");
+      session.output.progress("Recording to " + file + ". Press Ctrl-C to stop.");
       record(writer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs));
     } catch (FileAlreadyExistsException e) {
       throw new AdminException(
@@ -172,7 +172,8 @@ final class RecordCommand implements Callable<Integer> {
         page.lines().forEach(this::count);
         if (page.epoch() == 0 && !announced) {
           announced = true;
-          session.progress("A transition is in progress; recording starts with the next decision.");
+          session.output.progress(
+              "A transition is in progress; recording starts with the next decision.");
         }
         if (untilIdle && page.settled() && page.lines().isEmpty() && segments > 0) {
           return;

@@ -79,7 +79,7 @@ final class ResourceCommand extends ClusterChangeCommand {
     if (here || on != null) {
       ClusterQueries.ResourcePresence presence =
           session.admin().cluster().runsOn(id, here ? null : on, promoted);
-      session.output.show(presence, () -> {});
+      session.output.show(presence);
       return presence.running() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
     ClusterQueries.ResourceLocation location = session.admin().cluster().locate(id, promoted);

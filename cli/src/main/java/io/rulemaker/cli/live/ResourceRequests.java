@@ -73,7 +73,7 @@ final class ResourceRequests extends ClusterChangeCommand {
       @Mixin LiveSession session,
       @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "3600") int seconds) {
     session.output.rejectXml();
-    session.output.show(session.admin().cluster().awaitIdle(seconds), () -> {});
+    session.output.show(session.admin().cluster().awaitIdle(seconds));
   }
 
   @Command(

@@ -378,10 +378,10 @@ public final class AdoptCommand implements Callable<Integer> {
   }
 
   private void run(String... arguments) throws CommandFailure {
-    HostProgram.run(session::progress, arguments);
+    HostProgram.run(session.output::progress, arguments);
   }
 
   private void line(String text) {
-    session.progress(text);
+    session.output.progress(text);
   }
 }

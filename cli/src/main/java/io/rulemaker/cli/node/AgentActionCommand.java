@@ -1,15 +1,17 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.agents.AgentExecutor;
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessRunner;
-import io.rulemaker.cli.channel.LiveClient;
+import io.rulemaker.cli.channel.SocketConnection;
 import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.engine.config.OperationSettings;
 import io.rulemaker.engine.graph.ActionAttributes;
-import io.rulemaker.engine.member.Command.Query;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.model.Node;
@@ -25,7 +27,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -51,7 +55,7 @@ public final class AgentActionCommand implements Callable<Integer> {
   private static final Set<String> HARMLESS = Set.of("monitor", "validate-all", "meta-data");
   private static final long KILL_GRACE_MS = 5_000;
 
-  private final Console console;
+  @Mixin private Output output;
 
   @Parameters(index = "0", paramLabel = "RESOURCE")
   private String id;
@@ -77,12 +81,9 @@ public final class AgentActionCommand implements Callable<Integer> {
       description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
   private Path file;
 
-  public AgentActionCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public Integer call() throws CommandFailure {
+    output.rejectXml();
     NodeConfig config = NodeConfigReader.read(file);
     Cluster cluster = ResourceTool.observe(state(config));
     if (!(ResourceTool.find(cluster, id) instanceof Primitive primitive)) {
@@ -105,12 +106,10 @@ public final class AgentActionCommand implements Callable<Integer> {
       new AgentExecutor(AgentSettings.standard().withEnvironment(environment), processes, timers)
           .perform(request(cluster, primitive, config.node(), lines), done::complete);
       OperationResult result = done.join();
-      result.output().lines().forEach(console::line);
-      if (trace) {
-        Files.readString(lines).lines().forEach(console::line);
-      }
+      String traced = Files.readString(lines);
+      Stream.concat(result.output().lines(), traced.lines()).forEach(output::progress);
       Files.delete(lines);
-      console.line(
+      output.progress(
           "%s %s: exit code %d after %d ms%s"
               .formatted(
                   id,
@@ -118,6 +117,7 @@ public final class AgentActionCommand implements Callable<Integer> {
                   result.exitCode(),
                   result.execTimeMs(),
                   result.exitReason().isEmpty() ? "" : ": " + result.exitReason()));
+      output.show(Map.of("result", result, "trace", traced));
       return result.exitCode();
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot write: " + e.getMessage(), e);
@@ -150,15 +150,9 @@ public final class AgentActionCommand implements Callable<Integer> {
     return new OperationRequest(primitive.id, agent, task, 0, node, parameters, meta, timeoutMs, 0);
   }
 
-  private static Reply.State state(NodeConfig config) throws CommandFailure {
-    try (LiveClient client = LiveClient.connect(config.socket())) {
-      if (client.ask(new Query()) instanceof Reply.State state && state.cib() != null) {
-        return state;
-      }
-      throw new CommandFailure(
-          ExitCodes.TEMPORARY, "the node has not received the configuration yet");
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
+  private static Reply.State state(NodeConfig config) {
+    try (LiveConnection member = new SocketConnection(config.socket())) {
+      return new Admin(member, Caller.local()).state();
     }
   }
 }

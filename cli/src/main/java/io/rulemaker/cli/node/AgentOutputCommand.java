@@ -1,13 +1,16 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,7 +29,8 @@ import picocli.CommandLine.Parameters;
       "105:this host has no saved output for the resource"
     })
 public final class AgentOutputCommand implements Callable<Integer> {
-  private final Console console;
+
+  @Mixin private Output output;
 
   @Parameters(index = "0", paramLabel = "RESOURCE")
   private String resource;
@@ -45,10 +49,6 @@ public final class AgentOutputCommand implements Callable<Integer> {
       description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
   private Path file;
 
-  public AgentOutputCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public Integer call() throws CommandFailure {
     Path folder = NodeConfigReader.read(file).agentLogs();
@@ -61,24 +61,26 @@ public final class AgentOutputCommand implements Callable<Integer> {
               .formatted(resource, AgentLog.resources(folder)));
     }
     try {
+      List<String> lines = new ArrayList<>();
       if (Files.exists(AgentLog.old(kept))) {
-        show(Files.readString(AgentLog.old(kept)));
+        select(Files.readString(AgentLog.old(kept)), lines);
       }
-      show(Files.readString(kept));
+      select(Files.readString(kept), lines);
+      output.list(lines, line -> line);
       return ExitCodes.OK;
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + kept + "]: " + e, e);
     }
   }
 
-  private void show(String text) {
+  private void select(String text, List<String> lines) {
     boolean shown = false;
     for (String line : (Iterable<String>) text.lines()::iterator) {
       if (!line.startsWith(" ")) {
         shown = task == null || line.contains(" " + task + ": ");
       }
       if (shown) {
-        console.line(line);
+        lines.add(line);
       }
     }
   }

@@ -4,6 +4,7 @@ import io.rulemaker.cli.archive.ArchiveWriter;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.engine.port.ConfigurationStore.StoreException;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.store.DocumentFile;
@@ -15,11 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
@@ -48,6 +51,8 @@ public final class BackupCommand implements Callable<Integer> {
 
   private final Console console;
 
+  @Mixin private Output output;
+
   @ParentCommand private ClusterCommand cluster;
 
   @Parameters(
@@ -61,6 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
+    output.rejectXml();
     NodeConfig config = cluster.config();
     Path file = cluster.file().toAbsolutePath().normalize();
     try (ArchiveWriter out = new ArchiveWriter(archive)) {
@@ -84,10 +90,11 @@ public final class BackupCommand implements Callable<Integer> {
     } catch (StoreException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
     }
-    console.line(
+    output.progress(
         "written to "
             + archive
             + "; to restore it on a new host, run: rulemaker cluster restore ARCHIVE");
+    output.show(Map.of("file", archive.toString()));
     return ExitCodes.OK;
   }
 

@@ -3,6 +3,7 @@ package io.rulemaker.cli.node;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.https.HttpsSettings;
 import io.rulemaker.cli.https.ServerCertificate;
 import java.io.IOException;
@@ -14,8 +15,10 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
@@ -47,12 +50,14 @@ public final class CertificateCommand {
             + " trust it."
       })
   void make(
+      @Mixin Output output,
       @Option(
               names = "--name",
               paramLabel = "NAME",
               description = "Add another name or address of this host. May be repeated.")
           List<String> names)
       throws CommandFailure {
+    output.rejectXml();
     Path file = file();
     if (Files.exists(file)) {
       throw new CommandFailure(
@@ -71,8 +76,9 @@ public final class CertificateCommand {
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
     }
-    console.line("Created " + file + " for " + String.join(", ", all) + ".");
-    console.line("Export it for clients: rulemaker cluster certificate show > " + trustName());
+    output.progress("Created " + file + " for " + String.join(", ", all) + ".");
+    output.progress("Export it for clients: rulemaker cluster certificate show > " + trustName());
+    output.show(Map.of("file", file.toString(), "names", all));
   }
 
   @Command(
@@ -82,12 +88,23 @@ public final class CertificateCommand {
         "Print the certificate in PEM format, for use with --trust. Omits the key, and"
             + " starts with the expiry time and fingerprint."
       })
-  int show() throws CommandFailure {
+  int show(@Mixin Output output) throws CommandFailure {
+    output.rejectXml();
     try {
       ServerCertificate certificate = ServerCertificate.read(file());
-      console.line("# Expires " + certificate.chain().get(0).getNotAfter().toInstant());
-      console.line("# SHA-256 " + certificate.fingerprint());
-      console.line(certificate.certificateChainPem().stripTrailing());
+      String expires = certificate.chain().get(0).getNotAfter().toInstant().toString();
+      String fingerprint = certificate.fingerprint();
+      String pem = certificate.certificateChainPem();
+      output.show(
+          Map.of("expires", expires, "sha256", fingerprint, "pem", pem),
+          () ->
+              console.line(
+                  "# Expires "
+                      + expires
+                      + "\n# SHA-256 "
+                      + fingerprint
+                      + "\n"
+                      + pem.stripTrailing()));
       return ExitCodes.OK;
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);

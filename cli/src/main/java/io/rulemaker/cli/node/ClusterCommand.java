@@ -1,16 +1,22 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.MemberChanges;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.channel.LiveClient;
+import io.rulemaker.cli.channel.SocketConnection;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.https.HttpsSettings;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.cli.live.LinksCommand;
 import io.rulemaker.cli.live.MemberRemovalCommand;
 import io.rulemaker.cli.live.RecoverCommand;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.transport.ClusterKey;
@@ -20,8 +26,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Commands that add this host to a cluster and remove it again. */
@@ -115,20 +125,15 @@ public final class ClusterCommand {
         "Move all resources off this host and stop its node service. The host remains a"
             + " member and rejoins as soon as the service is started."
       })
-  void leave() throws CommandFailure {
+  void leave(@Mixin Output output) throws CommandFailure {
+    output.rejectXml();
     NodeConfig config = config();
-    try (LiveClient client = LiveClient.connect(config.socket())) {
-      Reply reply =
-          client.ask(
-              new io.rulemaker.engine.member.Command.Happen(
-                  new Event.ShutdownRequested(config.node())));
-      if (reply instanceof Reply.Refused refused) {
-        throw new CommandFailure(ExitCodes.TEMPORARY, refused.text());
-      }
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.NOT_CONNECTED, e.getMessage(), e);
+    try (LiveConnection member = new SocketConnection(config.socket())) {
+      ChangeResult result =
+          new Admin(member, Caller.local())
+              .apply(MemberChanges.leave(config.node()), ChangeOptions.DEFAULT);
+      output.show(result, () -> result.messages().forEach(output::progress));
     }
-    console.line(config.node() + " will leave the cluster once its resources have moved.");
   }
 
   @Command(
@@ -138,8 +143,11 @@ public final class ClusterCommand {
         "Delete this host's cluster key, configuration and data. The other members are"
             + " not notified: run 'rulemaker cluster remove' on one of them."
       })
-  void destroy(@Option(names = "--yes", description = "Confirm the deletion.") boolean confirmed)
+  void destroy(
+      @Mixin Output output,
+      @Option(names = "--yes", description = "Confirm the deletion.") boolean confirmed)
       throws CommandFailure {
+    output.rejectXml();
     NodeConfig config = config();
     if (!confirmed) {
       throw new CommandFailure(
@@ -153,26 +161,29 @@ public final class ClusterCommand {
             ExitCodes.UNSAFE,
             "the node service is running; stop it first: systemctl stop rulemaker");
       } catch (IOException e) {
-        console.line("The node service is not running: " + config.socket() + " is a stale socket.");
+        output.progress(
+            "The node service is not running: " + config.socket() + " is a stale socket.");
       }
     }
-    remove(config.data());
-    remove(config.key());
-    remove(config.http() == null ? beside(HttpsSettings.USERS) : config.http().users());
-    remove(file);
+    Path users = config.http() == null ? beside(HttpsSettings.USERS) : config.http().users();
+    List<String> removed = new ArrayList<>();
+    for (Path path : List.of(config.data(), config.key(), users, file)) {
+      if (Files.exists(path)) {
+        remove(path);
+        removed.add(path.toString());
+        output.progress("Removed " + path);
+      }
+    }
+    output.show(Map.of("removed", removed));
   }
 
-  private void remove(Path path) throws CommandFailure {
-    if (!Files.exists(path)) {
-      return;
-    }
+  private static void remove(Path path) throws CommandFailure {
     try {
       PrivateFiles.delete(path);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.CANNOT_WRITE, "cannot remove [" + path + "]: " + e.getMessage(), e);
     }
-    console.line("removed " + path);
   }
 
   /** Returns the configuration of this node. */

@@ -2,8 +2,8 @@ package io.rulemaker.cli.node;
 
 import io.rulemaker.cli.archive.ArchiveReader;
 import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.engine.store.DocumentFile;
 import io.rulemaker.transport.DurableFile;
 import io.rulemaker.transport.DurableFile.Access;
@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +29,8 @@ import picocli.CommandLine.Parameters;
       "The restored member does not vote until it has caught up from a quorum of other members. If too few of them are left, run 'cluster recover' after starting it."
     })
 public final class RestoreCommand implements Callable<Integer> {
-  private final Console console;
+
+  @Mixin private Output output;
 
   @Option(
       names = "--node",
@@ -40,12 +42,9 @@ public final class RestoreCommand implements Callable<Integer> {
   @Parameters(paramLabel = "ARCHIVE")
   private Path archive;
 
-  public RestoreCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public Integer call() throws CommandFailure {
+    output.rejectXml();
     Map<String, byte[]> parts = new LinkedHashMap<>();
     try {
       ArchiveReader.read(
@@ -79,10 +78,11 @@ public final class RestoreCommand implements Callable<Integer> {
         ClusterFiles.storeInitialDocument(
             config.data(), DocumentFile.read(parts.get(BackupCommand.DOCUMENT)).restored());
       }
-      console.line("This host is " + config.node() + " of cluster " + config.cluster() + ".");
-      console.line("Start it: systemctl enable --now rulemaker");
-      console.line(
+      output.progress("This host is " + config.node() + " of cluster " + config.cluster() + ".");
+      output.progress("Start it: systemctl enable --now rulemaker");
+      output.progress(
           "It votes after it has caught up. If most or all members were restored, start them and then run: rulemaker cluster recover");
+      output.show(Map.of("node", config.node(), "cluster", config.cluster()));
       return ExitCodes.OK;
     } catch (IOException e) {
       throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot restore the backup: " + e, e);

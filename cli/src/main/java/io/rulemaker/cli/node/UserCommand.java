@@ -3,6 +3,7 @@ package io.rulemaker.cli.node;
 import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.https.HttpsSettings;
 import io.rulemaker.cli.https.User;
 import io.rulemaker.cli.https.UserRole;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -39,6 +41,7 @@ public final class UserCommand {
 
   @Command(name = "add", description = "Add a user and print its token, which is not stored.")
   void add(
+      @Mixin Output output,
       @Parameters(paramLabel = "NAME", description = "Name of the new user.") String name,
       @Option(
               names = "--role",
@@ -52,6 +55,7 @@ public final class UserCommand {
               })
           String role)
       throws CommandFailure {
+    output.rejectXml();
     UserRole granted =
         UserRole.of(role)
             .orElseThrow(
@@ -72,24 +76,38 @@ public final class UserCommand {
     String token = User.newToken();
     users.put(name, User.make(name, granted, token));
     write(users.values());
-    console.line(token);
+    output.show(
+        Map.of("name", name, "role", granted.text(), "token", token), () -> console.line(token));
   }
 
   @Command(name = "list", description = "List the users and their roles.")
-  void list() throws CommandFailure {
-    read().values().forEach(user -> console.line(user.name() + " " + user.role().text()));
+  void list(@Mixin Output output) throws CommandFailure {
+    output.rejectXml();
+    output.list(
+        read().values().stream().map(Entry::new).toList(), user -> user.name() + " " + user.role());
   }
 
   @Command(name = "remove", description = "Remove a user.")
   void remove(
+      @Mixin Output output,
       @Parameters(paramLabel = "NAME", description = "Name of the user to remove.") String name)
       throws CommandFailure {
+    output.rejectXml();
     Map<String, User> users = read();
-    if (users.remove(name) == null) {
+    User removed = users.remove(name);
+    if (removed == null) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING, "user [" + name + "] not found in [" + file() + "]");
     }
     write(users.values());
+    output.show(new Entry(removed));
+  }
+
+  /** A user without the hash of the token. */
+  private record Entry(String name, String role) {
+    Entry(User user) {
+      this(user.name(), user.role().text());
+    }
   }
 
   private Map<String, User> read() throws CommandFailure {

@@ -55,22 +55,25 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-void reportsHealthyOnlyIfNothingNeedsAttention() {
-cluster.members = List.of("n1");
-cluster.cib = FakeCluster.read("""
+  void reportsHealthyOnlyIfNothingNeedsAttention() {
+    cluster.members = List.of("n1");
+    cluster.cib =
+        FakeCluster.read(
+            """
             <cib validate-with="pacemaker-4.0" epoch="1" have-quorum="1" dc-uuid="1">
               <configuration><nodes><node id="1" uname="n1"/></nodes></configuration>
               <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/></status>
             </cib>""");
-assertTrue(ok("status").contains("Healthy: no pending actions"), output);
-cluster.settled = false;
-assertTrue(ok("status").contains("Transition: in progress"), output);
-cluster.settled = true;
-cluster.quorate = false;
-assertTrue(ok("status").contains("Transition: no pending actions"), output);
-}
+    assertTrue(ok("status").contains("Healthy: no pending actions"), output);
+    cluster.settled = false;
+    assertTrue(ok("status").contains("Transition: in progress"), output);
+    cluster.settled = true;
+    cluster.quorate = false;
+    assertTrue(ok("status").contains("Transition: no pending actions"), output);
+  }
 
-@Test void statusStartsWithWarningWhileFencingIsDisabled() {
+  @Test
+  void statusStartsWithWarningWhileFencingIsDisabled() {
     assertTrue(ok("status").startsWith("WARNING: Fencing is disabled."), output);
     assertTrue(ok("status", "--output-as=json").contains("fencing-disabled"), output);
     ok("property", "set", "--force", "stonith-enabled=true");

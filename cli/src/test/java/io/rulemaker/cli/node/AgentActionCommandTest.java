@@ -2,6 +2,7 @@ package io.rulemaker.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.rulemaker.cli.live.CommandFactory;
 import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.Element;
@@ -25,8 +26,8 @@ class AgentActionCommandTest {
         """;
     Element cib = ClusterReader.parse(text, "test", ClusterReader.Status.NODES_UP);
     Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(new ClusterSnapshot(cib, 0));
-    AgentActionCommand command =
-        CommandLine.populateCommand(new AgentActionCommand(null), "db", "start");
+    AgentActionCommand command = new AgentActionCommand();
+    new CommandLine(command, new CommandFactory(null, null)).parseArgs("db", "start");
 
     Map<String, String> meta =
         command.request(cluster, (Primitive) cluster.resource("db:0"), "n1", null).meta();

@@ -1,9 +1,8 @@
-package io.rulemaker.cli.live;
+package io.rulemaker.cli.console;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import java.util.List;
@@ -52,11 +51,25 @@ public final class Output {
     showAll(result, text, () -> List.of(xml.get()));
   }
 
-  void showAll(Object result, Runnable text, Supplier<List<Element>> xml) {
+  /** Like {@link #show(Object, Runnable, Supplier)}, for several XML documents. */
+  public void showAll(Object result, Runnable text, Supplier<List<Element>> xml) {
     if (format() == Format.XML) {
       xml.get().forEach(element -> console.line(CibWriter.write(element).stripTrailing()));
     } else {
       show(result, text);
+    }
+  }
+
+  /** Prints a result whose text form has been printed as {@link #progress}, or is empty. */
+  public void show(Object result) {
+    show(result, () -> {});
+  }
+
+  /** In the text format only, prints and flushes a line before the result is complete. */
+  public void progress(String line) {
+    if (isText()) {
+      console.line(line);
+      console.flush();
     }
   }
 
@@ -79,6 +92,7 @@ public final class Output {
     }
   }
 
+  /** Returns whether the format is text. */
   public boolean isText() {
     return format() == Format.TEXT;
   }

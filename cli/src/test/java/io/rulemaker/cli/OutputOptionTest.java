@@ -1,0 +1,54 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.live.CommandFactory;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Verifies that a new command cannot be added without the output option. */
+class OutputOptionTest {
+  /** The commands that have no result to render, with the reason. */
+  private static final Map<String, List<String>> EXCEPTIONS =
+      Map.of(
+          "runs a service until it is stopped",
+          List.of("node run", "witness run"),
+          "exchanges join codes with an operator while it runs",
+          List.of("cluster init", "cluster invite", "cluster join"),
+          "prints a file in a fixed format",
+          List.of("completion", "make-patch"),
+          "reproduces the output of another program",
+          List.of("tool"),
+          "runs during installation and prints nothing",
+          List.of("warm-up"));
+
+  @Test
+  void everyCommandHasTheOutputOption() {
+    PrintWriter nowhere = new PrintWriter(new StringWriter());
+    CommandFactory factory = new CommandFactory(new Console(nowhere, nowhere), member -> null);
+    CommandLine root = new CommandLine(CommandSpec.create().name("rulemaker"), factory);
+    CommandRegistry.addTo(root, new String[0], Map.of(), factory);
+    Set<String> without = new TreeSet<>();
+    collect(root, without);
+
+    Set<String> expected = new TreeSet<>();
+    EXCEPTIONS.values().forEach(expected::addAll);
+    assertEquals(expected, without);
+  }
+
+  private static void collect(CommandLine command, Set<String> without) {
+    CommandSpec spec = command.getCommandSpec();
+    if (command.getSubcommands().isEmpty() && spec.findOption("--output-as") == null) {
+      without.add(spec.qualifiedName().substring("rulemaker ".length()));
+    }
+    command.getSubcommands().values().forEach(subcommand -> collect(subcommand, without));
+  }
+}
