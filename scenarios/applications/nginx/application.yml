@@ -6,7 +6,7 @@ prepare: |
   for site in site1 site2; do
     cat > /etc/nginx/$site.conf << END
   user www-data;
-  error_log /var/log/nginx/error.log;  # without it nginx keeps what it got from the agent, which waits for ever
+  error_log /var/log/nginx/error.log;  # otherwise nginx keeps the agent's stderr open and the agent hangs
   pid /run/nginx.pid;
   events {}
   http {

@@ -21,7 +21,7 @@ prepare: |
   else
     tar -xpf /shared/postgresql.tar -C $home
   fi
-# A former primary must not go on from its own data: a lock file of the agent says so.
+# A former primary must be resynchronized before it restarts; the agent's lock file marks this.
 repair: |
   home=/var/lib/postgresql
   [ -e $home/tmp/PGSQL.lock ] || exit 0
@@ -33,7 +33,7 @@ active:
   database-ip: ip -o address show to 10.77.0.100 | grep -q .
 promoted:
   database-server: runuser -u postgres -- psql -Atc 'select pg_is_in_recovery()' | grep -x f
-# Before its data is known to be as new as the primary's, a replica cannot take over.
+# A replica cannot take over until it is known to be in sync with the primary.
 attributes:
   database-server-data-status: LATEST|STREAMING.*
 moves: database-ip

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
           + " scratch and after one failed monitor. Prints medians. The largest clusters"
           + " need a large heap: RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
-    exitCodeList = {"0:done", "64:wrong option", "74:a file cannot be written"})
+    exitCodeList = {"0:done", "64:wrong option", "64:invalid option or argument"})
 final class BenchCommand implements Callable<Integer> {
   private final Console console;
 
@@ -156,7 +156,9 @@ final class BenchCommand implements Callable<Integer> {
     String launcher = System.getenv("RULEMAKER_LAUNCHER");
     if (launcher == null) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "start the benchmark by ./rulemaker, which it measures");
+          ExitCodes.USAGE,
+          "run the benchmark through the ./rulemaker launcher, because it measures the"
+              + " launcher too");
     }
     return launcher;
   }

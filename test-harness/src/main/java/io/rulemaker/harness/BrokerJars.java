@@ -22,7 +22,7 @@ final class BrokerJars {
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.UNAVAILABLE,
-          "[" + file + "] names Kafka's server jars, and cannot be read; run: mvn package",
+          "cannot read the list of Kafka server jars [" + file + "]; run: mvn package",
           e);
     }
   }

@@ -140,7 +140,7 @@ final class ConformanceCommand implements Callable<Integer> {
             .filter(c -> c.tier() >= range[0] && c.tier() <= range[1])
             .toList();
     if (cases.isEmpty()) {
-      throw new CommandFailure(ExitCodes.NO_SUCH_THING, "no case of the corpus was chosen");
+      throw new CommandFailure(ExitCodes.NO_SUCH_THING, "no corpus case matches the selection");
     }
     return cases;
   }
@@ -172,7 +172,8 @@ final class ConformanceCommand implements Callable<Integer> {
       return new int[] {Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])};
     } catch (NumberFormatException e) {
       throw new ParameterException(
-          spec.commandLine(), "--tiers takes a number or a range such as 1-5, not [" + tiers + "]");
+          spec.commandLine(),
+          "invalid --tiers [" + tiers + "]: expected a number or a range such as 1-5");
     }
   }
 }

@@ -33,10 +33,10 @@ import picocli.CommandLine.Parameters;
           + " Prints a table at the end."
     },
     exitCodeList = {
-      "0:done, and every application was always as it should be",
-      "1:something was not as it should be: the table says what",
-      "64:wrong option or argument",
-      "69:this machine allows no lab"
+      "0:all checks passed for every application",
+      "1:a check failed; see the table",
+      "64:invalid option or argument",
+      "69:this machine cannot run a lab"
     })
 final class LabApplicationsCommand implements Callable<Integer> {
   private final Console console;
@@ -94,7 +94,7 @@ final class LabApplicationsCommand implements Callable<Integer> {
     for (Application application : applications) {
       application
           .whyNot()
-          .ifPresentOrElse(why -> say("left out: " + why), () -> possible.add(application));
+          .ifPresentOrElse(why -> say("skipped: " + why), () -> possible.add(application));
     }
     return possible;
   }

@@ -40,10 +40,10 @@ import picocli.CommandLine.TypeConversionException;
           + " a virtual IP address, using the real IPaddr2 and apache agents."
     },
     exitCodeList = {
-      "0:done, and nothing unsafe was seen",
-      "1:something unsafe was seen, or the cluster did not do what it should",
-      "64:wrong option",
-      "69:this machine allows no lab"
+      "0:no safety violation was found",
+      "1:a safety violation was found, or the cluster misbehaved",
+      "64:invalid option or argument",
+      "69:this machine cannot run a lab"
     })
 final class LabBenchCommand implements Callable<Integer> {
   private final Console console;
@@ -174,9 +174,9 @@ final class LabBenchCommand implements Callable<Integer> {
       }
     }
     throw new TypeConversionException(
-        "["
+        "invalid value ["
             + word
-            + "] is none of "
+            + "]; expected one of "
             + Arrays.stream(type.getEnumConstants())
                 .map(LabBenchCommand::toOptionValue)
                 .collect(Collectors.joining(", ")));
@@ -215,7 +215,8 @@ final class LabBenchCommand implements Callable<Integer> {
         case FENCED_OUTAGE -> tell("outage", outages.powerOff(runs, true));
         case MOVE -> tell("outage", outages.measurePlannedMove(runs));
         case LOAD -> load(cluster);
-        case SAFETY -> throw new IllegalStateException("safety has clusters of its own");
+        case SAFETY ->
+            throw new IllegalStateException("the safety benchmark creates its own clusters");
       };
     }
   }

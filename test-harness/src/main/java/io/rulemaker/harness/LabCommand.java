@@ -36,9 +36,9 @@ import picocli.CommandLine.ScopeType;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done",
-      "1:it could not be done; 'exec' ends with the code of the command",
-      "64:wrong option or argument",
-      "69:this machine allows no lab: not root, or programs are missing",
+      "1:the operation failed; 'exec' returns the exit code of the command",
+      "64:invalid option or argument",
+      "69:this machine cannot run a lab: not root, or programs are missing",
       "105:no such lab, host or package"
     })
 final class LabCommand extends LabFaultCommands {
@@ -118,8 +118,7 @@ final class LabCommand extends LabFaultCommands {
     Lab.removeAbandoned().forEach(name -> console.error("removed abandoned lab " + name));
     if (bare) {
       Lab.create(plan);
-      console.line(
-          "The hosts are on: 'rulemaker lab status --lab " + plan.name() + "' shows them.");
+      console.line("The hosts are running; see 'rulemaker lab status --lab " + plan.name() + "'.");
     } else {
       new LabDemo(console::line).start(plan);
     }
@@ -155,7 +154,7 @@ final class LabCommand extends LabFaultCommands {
       return "off";
     }
     boolean serves = lab.attempt(host.name(), "lab-service", "pid").succeeded();
-    return serves ? "on, service runs" : "on, no service";
+    return serves ? "on, service running" : "on, service stopped";
   }
 
   @Command(
@@ -201,7 +200,8 @@ final class LabCommand extends LabFaultCommands {
         }
       }
       if (executors < 0) {
-        throw new IllegalArgumentException("[" + executors + "] executors: use 0 or more");
+        throw new IllegalArgumentException(
+            "invalid number of executors [" + executors + "]: expected 0 or more");
       }
       hosts.addAll(LabPlan.executors(executors, hosts));
       return new LabPlan(labName, hosts, disk, List.of(launcher()), 0, links);
@@ -234,7 +234,8 @@ final class LabCommand extends LabFaultCommands {
         .orElseThrow(
             () ->
                 new CommandFailure(
-                    ExitCodes.USAGE, "start the lab by ./rulemaker, which its hosts use, too"));
+                    ExitCodes.USAGE,
+                    "run the lab through the ./rulemaker launcher, which its hosts also use"));
   }
 
   /**

@@ -31,7 +31,8 @@ record LabDemo(Consumer<String> say) {
     String lab = plan.name().equals(LabPlan.DEFAULT_NAME) ? "" : " --lab " + plan.name();
     String executors =
         plan.executors().isEmpty() ? "" : " and " + plan.executors().size() + " executors";
-    say.accept("A cluster of " + plan.members().size() + " hosts" + executors + " runs. Try:");
+    say.accept(
+        "A cluster of " + plan.members().size() + " hosts" + executors + " is running. Try:");
     say.accept("  ./rulemaker lab" + lab + " exec " + host + " -- rulemaker status");
     if (web) {
       String client = "  ./rulemaker lab" + lab + " exec client -- ";

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:all checks passed",
       "1:a check failed",
-      "64:wrong option or argument",
+      "64:invalid option or argument",
       "69:this machine cannot run guest kernels",
       "105:the packages have not been built"
     })
@@ -88,7 +88,7 @@ final class LabFailoverCommand implements Callable<Integer> {
     }
     if (setups.contains(FailoverSetup.DRBD) && !LabRequirements.has("mariadb")) {
       throw new CommandFailure(
-          ExitCodes.UNAVAILABLE, "The set-up drbd needs the package mariadb-client: install it.");
+          ExitCodes.UNAVAILABLE, "The drbd setup requires the package mariadb-client: install it.");
     }
     FailoverTestRun.Options options =
         new FailoverTestRun.Options(

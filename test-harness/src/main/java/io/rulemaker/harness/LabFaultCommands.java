@@ -67,7 +67,7 @@ abstract class LabFaultCommands {
       description = {
         "Drop all traffic between a host and other hosts. The client can still reach"
             + " all of them.",
-        "If no other hosts are given, the host is cut off from all hosts."
+        "If no other hosts are given, the host is isolated from all hosts."
       })
   public void cut(
       @Parameters(index = "0", paramLabel = "HOST", description = "Name of the host.") String host,
@@ -75,7 +75,7 @@ abstract class LabFaultCommands {
               index = "1..*",
               arity = "0..*",
               paramLabel = "OTHER",
-              description = "Hosts to cut it off from.")
+              description = "Hosts to isolate it from.")
           List<String> others,
       @Option(names = "--one-way", description = "Drop only the traffic that the host sends.")
           boolean oneWay)
@@ -134,7 +134,8 @@ abstract class LabFaultCommands {
           String action)
       throws CommandFailure {
     if (!action.matches("start|stop")) {
-      throw new CommandFailure(ExitCodes.USAGE, "unknown action [" + action + "]: start or stop");
+      throw new CommandFailure(
+          ExitCodes.USAGE, "unknown action [" + action + "]: expected start or stop");
     }
     open(host).run(host, "lab-service", action);
   }
@@ -169,7 +170,8 @@ abstract class LabFaultCommands {
           String action)
       throws CommandFailure {
     if (!action.matches("fill|empty")) {
-      throw new CommandFailure(ExitCodes.USAGE, "unknown action [" + action + "]: fill or empty");
+      throw new CommandFailure(
+          ExitCodes.USAGE, "unknown action [" + action + "]: expected fill or empty");
     }
     Lab lab = open(host);
     if (action.equals("fill")) {

@@ -53,7 +53,7 @@ final class TryCommand {
       exitCodeList = {
         "0:no unexplained difference",
         "1:unexplained differences",
-        "65:a file given is no CIB",
+        "65:an input file is not a CIB",
         "74:a file cannot be written",
         "105:crm_simulate is not installed"
       })
@@ -94,11 +94,11 @@ final class TryCommand {
             : changed == null ? run.run(files) : run.runMutated(files, changed);
     console.line(
         result.decided()
-            + " clusters decided by both, "
+            + " clusters scheduled by both, "
             + result.equal()
-            + " of them alike, "
+            + " identical, "
             + result.refused()
-            + " refused by the peer, known differences "
+            + " rejected by crm_simulate, known differences "
             + result.known()
             + ", unexplained "
             + result.unexplained());
@@ -111,9 +111,9 @@ final class TryCommand {
           "Fuzz the scheduler with corrupted CIBs. Each must either be rejected with a"
               + " one-line error or produce a decision.",
       exitCodeList = {
-        "0:all refused or decided in time",
-        "1:some crashed or took too long",
-        "65:a file given is no CIB",
+        "0:every input was rejected or scheduled in time",
+        "1:an input caused a crash or took too long",
+        "65:an input file is not a CIB",
         "74:a file cannot be written"
       })
   int damage(
@@ -134,7 +134,7 @@ final class TryCommand {
     FuzzRun run = new FuzzRun(folder, console.out(), files == null ? List.of() : files);
     FuzzRun.Result result = run.run(first, first + count);
     console.line(
-        "%s decided, %s refused, %s crashed, %s too slow; slowest %s ms"
+        "%s scheduled, %s rejected, %s crashed, %s too slow; slowest %s ms"
             .formatted(
                 result.decided(),
                 result.refused(),
@@ -152,8 +152,8 @@ final class TryCommand {
             + " the same run."
       },
       exitCodeList = {
-        "0:all seeds are clean",
-        "1:what must never happen did, or a cluster did not settle"
+        "0:all seeds passed",
+        "1:an invariant was violated, or a cluster did not converge"
       })
   int faults(
       @Option(names = "--seed", defaultValue = "1", description = "First random seed.") long seed,
@@ -191,7 +191,7 @@ final class TryCommand {
             + " configurations, attributes and agent results; none may crash a service, stop"
             + " the cluster or partition it."
       },
-      exitCodeList = {"0:all seeds are clean", "1:a service failed, or a cluster did not settle"})
+      exitCodeList = {"0:all seeds passed", "1:a service failed, or a cluster did not converge"})
   int inputs(
       @Option(names = "--seed", defaultValue = "1", description = "First random seed.") long seed,
       @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
@@ -215,8 +215,8 @@ final class TryCommand {
             + " invariant checks of 'try faults'."
       },
       exitCodeList = {
-        "0:all orders are clean",
-        "1:what must never happen did, or a cluster did not settle"
+        "0:all orderings passed",
+        "1:an invariant was violated, or a cluster did not converge"
       })
   int orders(
       @Option(
@@ -240,7 +240,7 @@ final class TryCommand {
         console.line(
             String.format(
                 Locale.ROOT,
-                "%s: %d orders, %d different, %d not clean, %.1f s",
+                "%s: %d orderings, %d distinct, %d failed, %.1f s",
                 world,
                 result.orders(),
                 result.different(),
@@ -279,7 +279,7 @@ final class TryCommand {
                 console.flush(); // thousands of seeds take many minutes
               }
             });
-    console.line(result.seeds() + " seeds, " + result.failed().size() + " not clean");
+    console.line(result.seeds() + " seeds, " + result.failed().size() + " failed");
     return result.failed().isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
@@ -290,9 +290,9 @@ final class TryCommand {
             + " many executors fail at once, and reports timings, CPU and memory usage."
       },
       exitCodeList = {
-        "0:each phase came to its end",
-        "1:one did not in time",
-        "69:no broker can be started"
+        "0:all phases completed",
+        "1:a phase timed out",
+        "69:the broker cannot be started"
       })
   int executors(
       @Option(

@@ -121,7 +121,7 @@ final class BrokerFleet implements ExecutorFleet {
     try {
       PrivateFiles.delete(folder);
     } catch (IOException e) {
-      System.err.println("[" + folder + "] cannot be removed: " + e.getMessage());
+      System.err.println("cannot remove [" + folder + "]: " + e.getMessage());
     }
   }
 }

@@ -159,14 +159,14 @@ public final class BusBench {
                   + state.leader()
                   + ", members "
                   + state.members()
-                  + (state.settled() ? "" : ", at work");
+                  + (state.settled() ? "" : ", busy");
         }
       } catch (ExecutionException | TimeoutException e) {
-        throw new IOException("a member does not answer", e);
+        throw new IOException("a member did not respond", e);
       }
       Thread.sleep(LOOK_MS);
     }
-    throw new IOException("the three members did not come to rest; seen last: " + seen);
+    throw new IOException("the three members did not converge; last state: " + seen);
   }
 
   /**
@@ -181,7 +181,7 @@ public final class BusBench {
     long began = System.nanoTime();
     for (int i = 0; i < count; i++) {
       if (!places.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("an event was not answered");
+        throw new IOException("an event was not acknowledged");
       }
       int number = i;
       long asked = System.nanoTime();
@@ -196,11 +196,11 @@ public final class BusBench {
           });
     }
     if (!places.tryAcquire(atOnce, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-      throw new IOException("an event was not answered");
+      throw new IOException("an event was not acknowledged");
     }
     took[count] = System.nanoTime() - began;
     if (refused.get() > 0) {
-      throw new IOException(refused.get() + " events were refused");
+      throw new IOException(refused.get() + " events were rejected");
     }
     return took;
   }

@@ -104,7 +104,7 @@ public final class ExecutorBench {
       figures.report("cluster of " + executors + " executors started, all monitors reported");
       ResourceUsage idle = new ResourceUsage();
       Thread.sleep(idlePeriodMs);
-      idle.report(idlePeriodMs / 1000 + " s at rest");
+      idle.report(idlePeriodMs / 1000 + " s idle");
       ResourceUsage loss = new ResourceUsage();
       fleet.lose();
       List<String> gone = ExecutorFleet.names(0, lost);
@@ -149,7 +149,7 @@ public final class ExecutorBench {
       throws InterruptedException {
     while (!condition.getAsBoolean()) {
       if (since.elapsedMs() > patienceMs) {
-        since.report("NOT REACHED: " + what);
+        since.report("TIMED OUT: " + what);
         fleet.network().notes().forEach(note -> out.accept("  noted by " + note));
         return false;
       }

@@ -75,7 +75,9 @@ public final class SchedulerBench {
       var matcher = java.util.regex.Pattern.compile("(start|running)-(\\d+)x(\\d+)").matcher(text);
       if (!matcher.matches()) {
         throw new IllegalArgumentException(
-            "cluster [" + text + "] is not start-NODESxRESOURCES or running-NODESxRESOURCES");
+            "invalid cluster ["
+                + text
+                + "]: expected start-NODESxRESOURCES or running-NODESxRESOURCES");
       }
       return new Size(
           matcher.group(1).equals("running"),
@@ -116,7 +118,7 @@ public final class SchedulerBench {
     for (Size size : sizes) {
       Path cib = folder.resolve(size.toString().replace(' ', '-') + ".xml");
       if (size.elements() > CibReader.MAX_ELEMENTS) {
-        out.printf("%-18s larger than a file may be: decided in memory only%n", size);
+        out.printf("%-18s exceeds the file size limit: measured in memory only%n", size);
         continue;
       }
       try (Writer file = Files.newBufferedWriter(cib)) {
@@ -149,7 +151,7 @@ public final class SchedulerBench {
         median(results.stream().mapToDouble(ProcessRun::wallSeconds).toArray()),
         median(results.stream().mapToDouble(ProcessRun::cpuSeconds).toArray()),
         median(results.stream().mapToDouble(ProcessRun::peakMegabytes).toArray()),
-        stopped ? "  (stopped at the limit)" : "");
+        stopped ? "  (killed at the time limit)" : "");
     out.flush();
   }
 
@@ -161,12 +163,12 @@ public final class SchedulerBench {
    */
   public void warm(List<Size> sizes, PolicySet policies) throws CibException {
     out.printf(
-        "%n%-18s %-20s %9s %9s   by the built-in rules%s%n",
+        "%n%-18s %-20s %9s %9s   with the built-in rules%s%n",
         "cluster",
         "warm decision",
         "wall ms",
         "cpu ms",
-        policies.user().map(user -> " and " + user.size() + " of an operator's").orElse(""));
+        policies.user().map(user -> " and " + user.size() + " custom rules").orElse(""));
     Scheduler scheduler = new Scheduler(policies);
     for (Size size : sizes) {
       Element cib = size.cluster();

@@ -83,7 +83,7 @@ public final class CorpusRun {
     if (output[0] != null) {
       return output[0];
     }
-    TimeoutException timeout = new TimeoutException("no end after " + CASE_TIMEOUT_MS + " ms");
+    TimeoutException timeout = new TimeoutException("timed out after " + CASE_TIMEOUT_MS + " ms");
     timeout.setStackTrace(thread.getStackTrace());
     return new CaseOutput("", "", "", timeout);
   }

@@ -121,7 +121,7 @@ public final class DifferentialRun {
     Optional<List<String>> differences = comparison.of(cib);
     if (differences.isEmpty()) {
       refused++;
-      out.println(name + ": refused by the peer");
+      out.println(name + ": rejected by crm_simulate");
     } else {
       decided++;
       judge(name, cib, differences.get(), confirmed);

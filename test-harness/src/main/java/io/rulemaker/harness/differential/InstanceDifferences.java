@@ -14,58 +14,61 @@ final class InstanceDifferences {
   static List<KnownDifference> all() {
     return List.of(
         new KnownLines(
-            "instances are tried once (corpus: 594, clone-fail-block-colocation)",
+            "instances are assigned in a single pass (corpus: 594,"
+                + " clone-fail-block-colocation)",
             InstanceDifferences::isRepeatedPlacementAttempt),
         new KnownCause(
-            "instances are tried once, so others than needed move (corpus:"
-                + " clone-recover-no-shuffle-7, bug-5143-ms-shuffle)",
+            "instances are assigned in a single pass, which causes unnecessary moves"
+                + " (corpus: clone-recover-no-shuffle-7, bug-5143-ms-shuffle)",
             InstanceDifferences::isClonePreference),
         new KnownCause(
-            "instances of clones that run everywhere take the preferences of their dependents"
-                + " otherwise (corpus: unrunnable-2, probe-2, novell-239087)",
+            "clones that run everywhere merge their dependents' preferences"
+                + " differently (corpus: unrunnable-2, probe-2, novell-239087)",
             InstanceDifferences::isColocationWithClone),
         new KnownCause(
-            "a trial of an instance that fails leaves what colocations added to its scores (CL-19;"
-                + " corpus: migrate-start-complex)",
+            "a failed assignment attempt leaves colocation scores on the instance"
+                + " (CL-19; corpus: migrate-start-complex)",
             InstanceDifferences::isColocationOfRetriedInstance),
         new KnownCause(
-            "colocations of the promoted role do not count for cloned groups (CL-31; corpus:"
-                + " coloc-cloned-group-promoted-dependent1 and -2)",
+            "colocations of the promoted role are ignored for cloned groups (CL-31;"
+                + " corpus: coloc-cloned-group-promoted-dependent1 and -2)",
             InstanceDifferences::isColocationOfPromotedGroup),
         new KnownCause(
-            "colocations of the promoted role bring what the primary prefers into the scores for"
-                + " promotion (CL-33; corpus: coloc-optional-promoted-dependent-stays-2)",
+            "colocations of the promoted role add the primary's preferences to"
+                + " promotion scores (CL-33; corpus:"
+                + " coloc-optional-promoted-dependent-stays-2)",
             InstanceDifferences::isColocationOfPromotedRole),
         new KnownCause(
-            "members after an unmanaged one take the mandatory colocations of their clone, too"
-                + " (PL-28, no corpus case)",
+            "group members after an unmanaged one also inherit their clone's mandatory"
+                + " colocations (PL-28, no corpus case)",
             InstanceDifferences::isColocationOfUnmanagedGroup),
         new KnownCause(
-            "instances of cloned groups are tried once; they would stay unassigned (CL-21; corpus:"
-                + " promoted-failed-demote, promoted-failed-demote-2)",
+            "instances of cloned groups are assigned in a single pass and can stay"
+                + " unassigned (CL-21; corpus: promoted-failed-demote,"
+                + " promoted-failed-demote-2)",
             InstanceDifferences::isRetriedInstance),
         new KnownCause(
-            "colocations of a role of a bundle count otherwise (BR-15, BR-16; corpus:"
-                + " bundle-promoted-colocation-1 to -4)",
+            "colocations with a bundle's role are scored differently (BR-15, BR-16;"
+                + " corpus: bundle-promoted-colocation-1 to -4)",
             InstanceDifferences::isColocationWithBundleRole),
         new KnownLines(
-            "a member that found no room in a trial counts as stopped (PL-41, CL-30, no corpus"
-                + " case)",
+            "a group member that lacked capacity in an assignment attempt is treated"
+                + " as stopped (PL-41, CL-30, no corpus case)",
             InstanceDifferences::isPromotionWithoutCapacity),
         new KnownCause(
-            "containers do not take the preferences of what is placed with their bundle (BR-15;"
-                + " corpus: bundle-order-partial-start-2, route-remote-notify)",
+            "containers ignore the preferences of resources colocated with their"
+                + " bundle (BR-15; corpus: bundle-order-partial-start-2, route-remote-notify)",
             InstanceDifferences::isColocationWithBundle),
         new KnownCause(
-            "scores for promotion: instances are tried once, so others than needed move (corpus:"
-                + " clone-recover-no-shuffle-7, -9 and -10)",
+            "promotion scores: single-pass instance assignment causes unnecessary"
+                + " moves (corpus: clone-recover-no-shuffle-7, -9 and -10)",
             InstanceDifferences::isPromotionScore),
         new KnownLines(
-            "a bundle is assigned again for everything that is placed with it (BR-24; corpus:"
-                + " bundle-order-fencing, bundle-order-stop)",
+            "a bundle is reassigned for each resource colocated with it (BR-24;"
+                + " corpus: bundle-order-fencing, bundle-order-stop)",
             InstanceDifferences::isRepeatedBundleScore),
         new KnownLines(
-            "containers are tried once (corpus: clone-recover-no-shuffle-3)",
+            "containers are assigned in a single pass (corpus: clone-recover-no-shuffle-3)",
             InstanceDifferences::isRepeatedContainerScore));
   }
 

@@ -23,13 +23,15 @@ final class OrderDifferences {
                 + " unfence-definition)",
             OrderDifferences::isBetweenOrderedInstances),
         new KnownLines(
-            "an interleaved instance waits for a container, not for what runs in it (BR-18, OG-30)",
+            "an interleaved instance waits for a container, not for the resource"
+                + " inside it (BR-18, OG-30)",
             OrderDifferences::isOrderAfterContainer),
         new KnownLines(
             "set with require-all=false waits for a collective's start (OG-25, no corpus case)",
             OrderDifferences::isStartOrCompletionBeforeOneOrMore),
         new KnownLines(
-            "fencing one at a time: other chain (corpus: concurrent-fencing)",
+            "serialized fencing actions are chained in a different order (corpus:"
+                + " concurrent-fencing)",
             OrderDifferences::isFencingChain),
         new KnownLines(
             "a joining node is not unfenced (F-28, no corpus case)",
@@ -38,16 +40,16 @@ final class OrderDifferences {
             "opt-in cluster: devices unfence nodes that they may not run on (F-28)",
             OrderDifferences::isUnfencingInOptInCluster),
         new KnownCause(
-            "a probe that cannot run on a joining node does not hold up the instances elsewhere"
-                + " (OG-20; corpus: leftover-pending-monitor)",
+            "an unrunnable probe on a joining node does not block instances on other"
+                + " nodes (OG-20; corpus: leftover-pending-monitor)",
             OrderDifferences::isJoiningNodeWithClones),
         new KnownCause(
-            "an ordering after one that serialises the same resources is lost (OG-3, OG-6, no"
-                + " corpus case)",
+            "an ordering is lost if it follows a Serialize ordering of the same"
+                + " resources (OG-3, OG-6, no corpus case)",
             OrderDifferences::isOverlappingSerializeOrder),
         new KnownCause(
-            "what is placed with a group starts although the group cannot (OG-19; corpus:"
-                + " primitive-with-unrunnable-group)",
+            "a resource colocated with a group starts although the group cannot"
+                + " (OG-19; corpus: primitive-with-unrunnable-group)",
             OrderDifferences::isMandatoryColocationWithGroup));
   }
 

@@ -17,23 +17,23 @@ final class PlacementDifferences {
             "opt-in cluster: merging adds nodes (corpus: asymmetric)",
             PlacementDifferences::isNodeOfOptInCluster),
         new KnownCause(
-            "capacities that tie though they differ: the order of nodes in tables decides (PL-48,"
-                + " PL-49)",
+            "ties between different capacities are broken by hash table order (PL-48, PL-49)",
             PlacementDifferences::isCapacityTie),
         new KnownCause(
-            "colocations count in their order, not the mandatory ones first (PL-30; corpus:"
-                + " group-anticolocation-2)",
+            "colocations are applied in configuration order, not mandatory ones first"
+                + " (PL-30; corpus: group-anticolocation-2)",
             PlacementDifferences::isOptionalWithMandatoryColocation),
         new KnownCause(
-            "chained colocations, of groups too, count otherwise (corpus:"
-                + " coloc-dependee-should-stay, group-dependents)",
+            "chained colocations, including those of groups, are scored differently"
+                + " (corpus: coloc-dependee-should-stay, group-dependents)",
             PlacementDifferences::isColocationOfPrimary),
         new KnownCause(
-            "a mandatory colocation of a later member leaves the first one free (PL-28; corpus:"
-                + " primitive-with-group-with-clone, coloc-group)",
+            "a mandatory colocation of a later group member does not constrain the"
+                + " first (PL-28; corpus: primitive-with-group-with-clone, coloc-group)",
             PlacementDifferences::isColocationOfMember),
         new KnownCause(
-            "a dislike weighs also where the dependent may run on one node only (PL-38.1)",
+            "a negative colocation applies even if the dependent can run on only one"
+                + " node (PL-38.1)",
             PlacementDifferences::isAntiColocationOfPinnedResource));
   }
 

@@ -14,7 +14,8 @@ import java.util.List;
  */
 final class Recorded {
   /** The reason reported when a decision differs from the peer's but matches the recorded one. */
-  static final String REASON = "decided as a later release has recorded this very cluster";
+  static final String REASON =
+      "the decision matches a later Pacemaker release's recording of the same cluster";
 
   private Recorded() {}
 

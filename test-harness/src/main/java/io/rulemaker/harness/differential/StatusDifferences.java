@@ -16,48 +16,51 @@ final class StatusDifferences {
   static List<KnownDifference> all() {
     return List.of(
         new KnownLines(
-            "node in maintenance: only unmanages what runs there, so that it stays watched on other"
-                + " nodes (ST-58, AC-28, no corpus case)",
+            "node maintenance only unmanages that node's resources, which stay"
+                + " monitored on other nodes (ST-58, AC-28, no corpus case)",
             StatusDifferences::isMonitorWithMaintenance),
         new KnownCause(
-            "rule with boolean-op=or adds the own score of an offline node (PL-8, no corpus case)",
+            "a rule with boolean-op=or adds an offline node's own score (PL-8, no"
+                + " corpus case)",
             StatusDifferences::isOrRule),
         new KnownCause(
             "score-attribute without a value bans the node (CF-24, no corpus case)",
             StatusDifferences::isScoreAttribute),
         new KnownCause(
-            "defined and not_defined pass with a value, too (CF-21, no corpus case)",
+            "defined and not_defined are accepted even with a value (CF-21, no corpus case)",
             StatusDifferences::isDefinednessWithValue),
         new KnownCause(
-            "an expired failure without a digest is issued again like one with it (ST-47, no"
-                + " corpus case)",
+            "an expired failure without a digest is rescheduled like one with a digest"
+                + " (ST-47, no corpus case)",
             StatusDifferences::isFailureWithoutDigest),
         new KnownCause(
-            "an expired failure of a stop still blocks, and an expired one as promoted still has"
-                + " that role (ST-27, ST-47; corpus: expired-stop-1)",
+            "an expired stop failure still blocks, and an expired failure while"
+                + " promoted keeps that role (ST-27, ST-47; corpus: expired-stop-1)",
             StatusDifferences::isExpiringFailure),
         new KnownCause(
-            "operations whose key has another name find no configuration (ST-25, no corpus case)",
+            "operations whose key has a different name match no configured operation"
+                + " (ST-25, no corpus case)",
             StatusDifferences::isOperationWithForeignKey),
         new KnownCause(
-            "a pending operation beside its own later failure counts (ST-36; corpus:"
-                + " leftover-pending-monitor)",
+            "a pending operation is not superseded by its own later failure (ST-36;"
+                + " corpus: leftover-pending-monitor)",
             StatusDifferences::isPendingOperation),
         new KnownCause(
-            "a node state without a name is read with its history (ST-1; corpus:"
+            "the history of a node state without a name is still read (ST-1; corpus:"
                 + " pending-node-no-uname)",
             StatusDifferences::isNamelessNodeState),
         new KnownSetting(
-            "without quorum remote nodes are fenced that run, though a node that may connect to"
-                + " them is offline (ST-11, no corpus case)",
+            "without quorum, running remote nodes are fenced although a node that"
+                + " could host their connection is offline (ST-11, no corpus case)",
             ClusterShape::isInquorateWithRemoteNodes,
             cib -> cib.set("have-quorum", "1")),
         new KnownCause(
-            "several instances on a node do not make them unique (CF-43; corpus: promoted-0)",
+            "multiple instances per node do not imply a unique clone (CF-43; corpus:"
+                + " promoted-0)",
             StatusDifferences::isMaximumPerNode),
         new KnownCause(
-            "attributes of the host: those of the node where the container runs now, for roles too"
-                + " (CL-28; corpus: guest-host-not-fenceable)",
+            "host attributes come from the container's current node, also for role"
+                + " constraints (CL-28; corpus: guest-host-not-fenceable)",
             StatusDifferences::isAttributeTarget),
         new KnownCause(
             "group member active before its predecessor: its blocked stop blocks nothing"

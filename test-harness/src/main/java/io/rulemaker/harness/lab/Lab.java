@@ -43,7 +43,10 @@ public final class Lab implements AutoCloseable {
   public static Lab create(LabPlan plan) throws LabException {
     if (Files.exists(LABS_DIRECTORY.resolve(plan.name()))) {
       throw new LabException(
-          "lab [" + plan.name() + "] is up already: take it down first, or choose another name");
+          "lab ["
+              + plan.name()
+              + "] is already running: remove it with 'rulemaker lab down', or choose"
+              + " another name");
     }
     Lab lab = new Lab(plan);
     try {
@@ -66,7 +69,7 @@ public final class Lab implements AutoCloseable {
     Path file = LABS_DIRECTORY.resolve(name).resolve("lab.json");
     if (!Files.exists(file)) {
       throw LabException.objectNotFound(
-          "there is no lab [" + name + "]: 'rulemaker lab up 3' makes one");
+          "lab [" + name + "] not found: create one with 'rulemaker lab up 3'");
     }
     try {
       return new Lab(new ObjectMapper().readValue(file.toFile(), LabPlan.class));
@@ -252,7 +255,7 @@ public final class Lab implements AutoCloseable {
     Outcome outcome = attempt(host, command);
     if (!outcome.succeeded()) {
       throw new LabException(
-          "%s: [%s] ended with %s: %s"
+          "%s: [%s] exited with code %s: %s"
               .formatted(host, String.join(" ", command), outcome.exitCode(), outcome.lastLine()));
     }
     return outcome.output();
@@ -267,7 +270,7 @@ public final class Lab implements AutoCloseable {
     if (!outcome.succeeded()) {
       String begin = text.strip().lines().findFirst().orElse("");
       throw new LabException(
-          "%s: the script [%s ...] ended with %d: %s"
+          "%s: the script [%s ...] exited with code %d: %s"
               .formatted(host, begin, outcome.exitCode(), outcome.lastLine()));
     }
     return outcome.output();
@@ -338,7 +341,7 @@ public final class Lab implements AutoCloseable {
   private void requirePoweredOn(String host) throws LabException {
     if (!isOn(host)) {
       throw new LabException(
-          "host [" + host + "] is off, or just booting: 'rulemaker lab power-on'");
+          "host [" + host + "] is powered off or still booting; see 'rulemaker lab power-on'");
     }
   }
 
@@ -405,7 +408,7 @@ public final class Lab implements AutoCloseable {
   /** Removes a lab by its name, whatever state it is in. */
   public static void remove(String name) throws LabException {
     if (!names().contains(name)) {
-      throw new LabException("there is no lab [" + name + "]");
+      throw new LabException("lab [" + name + "] not found");
     }
     LabTeardown.remove(LABS_DIRECTORY.resolve(name));
   }

@@ -89,7 +89,7 @@ public record LabDiagnostics(Lab lab) {
     LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command, LIMIT);
     return outcome.output()
         + outcome.errors()
-        + (outcome.succeeded() ? "" : "(ended with " + outcome.exitCode() + ")\n");
+        + (outcome.succeeded() ? "" : "(exit code " + outcome.exitCode() + ")\n");
   }
 
   private static void say(Path file, Question question) throws IOException {
@@ -106,7 +106,7 @@ public record LabDiagnostics(Lab lab) {
     if (Files.exists(from)) {
       Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
     } else {
-      Files.writeString(to, "(there is none)\n");
+      Files.writeString(to, "(none)\n");
     }
   }
 }

@@ -154,7 +154,8 @@ public final class LabNetwork {
     LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command.split(" "));
     // A delete fails harmlessly if the link was not cut.
     if (!outcome.succeeded() && !change.equals("delete")) {
-      throw new LabException("cannot cut [" + from + "] from [" + to + "]: " + outcome.lastLine());
+      throw new LabException(
+          "cannot isolate [" + from + "] from [" + to + "]: " + outcome.lastLine());
     }
   }
 

@@ -31,10 +31,10 @@ public record LabPlan(
   public static final String DEFAULT_NAME = "lab";
 
   private static final String NETWORK = "10.77.0.";
-  private static final int MOST_HOSTS = 32;
+  private static final int MAX_HOSTS = 32;
   private static final int CLIENT_NUMBER = 254;
   private static final int FIRST_EXECUTOR = 211;
-  private static final int MOST_LINKS = 4;
+  private static final int MAX_LINKS = 4;
 
   /** Creates a plan with a single network. */
   public LabPlan(
@@ -61,21 +61,22 @@ public record LabPlan(
       throw new IllegalArgumentException(
           "lab name [" + name + "]: use lower-case letters and digits");
     }
-    if (hosts.isEmpty() || hosts.size() > MOST_HOSTS) {
-      throw new IllegalArgumentException("a lab has 1 to " + MOST_HOSTS + " hosts");
+    if (hosts.isEmpty() || hosts.size() > MAX_HOSTS) {
+      throw new IllegalArgumentException("a lab must have 1 to " + MAX_HOSTS + " hosts");
     }
     if (hosts.stream().allMatch(LabHost::executor)) {
-      throw new IllegalArgumentException("a lab has a host that is no executor");
+      throw new IllegalArgumentException(
+          "a lab must have at least one host that is not an executor");
     }
-    if (links < 1 || links > MOST_LINKS) {
-      throw new IllegalArgumentException("a lab has 1 to " + MOST_LINKS + " networks");
+    if (links < 1 || links > MAX_LINKS) {
+      throw new IllegalArgumentException("a lab must have 1 to " + MAX_LINKS + " networks");
     }
     if (hosts.stream().map(LabHost::name).distinct().count() < hosts.size()
         || hosts.stream().map(LabHost::address).distinct().count() < hosts.size()) {
       throw new IllegalArgumentException("two hosts have the same name or address");
     }
     if (hosts.stream().map(LabHost::network).distinct().count() > 1) {
-      throw new IllegalArgumentException("hosts must be in one network: equal up to the last dot");
+      throw new IllegalArgumentException("all hosts must be in the same /24 network");
     }
   }
 
@@ -132,7 +133,7 @@ public record LabPlan(
         .orElseThrow(
             () ->
                 LabException.objectNotFound(
-                    "no host [%s] in lab [%s]: it has %s"
+                    "host [%s] not found in lab [%s]; its hosts are %s"
                         .formatted(
                             hostName,
                             name,

@@ -26,7 +26,7 @@ public final class LabRequirements {
       return Optional.of("the lab needs Linux");
     }
     if (!isRoot()) {
-      return Optional.of("the lab makes network namespaces: run it as root");
+      return Optional.of("the lab creates network namespaces: run it as root");
     }
     for (String program : PROGRAMS) {
       if (!has(program)) {
@@ -53,8 +53,8 @@ public final class LabRequirements {
         if (place.startsWith(own)) {
           return Optional.of(
               String.format(
-                  "hosts of the lab do not see [%s]: they have %s for themselves; move the"
-                      + " program elsewhere",
+                  "lab hosts cannot access [%s] because they have private mounts at"
+                      + " %s; move the checkout elsewhere",
                   place, own));
         }
       }
@@ -98,9 +98,9 @@ public final class LabRequirements {
                   + " && ip link add lab2 type bridge");
       return trial.succeeded()
           ? Optional.empty()
-          : Optional.of("this machine allows no lab: " + trial.lastLine());
+          : Optional.of("this machine cannot run a lab: " + trial.lastLine());
     } catch (LabException e) {
-      return Optional.of("this machine allows no lab: " + e.getMessage());
+      return Optional.of("this machine cannot run a lab: " + e.getMessage());
     }
   }
 }

@@ -40,7 +40,7 @@ final class LocalCommandRunner {
     Outcome outcome = attempt(List.of(command), LIMIT);
     if (!outcome.succeeded()) {
       throw new LabException(
-          "[%s] ended with %s: %s"
+          "[%s] exited with code %s: %s"
               .formatted(String.join(" ", command), outcome.exitCode(), outcome.lastLine()));
     }
     return outcome.output();
@@ -71,14 +71,14 @@ final class LocalCommandRunner {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly();
         throw new LabException(
-            "[" + String.join(" ", command) + "] did not end in " + limit.toSeconds() + " s");
+            "[" + String.join(" ", command) + "] timed out after " + limit.toSeconds() + " s");
       }
       return new Outcome(process.exitValue(), Files.readString(output), Files.readString(errors));
     } catch (IOException e) {
       throw new LabException("cannot run [" + command.get(0) + "]: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LabException("interrupted while [" + command.get(0) + "] ran", e);
+      throw new LabException("interrupted while running [" + command.get(0) + "]", e);
     }
   }
 }

@@ -60,7 +60,7 @@ record BackupRestoreDrill(
   }
 
   private void replaceAllDisks(MemberDocument document) {
-    cluster.trace().tell("world", () -> "all members return to the backup");
+    cluster.trace().tell("world", () -> "all members are restored from the backup");
     cluster.all().forEach(machine -> machine.powerOff("its disk is replaced"));
     cluster.machines().forEach(member -> member.disk().replace(document));
     operator.acknowledged().retainAll(CibQueries.markers(document.cib()));

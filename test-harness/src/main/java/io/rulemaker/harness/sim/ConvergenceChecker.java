@@ -42,7 +42,7 @@ final class ConvergenceChecker {
   private final SimulatedOperator operator;
   private final List<Reply.State> states = new ArrayList<>();
   private final Map<String, Reply.State> answers = new TreeMap<>();
-  private String obstacle = "no member was asked";
+  private String obstacle = "no member was queried";
 
   ConvergenceChecker(VirtualCluster cluster, SimulatedOperator operator) {
     this.cluster = cluster;
@@ -73,7 +73,7 @@ final class ConvergenceChecker {
     while (obstacle() != null) {
       if (cluster.time().nowMs() > beginMs + CONVERGENCE_TIMEOUT_MS) {
         throw new InvariantViolation(
-            "the cluster does not settle within %s s %s: %s"
+            "the cluster did not converge within %s s %s: %s"
                 .formatted(CONVERGENCE_TIMEOUT_MS / 1000, when, obstacle));
       }
       if (cluster.time().nowMs() > careMs) {
@@ -89,7 +89,7 @@ final class ConvergenceChecker {
     states.clear();
     for (SimulatedMachine machine : cluster.machines()) {
       if (!machine.serves()) {
-        obstacle = machine.name() + " does not serve";
+        obstacle = "the service on " + machine.name() + " is not running";
         return obstacle;
       }
       machine.service().ask(new Command.Query(), this::take);
@@ -118,7 +118,7 @@ final class ConvergenceChecker {
   private String agreement() {
     int size = cluster.machines().size();
     if (states.size() < size) {
-      return "only " + states.size() + " of " + size + " members answer";
+      return "only " + states.size() + " of " + size + " members respond";
     }
     Reply.State first = states.get(0);
     for (Reply.State state : states) {
@@ -138,7 +138,7 @@ final class ConvergenceChecker {
                 first.epoch());
       }
       if (!state.settled()) {
-        return state.node() + " says that " + state.leader() + " is busy";
+        return state.node() + " reports that " + state.leader() + " is busy";
       }
     }
     return null;
@@ -148,12 +148,12 @@ final class ConvergenceChecker {
   private String executors() {
     for (SimulatedMachine executor : cluster.executors()) {
       if (!executor.serves()) {
-        return executor.name() + " does not serve";
+        return "the service on " + executor.name() + " is not running";
       }
       Reply.State last = answers.remove(executor.name());
       executor.service().ask(new Command.Query(), reply -> answered(executor.name(), reply));
       if (last == null || last.epoch() != leading().epoch()) {
-        return executor.name() + " is not told by the leader how things are";
+        return executor.name() + " receives no state from the leader";
       }
       if (!CibQueries.hasNode(leading().cib(), executor.name())) {
         return executor.name() + " has no connection resource";
@@ -188,14 +188,14 @@ final class ConvergenceChecker {
         return leading.node()
             + " and "
             + state.node()
-            + " know different things of the nodes"
+            + " have different node states"
             + difference(status, CibQueries.status(state.cib()));
       }
     }
     for (SimulatedMachine machine : cluster.machines()) {
       Element stored = machine.disk().durable().cib();
       if (stored == null || !configuration.equals(CibQueries.text(stored))) {
-        return "the disk of " + machine.name() + " has another configuration";
+        return "the disk of " + machine.name() + " has a different configuration";
       }
     }
     return null;
@@ -244,7 +244,7 @@ final class ConvergenceChecker {
                         .formatted(element.id(), element.get("on_node"), element.get("rc-code")));
               }
             });
-    return failed.isEmpty() ? null : "a failed stop awaits its clean-up: " + failed;
+    return failed.isEmpty() ? null : "a failed stop has not been cleaned up: " + failed;
   }
 
   private String resources() {

@@ -98,7 +98,7 @@ public final class InputFuzzer {
     } catch (InvariantViolation e) {
       return trial.verdict(e.getMessage(), e.getCause());
     } catch (RuntimeException | StackOverflowError e) {
-      return trial.verdict("a program failed: " + e, e);
+      return trial.verdict("unexpected exception: " + e, e);
     }
   }
 
@@ -118,7 +118,7 @@ public final class InputFuzzer {
     cluster.simulatedPolicies().remove();
     cluster.notifyPoliciesChanged();
     replace(configuration);
-    settle("after the odd inputs ended");
+    settle("after the fuzzed inputs ended");
   }
 
   private void input() {
@@ -156,7 +156,8 @@ public final class InputFuzzer {
       refused++;
       for (String problem : e.problems()) {
         if (!problem.matches("odd\\.drl:\\d+: [^\\n]+")) {
-          throw new InvariantViolation("a refusal is not one line: [" + problem + "] of " + text);
+          throw new InvariantViolation(
+              "the error message spans several lines: [" + problem + "] for " + text);
         }
       }
     }
@@ -322,7 +323,7 @@ public final class InputFuzzer {
     Reply[] last = new Reply[1];
     while (!(last[0] instanceof Reply.Done)) {
       if (cluster.time().nowMs() > endMs) {
-        throw new InvariantViolation("no change is acknowledged any more: " + last[0]);
+        throw new InvariantViolation("changes are no longer acknowledged: " + last[0]);
       }
       SimulatedMachine leader = cluster.leader();
       if (leader != null) {
@@ -341,7 +342,7 @@ public final class InputFuzzer {
     boolean[] done = new boolean[1];
     for (int attempt = 0; !done[0]; attempt++) {
       if (attempt > 100) {
-        throw new InvariantViolation("the configuration cannot be replaced any more");
+        throw new InvariantViolation("the configuration can no longer be replaced");
       }
       works();
       SimulatedMachine leader = cluster.leader();
@@ -382,7 +383,7 @@ public final class InputFuzzer {
     String summary =
         String.format(
             Locale.ROOT,
-            "%d inputs: %d refused unread, %d taken, %d of %d commands answered",
+            "%d inputs: %d rejected by the parser, %d accepted, %d of %d commands answered",
             inputs,
             refused,
             taken,

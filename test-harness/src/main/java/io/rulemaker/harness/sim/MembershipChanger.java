@@ -64,7 +64,7 @@ final class MembershipChanger {
     while (!underWay.isEmpty()) {
       if (cluster.time().nowMs() > untilMs) {
         throw new InvariantViolation(
-            "a change of members does not come to an end: " + underWay + ", " + configured());
+            "a membership change did not complete: " + underWay + ", " + configured());
       }
       if (broken != null && cluster.time().nowMs() > untilMs - PATIENCE_MS / 2) {
         broken.setBroken(false);
@@ -181,7 +181,7 @@ final class MembershipChanger {
           running.remove("fencing");
           if (!running.isEmpty()) {
             throw new InvariantViolation(
-                machine.name() + " is no member any more, but " + running + " run there");
+                machine.name() + " is no longer a member, but still runs " + running);
           }
           cluster.retire(machine);
           then.run();

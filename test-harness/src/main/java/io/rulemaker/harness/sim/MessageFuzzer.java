@@ -93,7 +93,8 @@ final class MessageFuzzer {
       return wire.read(json.writeValueAsBytes(envelope)).map(Envelope::message);
     } catch (WireFormat.WireException e) {
       if (e.getMessage().isBlank() || e.getMessage().contains("\n")) {
-        throw new InvariantViolation("a refusal is not one line: [" + e.getMessage() + "]");
+        throw new InvariantViolation(
+            "the error message spans several lines: [" + e.getMessage() + "]");
       }
       return Optional.empty();
     } catch (IOException e) {

@@ -208,7 +208,7 @@ final class RandomFaults {
     List<String> some = new ArrayList<>();
     List<String> rest = new ArrayList<>();
     cluster.all().forEach(m -> (chance.percent(50) ? some : rest).add(m.name()));
-    cluster.trace().tell("network", () -> "falls into " + some + " and " + rest);
+    cluster.trace().tell("network", () -> "is partitioned into " + some + " and " + rest);
     long forMs = chance.skewedLow(200, 40_000);
     if (cluster.network().usesBrokers()) {
       some.forEach(
@@ -234,7 +234,9 @@ final class RandomFaults {
 
   private void cutOneWay(SimulatedMachine machine) {
     boolean speaks = chance.percent(50);
-    cluster.trace().tell("network", () -> machine.name() + (speaks ? " is mute" : " is deaf"));
+    cluster
+        .trace()
+        .tell("network", () -> machine.name() + (speaks ? " cannot send" : " cannot receive"));
     long forMs = chance.skewedLow(200, 30_000);
     for (SimulatedMachine other : cluster.all()) {
       if (other != machine) {
@@ -393,7 +395,7 @@ final class RandomFaults {
     if (leader == null) {
       return;
     }
-    cluster.trace().tell("network", () -> leader.name() + " is cut off from the members");
+    cluster.trace().tell("network", () -> leader.name() + " is isolated from the other members");
     long forMs = chance.skewedLow(200, 40_000);
     for (SimulatedMachine member : cluster.machines()) {
       if (member != leader) {

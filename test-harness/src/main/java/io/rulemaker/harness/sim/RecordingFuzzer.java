@@ -77,7 +77,8 @@ record RecordingFuzzer(
         new RecordingReplay(PolicySet.builtIn(), this).run(reader);
       } catch (RecordingException e) {
         if (e.getMessage().lines().count() != 1) {
-          throw new InvariantViolation("a refusal is not one line: [" + e.getMessage() + "]");
+          throw new InvariantViolation(
+              "the error message spans several lines: [" + e.getMessage() + "]");
         }
       } finally {
         Files.delete(file);

@@ -146,7 +146,7 @@ class SafetyChecker implements Watcher {
 
   private static void needsQuorum(SimulatedService service, String what) {
     if (!QuorumOracle.hasQuorum(service) && !policy(service).equals("ignore")) {
-      throw new InvariantViolation(service.instance() + " ordered " + what + " without quorum");
+      throw new InvariantViolation(service.instance() + " dispatched " + what + " without quorum");
     }
   }
 
@@ -215,7 +215,12 @@ class SafetyChecker implements Watcher {
       counts.leaders++;
     } else if (!before.equals(key.controller())) {
       throw new InvariantViolation(
-          "two leaders gave orders in epoch " + epoch + ": " + before + " and " + key.controller());
+          "two leaders dispatched actions in epoch "
+              + epoch
+              + ": "
+              + before
+              + " and "
+              + key.controller());
     }
   }
 
@@ -240,7 +245,7 @@ class SafetyChecker implements Watcher {
       for (String other : others) {
         if (fencing && !other.equals(node) && unconfirmed.contains(other)) {
           throw new InvariantViolation(
-              "%s was started on %s before the fencing of %s was confirmed, which ran it last"
+              "%s was started on %s before its previous node %s was confirmed as fenced"
                   .formatted(request.resource(), node, other));
         }
       }
@@ -317,8 +322,7 @@ class SafetyChecker implements Watcher {
     Set<String> running = new TreeSet<>(world.servicesOn(node));
     running.remove("fencing");
     if (leave.clean() && !running.isEmpty() && !leadersOnly) {
-      throw new InvariantViolation(
-          node + " left as if it ran nothing, but " + running + " run there");
+      throw new InvariantViolation(node + " left cleanly, but still runs " + running);
     }
   }
 

@@ -134,7 +134,7 @@ final class SimulatedOperator {
   void submitMarkerChange(Runnable whenAsked) {
     queryState(
         state -> {
-          change(state, "nothing but a marker", edit -> {});
+          change(state, "marker only", edit -> {});
           whenAsked.run();
         });
   }
@@ -260,7 +260,7 @@ final class SimulatedOperator {
   /** Queries the state of a random member and passes it to {@code then} after a delay. */
   private void queryState(Consumer<Reply.State> then) {
     ask(
-        "how are things?",
+        "query state",
         new Command.Query(),
         reply -> {
           if (reply instanceof Reply.State state && state.cib() != null) {

@@ -148,7 +148,7 @@ public final class SimulationRun {
     } catch (InvariantViolation e) {
       return simulation.verdict(e.getMessage(), null);
     } catch (RuntimeException e) {
-      return simulation.verdict("a program failed: " + e, e);
+      return simulation.verdict("unexpected exception: " + e, e);
     }
   }
 
@@ -233,9 +233,9 @@ public final class SimulationRun {
     String summary =
         String.format(
             Locale.ROOT,
-            "%d nodes%s, %d executors, %s, %d faults, %d leaders, %d operations, %d fencings, %d"
-                + " changes acknowledged, %d of members, %d decisions and %d that failed by chance,"
-                + " %d steps, %d s",
+            "%d nodes%s, %d executors, %s, %d faults, %d leaders, %d operations, %d"
+                + " fencings, %d changes acknowledged, %d membership changes, %d decisions"
+                + " and %d injected decision failures, %d steps, %d s",
             nodes.size(),
             (cluster.witness() == null ? "" : " and a witness")
                 + (cluster.network().usesBrokers() ? " on Kafka" : ""),

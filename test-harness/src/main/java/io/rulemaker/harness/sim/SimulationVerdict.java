@@ -23,11 +23,11 @@ public record SimulationVerdict(
   /** Returns a one-line report. For a failed run it includes the command that reproduces it. */
   public String line() {
     if (clean()) {
-      return String.format(Locale.ROOT, "seed %d: clean; %s", seed, summary);
+      return String.format(Locale.ROOT, "seed %d: passed; %s", seed, summary);
     }
     return String.format(
         Locale.ROOT,
-        "seed %d: at %.3f s: %s; %s; again: ./rulemaker try %s --seed %d --trace",
+        "seed %d: at %.3f s: %s; %s; reproduce with: ./rulemaker try %s --seed %d --trace",
         seed,
         atMs / 1000.0,
         problem,

@@ -1,12 +1,12 @@
 #!/bin/bash
-# The power switch that fence agents command: reads "ACTION HOST REPLY" from a pipe that every host
-# sees, and answers in the pipe REPLY. It is reached without the network, as a management board is.
-renice -n -15 -p $$ > /dev/null # a circuit does not wait for the processors of the lab
+# The power switch used by fence agents: reads "ACTION HOST REPLY" from a pipe that every host
+# can access, and replies on the pipe REPLY. Like a BMC, it does not depend on the cluster network.
+renice -n -15 -p $$ > /dev/null # real hardware is not slowed down by CPU load
 state=$1
 pipes=$state/power-switch
 exec 3<> "$pipes/requests"
 
-# Who asked what, and when: for whoever has to find out what happened. Not what was only asked.
+# Log each request with its time and sender, for diagnostics. Queries are not logged.
 note() {
   [[ $action =~ ^(status|list)$ ]] || echo "$(date +%s%3N) $1"
 }
@@ -17,12 +17,12 @@ serve() {
   note "$reply asks: $action $host"
   answer=$("$state/power" "$state" "$action" "$host" 2>&1 | tail -n 1; exit "${PIPESTATUS[0]}") || code=$?
   note "$reply is told: $code $answer"
-  # Opened for reading, too: an agent that is gone must not keep this process waiting.
+  # Open read-write, so that an agent that has exited cannot block this process.
   echo "$code $answer" 1<> "$pipes/$reply"
 }
 
-# The watchdog of a host: whoever wrote to it once has to do so every 5 s, or the host is reset, be
-# all its processes frozen; V ends that.
+# Emulates a host's watchdog. After the first write, it must be fed every 5 s or the host is reset,
+# even if all its processes are frozen. Writing V disarms it.
 watchdog() {
   local host=$1 byte limit=()
   while :; do

@@ -178,8 +178,8 @@ class LabTest {
         .keep(folder, Map.of("answer", "hostname; exit 3"), List.of("/var/log/said"));
     assertEquals("on\n", Files.readString(folder.resolve("a/power")));
     assertEquals("off\n", Files.readString(folder.resolve("b/power")));
-    assertEquals("a\n(ended with 3)\n", Files.readString(folder.resolve("a/answer")));
-    assertTrue(Files.readString(folder.resolve("b/answer")).contains("is off"));
+    assertEquals("a\n(exit code 3)\n", Files.readString(folder.resolve("a/answer")));
+    assertTrue(Files.readString(folder.resolve("b/answer")).contains("is powered off"));
     assertEquals("by b\n", Files.readString(folder.resolve("b/said")));
     assertTrue(Files.readString(folder.resolve("a/addresses")).contains(" 10.77.1.1/24 "));
     assertTrue(Files.readString(folder.resolve("a/processes")).matches("(?s)1 S .*/host .*"));

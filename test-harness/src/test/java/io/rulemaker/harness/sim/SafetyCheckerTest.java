@@ -58,7 +58,7 @@ class SafetyCheckerTest {
   void detectsStartBeforeFailedNodeIsFenced() {
     start("n1");
     loseN1();
-    assertCaught("before the fencing of n1", () -> start("n2"));
+    assertCaught("before its previous node n1", () -> start("n2"));
   }
 
   @Test
@@ -121,7 +121,8 @@ class SafetyCheckerTest {
   }
 
   private void assertTwoLeaders(String instance, PerformOperation order) {
-    assertCaught("two leaders gave orders in epoch 64", () -> safety.ordered(instance, order));
+    assertCaught(
+        "two leaders dispatched actions in epoch 64", () -> safety.ordered(instance, order));
   }
 
   private static PerformOperation own(String task, String controller) {
@@ -144,7 +145,7 @@ class SafetyCheckerTest {
   void detectsGracefulShutdownWithResourcesStillRunning() {
     start("n1");
     assertCaught(
-        "n1 left as if it ran nothing",
+        "n1 left cleanly, but still runs",
         () -> safety.left("n1", new MemberOutput.Leave(true, "asked")));
     assertDoesNotThrow(() -> safety.left("n1", new MemberOutput.Leave(false, "told to go")));
   }

@@ -131,7 +131,11 @@ public record Application(String name, String configuration, ApplicationDescript
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            name + " needs " + missing + " of the packages " + String.join(", ", about.packages()));
+            name
+                + " requires "
+                + missing
+                + " from the packages "
+                + String.join(", ", about.packages()));
   }
 
   /**

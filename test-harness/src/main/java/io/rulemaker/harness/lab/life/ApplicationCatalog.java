@@ -32,7 +32,7 @@ public record ApplicationCatalog(String base, List<Application> applications) {
       }
       return new ApplicationCatalog(Files.readString(folder.resolve("cluster.crm")), all);
     } catch (IOException e) {
-      throw new LabException("cannot read the catalogue [" + folder + "]: " + e, e);
+      throw new LabException("cannot read the catalog [" + folder + "]: " + e, e);
     }
   }
 
@@ -41,7 +41,7 @@ public record ApplicationCatalog(String base, List<Application> applications) {
     List<String> known = applications.stream().map(Application::name).toList();
     for (String name : names) {
       if (!known.contains(name)) {
-        throw new LabException("no application [" + name + "]: there are " + known);
+        throw new LabException("unknown application [" + name + "]: expected one of " + known);
       }
     }
     return applications.stream()
@@ -72,7 +72,7 @@ public record ApplicationCatalog(String base, List<Application> applications) {
           cluster.awaitAllConverged(LIMIT_MS);
           results.add(new Life(cluster, application, progress, kept).run());
         } catch (LabException e) {
-          progress.accept("given up at " + application.name() + ": " + e.getMessage());
+          progress.accept("aborted at " + application.name() + ": " + e.getMessage());
           progress.accept(kept.keep(application.name()));
           break;
         }

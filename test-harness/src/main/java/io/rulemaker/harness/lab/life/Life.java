@@ -226,7 +226,7 @@ public final class Life {
   private String fault(LifeStep step) {
     try {
       if (!cluster.areAllConverged()) {
-        return "the cluster does not settle";
+        return "the cluster did not converge";
       }
       Map<String, Set<String>> shown = new LinkedHashMap<>();
       for (LabHost host : lab.plan().hosts()) {
@@ -249,7 +249,8 @@ public final class Life {
     for (String resource : about.active().keySet()) {
       Set<String> truth = where(resource, shown);
       if (!truth.equals(status.nodesOf(resource))) {
-        return "%s runs on %s, status says %s".formatted(resource, truth, status.nodesOf(resource));
+        return "%s runs on %s, but the status reports %s"
+            .formatted(resource, truth, status.nodesOf(resource));
       }
       Set<String> all = new TreeSet<>(shown.keySet());
       all.remove(standby);
@@ -260,7 +261,7 @@ public final class Life {
     for (String resource : about.promoted().keySet()) {
       Set<String> truth = where(promoted(resource), shown);
       if (!truth.equals(status.promotedOn(resource)) || truth.size() != 1) {
-        return "%s is promoted on %s, status says %s"
+        return "%s is promoted on %s, but the status reports %s"
             .formatted(resource, truth, status.promotedOn(resource));
       }
     }
@@ -321,7 +322,7 @@ public final class Life {
           HostInspector.added(
               before.get(host.name()), HostInspector.listArtifacts(lab, host.name()));
       if (!left.isEmpty()) {
-        return "left on " + host.name() + ": " + String.join("; ", left);
+        return "leftovers on " + host.name() + ": " + String.join("; ", left);
       }
     }
     return null;

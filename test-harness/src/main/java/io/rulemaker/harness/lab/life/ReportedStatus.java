@@ -49,7 +49,7 @@ record ReportedStatus(
       }
       return status;
     } catch (CibException e) {
-      throw new LabException("this is no status: " + e.getMessage(), e);
+      throw new LabException("cannot parse the status: " + e.getMessage(), e);
     }
   }
 

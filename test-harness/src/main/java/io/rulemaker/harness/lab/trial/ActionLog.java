@@ -108,7 +108,7 @@ public final class ActionLog {
     for (Call call : calls) {
       Call same = byKey.putIfAbsent(call.epoch() + " " + call.key(), call);
       if (same != null) {
-        twice.add(call + " was done before: " + same);
+        twice.add(call + " duplicates an earlier action: " + same);
       }
       String life = call.host() + " " + call.boot() + " " + call.resource();
       if (call.task().equals("stop")) {

@@ -183,12 +183,12 @@ public final class AddressMonitor implements AutoCloseable {
         if (one.overlaps(other) && end > since) {
           found.add(
               address
-                  + " on "
+                  + " on both "
                   + one.host()
                   + " and "
                   + other.host()
-                  + " at once for "
-                  + (end == Long.MAX_VALUE ? "ever" : end - other.from() + " ms"));
+                  + " for "
+                  + (end == Long.MAX_VALUE ? "an unlimited time" : end - other.from() + " ms"));
         }
       }
     }

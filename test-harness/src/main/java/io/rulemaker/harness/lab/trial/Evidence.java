@@ -23,10 +23,10 @@ public record Evidence(WebCluster cluster, Path folder) {
       Path own = nextUnusedPath(folder, what);
       new LabDiagnostics(cluster.lab())
           .keep(own, cluster.stack().questions(), cluster.stack().logs());
-      return "evidence is in [" + own + "]";
+      return "diagnostics saved in [" + own + "]";
     } catch (LabException e) {
       // Continue the test: its results matter more than the diagnostics.
-      return "no evidence: " + e.getMessage();
+      return "cannot save diagnostics: " + e.getMessage();
     }
   }
 

@@ -45,7 +45,7 @@ public final class RulemakerStack implements ClusterStack {
    */
   private static final String THREADS =
       """
-      pid=$(lab-service pid) || { echo "no service runs"; exit 1; }
+      pid=$(lab-service pid) || { echo "the service is not running"; exit 1; }
       said() { tail -c +$from LOG; }
       from=$(($(wc -c < LOG) + 1))
       kill -QUIT $pid
@@ -54,7 +54,7 @@ public final class RulemakerStack implements ClusterStack {
         sleep 0.1
       done
       said
-      said | grep -q '^JNI global ref' || { echo "the service does not say more"; exit 1; }
+      said | grep -q '^JNI global ref' || { echo "the thread dump is incomplete"; exit 1; }
       """
           .replace("LOG", LOG);
 
@@ -176,7 +176,7 @@ public final class RulemakerStack implements ClusterStack {
         lab.write(host.name(), SETTINGS, "600", settings(lab, host));
       }
     } catch (IOException | LinkException e) {
-      throw new LabException("cannot make a key for the cluster: " + e.getMessage(), e);
+      throw new LabException("cannot generate the cluster key: " + e.getMessage(), e);
     }
   }
 
@@ -276,7 +276,7 @@ public final class RulemakerStack implements ClusterStack {
           reply
               .map(one -> one instanceof Reply.Refused refused ? refused.text() : one.toString())
               .orElse("no answer");
-      throw new LabException("configuration refused on " + host + ": " + why);
+      throw new LabException("configuration rejected on " + host + ": " + why);
     }
   }
 
@@ -335,7 +335,8 @@ public final class RulemakerStack implements ClusterStack {
   @Override
   public String status(Lab lab, String host) throws LabException {
     Reply.State state =
-        state(lab, host).orElseThrow(() -> new LabException("the service of " + host + " is away"));
+        state(lab, host)
+            .orElseThrow(() -> new LabException("the service on " + host + " is not responding"));
     try {
       return StatusView.of(state, PolicySet.builtIn()).xml();
     } catch (AdminException e) {

@@ -148,7 +148,7 @@ public enum SafetyFault {
     }
 
     @Override
-    List<String> wrongs(FaultContext scene, FaultObservations course) {
+    List<String> anomalies(FaultContext scene, FaultObservations course) {
       return checkUnaffected(course);
     }
   },
@@ -176,7 +176,7 @@ public enum SafetyFault {
     }
 
     @Override
-    List<String> wrongs(FaultContext scene, FaultObservations course) {
+    List<String> anomalies(FaultContext scene, FaultObservations course) {
       // Skip the first power-off, which is the injected fault itself.
       List<Long> fenced = course.powerOffTimes(scene.active()).stream().skip(1).toList();
       Optional<AddressMonitor.OwnershipPeriod> next = course.taken().stream().findFirst();
@@ -184,7 +184,7 @@ public enum SafetyFault {
         return List.of(scene.active() + " was not fenced");
       }
       if (next.isEmpty() || next.get().host().equals(scene.active())) {
-        return List.of("the address did not go elsewhere");
+        return List.of("the address did not fail over");
       }
       return next.get().from() < fenced.get(0)
           ? List.of("the address was on " + next.get().host() + " before the fencing")
@@ -198,12 +198,12 @@ public enum SafetyFault {
     }
 
     @Override
-    List<String> wrongs(FaultContext scene, FaultObservations course) {
-      List<String> wrongs = checkUnaffected(course);
+    List<String> anomalies(FaultContext scene, FaultObservations course) {
+      List<String> anomalies = checkUnaffected(course);
       if (!course.powerOffTimes(scene.active()).isEmpty()) {
-        wrongs.add(scene.active() + " was fenced");
+        anomalies.add(scene.active() + " was fenced");
       }
-      return wrongs;
+      return anomalies;
     }
   };
 
@@ -267,14 +267,14 @@ public enum SafetyFault {
 
   /** Returns the violations for a service that should not have been affected. */
   private static List<String> checkUnaffected(FaultObservations course) {
-    List<String> wrongs = new ArrayList<>();
+    List<String> anomalies = new ArrayList<>();
     if (!course.taken().isEmpty()) {
-      wrongs.add("the address was taken anew: " + course.taken());
+      anomalies.add("the address was reassigned: " + course.taken());
     }
     if (course.outageMs() > MAX_RESPONSE_GAP_MS) {
-      wrongs.add("no page for " + course.outageMs() + " ms");
+      anomalies.add("no page for " + course.outageMs() + " ms");
     }
-    return wrongs;
+    return anomalies;
   }
 
   /**
@@ -301,7 +301,7 @@ public enum SafetyFault {
   }
 
   /** Returns the violations specific to this fault, one line each. */
-  List<String> wrongs(FaultContext scene, FaultObservations course) {
+  List<String> anomalies(FaultContext scene, FaultObservations course) {
     return List.of();
   }
 

@@ -44,7 +44,7 @@ public final class SafetyTestRun {
    * @param acknowledged the number of configuration changes acknowledged across all runs
    */
   public record Result(
-      SafetyFault disaster,
+      SafetyFault fault,
       int runs,
       int doubles,
       int actions,
@@ -61,33 +61,33 @@ public final class SafetyTestRun {
 
     @Override
     public String toString() {
-      return disaster
+      return fault
           + ": "
           + runs
           + " runs, address on two hosts "
           + doubles
-          + ", actions done twice "
+          + ", duplicate actions "
           + twice
-          + " and for a stale leader "
+          + " and stale-leader actions "
           + stale
           + " of "
           + actions
-          + (disaster.needsExecutors() ? ", not as it must be " + wrong : "")
+          + (fault.needsExecutors() ? ", unexpected behavior " + wrong : "")
           + ", acknowledged changes lost "
           + lost
           + " of "
           + acknowledged
-          + ", settled later than "
+          + ", converged later than "
           + CONVERGENCE_LIMIT_MS / 1000
           + " s "
           + late
-          + "; settling "
+          + "; convergence "
           + settling;
     }
   }
 
   /** The result of one run. */
-  private record Finding(long settledMs, boolean lost, int acknowledged, List<String> wrongs) {}
+  private record Finding(long settledMs, boolean lost, int acknowledged, List<String> anomalies) {}
 
   public SafetyTestRun(
       WebCluster cluster, Consumer<String> report, Random chance, Evidence evidence) {
@@ -100,7 +100,7 @@ public final class SafetyTestRun {
   /**
    * Injects a fault {@code runs} times. The cluster must have been configured by {@link #prepare}.
    */
-  public Result run(SafetyFault disaster, int runs) throws LabException {
+  public Result run(SafetyFault fault, int runs) throws LabException {
     List<Long> settling = new ArrayList<>();
     int wrong = 0;
     int lost = 0;
@@ -112,25 +112,25 @@ public final class SafetyTestRun {
         AddressMonitor addresses = new AddressMonitor(cluster.lab(), cluster.address())) {
       long begin = System.currentTimeMillis();
       for (int run = 1; run <= runs; run++) {
-        Finding finding = runOnceWithDiagnostics(disaster, web, addresses);
+        Finding finding = runOnceWithDiagnostics(fault, web, addresses);
         settling.add(finding.settledMs());
-        wrong += finding.wrongs().isEmpty() ? 0 : 1;
+        wrong += finding.anomalies().isEmpty() ? 0 : 1;
         lost += finding.lost() ? 1 : 0;
         late += finding.settledMs() > CONVERGENCE_LIMIT_MS ? 1 : 0;
         acknowledged += finding.acknowledged();
         report.accept(
             "  "
-                + disaster
+                + fault
                 + " "
                 + run
-                + ": settled after "
+                + ": converged after "
                 + finding.settledMs()
                 + " ms, "
                 + finding.acknowledged()
                 + " changes acknowledged"
                 + (finding.lost() ? ", LOST" : ""));
-        finding.wrongs().forEach(line -> report.accept("  NOT AS IT MUST BE: " + line));
-        if (finding.lost() || !finding.wrongs().isEmpty()) {
+        finding.anomalies().forEach(line -> report.accept("  UNEXPECTED: " + line));
+        if (finding.lost() || !finding.anomalies().isEmpty()) {
           report.accept("  " + evidence.keep(finding.lost() ? "lost" : "wrong"));
         }
       }
@@ -144,7 +144,7 @@ public final class SafetyTestRun {
       report.accept("  " + evidence.keep("unsafe"));
     }
     return new Result(
-        disaster,
+        fault,
         runs,
         doubles.size(),
         done.actions(),
@@ -175,15 +175,15 @@ public final class SafetyTestRun {
   }
 
   private Finding runOnceWithDiagnostics(
-      SafetyFault disaster, WebMonitor web, AddressMonitor addresses) throws LabException {
+      SafetyFault fault, WebMonitor web, AddressMonitor addresses) throws LabException {
     try {
-      return once(disaster, web, addresses);
+      return once(fault, web, addresses);
     } catch (LabException e) {
       throw new LabException(e.getMessage() + "; " + evidence.keep("failed"), e);
     }
   }
 
-  private Finding once(SafetyFault disaster, WebMonitor web, AddressMonitor addresses)
+  private Finding once(SafetyFault fault, WebMonitor web, AddressMonitor addresses)
       throws LabException {
     Lab lab = cluster.lab();
     cluster.awaitConverged(LIMIT_MS);
@@ -201,10 +201,10 @@ public final class SafetyTestRun {
     try (writer) {
       Lab.pause(chance.nextInt(2000));
       struck = System.currentTimeMillis();
-      disaster.injectFault(scene);
-      long from = disaster.isTimedFromFaultEnd() ? System.currentTimeMillis() : struck;
-      settled = awaitService(web, addresses, from, disaster.takesHostDown()) - from;
-      disaster.clearFault(scene, struck);
+      fault.injectFault(scene);
+      long from = fault.isTimedFromFaultEnd() ? System.currentTimeMillis() : struck;
+      settled = awaitService(web, addresses, from, fault.takesHostDown()) - from;
+      fault.clearFault(scene, struck);
       repair(all);
     }
     awaitRepaired(all);
@@ -216,7 +216,7 @@ public final class SafetyTestRun {
             addresses.history().stream().filter(holding -> holding.from() >= since).toList(),
             web.longestOutage(since).map(WebMonitor.Outage::milliseconds).orElse(Long.MAX_VALUE));
     return new Finding(
-        settled, isLost(writer.acknowledged()), writer.accepted(), disaster.wrongs(scene, course));
+        settled, isLost(writer.acknowledged()), writer.accepted(), fault.anomalies(scene, course));
   }
 
   /** Restores power, network and the cluster service on every host. */
@@ -250,7 +250,7 @@ public final class SafetyTestRun {
       cluster.awaitAllConverged(LIMIT_MS);
     } catch (LabException e) {
       report.accept("  STUCK: " + e.getMessage() + "; " + evidence.keep("stuck"));
-      report.accept("  every host is switched off and on");
+      report.accept("  power-cycling all hosts");
       for (String host : all) {
         cluster.lab().powerOff(host);
       }
@@ -294,7 +294,7 @@ public final class SafetyTestRun {
     for (LabHost host : cluster.lab().plan().hosts()) {
       long[] known = {0};
       WebCluster.await(
-          host.name() + " says what it knows",
+          host.name() + " reports its configuration",
           LIMIT_MS,
           () -> {
             Optional<String> mark = cluster.stack().mark(cluster.lab(), host.name());
@@ -303,7 +303,13 @@ public final class SafetyTestRun {
           });
       if (known[0] < acknowledged) {
         report.accept(
-            "  LOST: " + host.name() + " knows " + known[0] + ", acknowledged was " + acknowledged);
+            "  LOST: "
+                + host.name()
+                + " has "
+                + known[0]
+                + ", but "
+                + acknowledged
+                + " was acknowledged");
         return true;
       }
     }

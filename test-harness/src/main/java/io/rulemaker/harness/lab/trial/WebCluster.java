@@ -124,17 +124,17 @@ public final class WebCluster implements AutoCloseable {
    */
   private void awaitMembers(long limitMs) throws LabException {
     List<LabHost> members = lab.plan().members();
-    await("the members settle", limitMs, () -> isSettled(members));
+    await("the membership converges", limitMs, () -> isSettled(members));
   }
 
   /** Waits until every powered-on host has joined and the cluster is idle. */
   public void awaitConverged(long limitMs) throws LabException {
-    await("the cluster settles", limitMs, () -> isSettled(on()));
+    await("the cluster converges", limitMs, () -> isSettled(on()));
   }
 
   /** Waits until all hosts are powered on and form one idle cluster. */
   public void awaitAllConverged(long limitMs) throws LabException {
-    await("every host is back and the cluster settles", limitMs, this::areAllConverged);
+    await("every host is back and the cluster converges", limitMs, this::areAllConverged);
   }
 
   /** Returns whether all hosts are powered on and form one idle cluster. */
@@ -183,7 +183,8 @@ public final class WebCluster implements AutoCloseable {
       }
       if (System.currentTimeMillis() > end) {
         String why = obstacle == null ? "" : "; " + obstacle.getMessage();
-        throw new LabException("not within " + limitMs + " ms: " + what + why, obstacle);
+        throw new LabException(
+            "timed out after " + limitMs + " ms waiting until " + what + why, obstacle);
       }
       Lab.pause(POLL_MS);
     }
