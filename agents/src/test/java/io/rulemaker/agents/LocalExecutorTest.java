@@ -253,7 +253,7 @@ class LocalExecutorTest {
     order(1, "db", "start", 0, Map.of());
     assertEquals(List.of("web_start_0"), called);
     assertEquals(ExecutionStatus.INVALID, reports.get(0).result().status());
-    assertTrue(reports.get(0).result().exitReason().contains("epoch [2]"));
+    assertTrue(reports.get(0).result().exitReason().contains("current term is [2]"));
   }
 
   @Test

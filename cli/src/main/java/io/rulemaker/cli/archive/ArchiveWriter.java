@@ -79,10 +79,10 @@ public final class ArchiveWriter implements AutoCloseable {
   }
 
   /** Adds all files of another archive under the given directory. */
-  public void addAll(String folder, Path archive) throws IOException {
+  public void addAll(String directory, Path archive) throws IOException {
     ArchiveReader.read(
         archive,
-        (name, size, changedMs, content) -> add(folder + "/" + name, size, changedMs, content));
+        (name, size, changedMs, content) -> add(directory + "/" + name, size, changedMs, content));
   }
 
   /** Finishes the archive and gives it its final name. */

@@ -37,7 +37,7 @@ final class AgentLog implements Executor {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
   private final Executor agents;
-  private final Path folder;
+  private final Path directory;
   private final Clock clock;
 
   /** The last exit code of each recurring operation, by operation key. */
@@ -46,11 +46,11 @@ final class AgentLog implements Executor {
   /**
    * Wraps an executor to log its output.
    *
-   * @param folder the log directory; readable by root only, because agents may print passwords
+   * @param directory the log directory; readable by root only, because agents may print passwords
    */
-  AgentLog(Executor agents, Path folder, Clock clock) {
+  AgentLog(Executor agents, Path directory, Clock clock) {
     this.agents = agents;
-    this.folder = folder;
+    this.directory = directory;
     this.clock = clock;
   }
 
@@ -95,9 +95,9 @@ final class AgentLog implements Executor {
         text.append("  ").append(line).append('\n');
       }
     }
-    Path file = file(folder, request.resource());
+    Path file = file(directory, request.resource());
     try {
-      Files.createDirectories(folder, PrivateFiles.FOLDER);
+      Files.createDirectories(directory, PrivateFiles.FOLDER);
       if (Files.exists(file) && Files.size(file) > LIMIT_BYTES) {
         Files.move(file, old(file), StandardCopyOption.REPLACE_EXISTING);
       }
@@ -108,8 +108,8 @@ final class AgentLog implements Executor {
   }
 
   /** Returns the resources that have a log file. */
-  static List<String> resources(Path folder) {
-    String[] files = folder.toFile().list((in, name) -> name.endsWith(END));
+  static List<String> resources(Path directory) {
+    String[] files = directory.toFile().list((in, name) -> name.endsWith(END));
     return files == null
         ? List.of()
         : Arrays.stream(files)
@@ -119,8 +119,8 @@ final class AgentLog implements Executor {
   }
 
   /** Returns the log file of a resource. */
-  static Path file(Path folder, String resource) {
-    return folder.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + END);
+  static Path file(Path directory, String resource) {
+    return directory.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + END);
   }
 
   /** Returns the rotated log file. */

@@ -51,14 +51,14 @@ public final class AgentOutputCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    Path folder = NodeConfigReader.read(file).agentLogs();
-    Path kept = AgentLog.file(folder, resource);
+    Path directory = NodeConfigReader.read(file).agentLogs();
+    Path kept = AgentLog.file(directory, resource);
     if (!Files.exists(kept)) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
           ("no saved output for [%s] on this host, only for %s; run this command on the"
                   + " node where it ran")
-              .formatted(resource, AgentLog.resources(folder)));
+              .formatted(resource, AgentLog.resources(directory)));
     }
     try {
       List<String> lines = new ArrayList<>();

@@ -85,9 +85,9 @@ final class AgentTools implements AutoCloseable {
   }
 
   /** Recreates a directory as empty and accessible to root only. */
-  private static void recreateDirectory(Path folder) throws IOException {
-    PrivateFiles.delete(folder);
-    Files.createDirectories(folder, PrivateFiles.FOLDER);
+  private static void recreateDirectory(Path directory) throws IOException {
+    PrivateFiles.delete(directory);
+    Files.createDirectories(directory, PrivateFiles.FOLDER);
   }
 
   private static void makePipe(Path pipe) throws IOException {

@@ -130,8 +130,8 @@ final class AlertRunner implements AutoCloseable {
   }
 
   private static String failureMessage(ProcessSpec spec, ProcessOutcome outcome) {
-    String said = outcome.errors().strip();
-    String last = said.substring(said.lastIndexOf('\n') + 1);
+    String message = outcome.errors().strip();
+    String last = message.substring(message.lastIndexOf('\n') + 1);
     return switch (outcome.ending()) {
       case TIMED_OUT -> "was killed after its timeout of " + spec.timeoutMs() + " ms";
       case NOT_STARTED -> "cannot be started: " + last;

@@ -59,12 +59,12 @@ final class ClientRequestRouter {
    */
   void ask(String who, Command command, Consumer<Reply> answer) {
     eventLogger.asked(who, command);
-    if (command instanceof Command.History wish) {
-      timers.after(0, () -> answer.accept(history(wish)));
-    } else if (command instanceof Command.LookBack wish) {
-      timers.after(0, () -> answer.accept(timelineRecorder.answer(wish)));
-    } else if (command instanceof Command.Collect wish) {
-      reports.ask(wish, answer);
+    if (command instanceof Command.History request) {
+      timers.after(0, () -> answer.accept(history(request)));
+    } else if (command instanceof Command.LookBack request) {
+      timers.after(0, () -> answer.accept(timelineRecorder.answer(request)));
+    } else if (command instanceof Command.Collect request) {
+      reports.ask(request, answer);
     } else if (command instanceof Command.ChangeConfiguration change) {
       warned.make(change, answer);
     } else {
@@ -80,9 +80,9 @@ final class ClientRequestRouter {
     return reply instanceof Reply.State state ? state.with(links.get(), policies.get()) : reply;
   }
 
-  private Reply history(Command.History wish) {
+  private Reply history(Command.History request) {
     try {
-      return new Reply.Versions(store.history(wish.version()));
+      return new Reply.Versions(store.history(request.version()));
     } catch (StoreException e) {
       return new Reply.Refused(Reply.Kind.INVALID, e.getMessage());
     }

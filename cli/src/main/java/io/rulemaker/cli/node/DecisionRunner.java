@@ -60,7 +60,7 @@ final class DecisionRunner implements AutoCloseable {
   }
 
   /** Starts computing a decision, abandoning any that is still in progress. */
-  synchronized void begin(MemberOutput.Decide wish) {
+  synchronized void begin(MemberOutput.Decide request) {
     if (worker != null && worker.open != null) {
       worker.open = null; // its result is no longer needed
       worker.abandon();
@@ -70,32 +70,32 @@ final class DecisionRunner implements AutoCloseable {
       worker = new Worker();
       worker.thread.start();
     }
-    worker.open = wish;
+    worker.open = request;
     worker.over = false;
-    worker.pendingRequests.add(wish);
-    look(worker, wish, CHECKS_PER_PERIOD);
+    worker.pendingRequests.add(request);
+    look(worker, request, CHECKS_PER_PERIOD);
   }
 
-  private void look(Worker on, MemberOutput.Decide wish, int looksLeft) {
+  private void look(Worker on, MemberOutput.Decide request, int looksLeft) {
     timers.after(
         deadlineMs / CHECKS_PER_PERIOD,
         () -> {
           if (looksLeft == 1) {
-            expired(on, wish);
+            expired(on, request);
             return;
           }
           synchronized (this) {
-            if (on.open == wish) {
+            if (on.open == request) {
               on.over = looksLeft == 2;
-              look(on, wish, looksLeft - 1);
+              look(on, request, looksLeft - 1);
             }
           }
         });
   }
 
-  private void expired(Worker late, MemberOutput.Decide wish) {
+  private void expired(Worker late, MemberOutput.Decide request) {
     synchronized (this) {
-      if (late.open != wish) {
+      if (late.open != request) {
         return;
       }
       late.open = null;
@@ -104,12 +104,12 @@ final class DecisionRunner implements AutoCloseable {
     String why = "no decision within " + deadlineMs / 1000.0 + " s";
     late.abandon();
     LOG.error("{}; abandoning the decision thread, which may keep running until it finishes", why);
-    answers.accept(new MemberInput.Undecided(wish.question(), why));
+    answers.accept(new MemberInput.Undecided(request.question(), why));
   }
 
   /** Marks a decision as finished and returns whether its result is still needed. */
-  private synchronized boolean ended(Worker by, MemberOutput.Decide wish) {
-    boolean awaited = by.open == wish;
+  private synchronized boolean ended(Worker by, MemberOutput.Decide request) {
+    boolean awaited = by.open == request;
     if (awaited) {
       by.open = null;
     }
@@ -147,9 +147,9 @@ final class DecisionRunner implements AutoCloseable {
       number = ThreadPriority.computes();
       try {
         while (!Thread.interrupted()) {
-          MemberOutput.Decide wish = pendingRequests.take();
-          MemberInput answer = answer(wish);
-          if (ended(this, wish)) {
+          MemberOutput.Decide request = pendingRequests.take();
+          MemberInput answer = answer(request);
+          if (ended(this, request)) {
             answers.accept(answer);
           }
         }
@@ -158,19 +158,19 @@ final class DecisionRunner implements AutoCloseable {
       }
     }
 
-    private MemberInput answer(MemberOutput.Decide wish) {
+    private MemberInput answer(MemberOutput.Decide request) {
       try {
-        Decision decision = decide(wish.snapshot(), policies.get(wish.policies()));
-        return new MemberInput.Decided(wish.question(), decision);
+        Decision decision = decide(request.snapshot(), policies.get(request.policies()));
+        return new MemberInput.Decided(request.question(), decision);
       } catch (PolicyException e) {
-        return new MemberInput.Undecided(wish.question(), String.join("; ", e.problems()));
+        return new MemberInput.Undecided(request.question(), String.join("; ", e.problems()));
       } catch (PolicyFailure e) {
         session = null;
-        return new MemberInput.Undecided(wish.question(), e.getMessage());
+        return new MemberInput.Undecided(request.question(), e.getMessage());
       } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
         session = null;
         LOG.error("Internal error while computing a decision", e);
-        return new MemberInput.Undecided(wish.question(), "internal error: " + e);
+        return new MemberInput.Undecided(request.question(), "internal error: " + e);
       }
     }
 

@@ -19,7 +19,7 @@ final class HostProgram {
   /** Returns whether the systemd unit that the package provides is installed. */
   static boolean hasUnit() {
     return Stream.of("/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system")
-        .anyMatch(folder -> Files.exists(Path.of(folder, "rulemaker.service")));
+        .anyMatch(directory -> Files.exists(Path.of(directory, "rulemaker.service")));
   }
 
   /** Fails if the service is not installed or the command uses a non-default node.yaml. */

@@ -169,12 +169,12 @@ final class HostReport {
    * Returns the sorted files in a directory that were last modified within a time range; empty if
    * the directory does not exist.
    */
-  private static List<Path> files(Path folder, long fromMs, long toMs) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  private static List<Path> files(Path directory, long fromMs, long toMs) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
     List<Path> found = new ArrayList<>();
-    try (Stream<Path> all = Files.list(folder)) {
+    try (Stream<Path> all = Files.list(directory)) {
       for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
         long changedMs = Files.getLastModifiedTime(file).toMillis();
         if (changedMs >= fromMs && changedMs <= toMs) {
@@ -228,24 +228,24 @@ final class HostReport {
    */
   private void addOutput(ArchiveWriter out, String name, Path part, List<String> command)
       throws IOException {
-    Path said = part.resolveSibling(part.getFileName() + ".said");
+    Path outputFile = part.resolveSibling(part.getFileName() + ".out");
     try {
       Process process =
           new ProcessBuilder(command)
               .redirectErrorStream(true)
-              .redirectOutput(said.toFile())
+              .redirectOutput(outputFile.toFile())
               .start();
       if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
       }
-      addText(out, name, said, part);
+      addText(out, name, outputFile, part);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } catch (IOException e) {
       out.add(name, "unavailable: " + e.getMessage() + "\n");
     } finally {
-      Files.deleteIfExists(said);
+      Files.deleteIfExists(outputFile);
     }
   }
 }

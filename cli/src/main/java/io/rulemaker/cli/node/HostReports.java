@@ -36,7 +36,7 @@ final class HostReports {
 
   private final String node;
   private final Predicate<String> members;
-  private final Path folder;
+  private final Path directory;
   private final Maker maker;
   private final TaskTimer timers;
   private final BiConsumer<String, Message> link;
@@ -53,27 +53,27 @@ final class HostReports {
    * Creates the report service.
    *
    * @param members tests whether a sender is a member; only members may request this host's report
-   * @param folder the directory that holds an archive until it has been sent
+   * @param directory the directory that holds an archive until it has been sent
    */
   HostReports(
       String node,
       Predicate<String> members,
-      Path folder,
+      Path directory,
       Maker maker,
       TaskTimer timers,
       BiConsumer<String, Message> link) {
     this.node = node;
     this.members = members;
-    this.folder = folder;
+    this.directory = directory;
     this.maker = maker;
     this.timers = timers;
     this.link = link;
   }
 
   /** Handles a client's request for a report chunk, forwarding it if it is for another host. */
-  void ask(Collect wish, Consumer<Reply> answer) {
-    if (wish.node().equals(node)) {
-      CompletableFuture.runAsync(() -> answer.accept(part(wish)));
+  void ask(Collect request, Consumer<Reply> answer) {
+    if (request.node().equals(node)) {
+      CompletableFuture.runAsync(() -> answer.accept(part(request)));
       return;
     }
     long number = numbers.incrementAndGet();
@@ -81,18 +81,19 @@ final class HostReports {
     timers.after(
         PATIENCE_MS,
         () ->
-            answered(number, new Reply.Refused(Kind.NO_LEADER, wish.node() + " did not respond")));
-    link.accept(wish.node(), new Forward(number, wish));
+            answered(
+                number, new Reply.Refused(Kind.NO_LEADER, request.node() + " did not respond")));
+    link.accept(request.node(), new Forward(number, request));
   }
 
   /**
    * Handles a message from another host and returns whether it was a report request or response.
    */
   boolean took(String sender, Message message) {
-    if (message instanceof Forward question && question.command() instanceof Collect wish) {
+    if (message instanceof Forward question && question.command() instanceof Collect request) {
       if (members.test(sender)) {
         CompletableFuture.runAsync(
-            () -> link.accept(sender, new Answered(question.id(), part(wish))));
+            () -> link.accept(sender, new Answered(question.id(), part(request))));
       }
       return true;
     }
@@ -109,24 +110,25 @@ final class HostReports {
     return true;
   }
 
-  private synchronized Reply part(Collect wish) {
-    Path archive = folder.resolve("report-" + wish.fromMs() + "-" + wish.toMs() + ".tar.gz");
+  private synchronized Reply part(Collect request) {
+    Path archive =
+        directory.resolve("report-" + request.fromMs() + "-" + request.toMs() + ".tar.gz");
     try {
-      if (wish.offset() == 0) {
-        if (Files.isDirectory(folder)) {
-          PrivateFiles.delete(folder); // left over from a download that was not completed
+      if (request.offset() == 0) {
+        if (Files.isDirectory(directory)) {
+          PrivateFiles.delete(directory); // left over from a download that was not completed
         }
-        Files.createDirectory(folder, PrivateFiles.FOLDER);
-        maker.write(archive, wish.fromMs(), wish.toMs());
+        Files.createDirectory(directory, PrivateFiles.FOLDER);
+        maker.write(archive, request.fromMs(), request.toMs());
       }
       try (RandomAccessFile file = new RandomAccessFile(archive.toFile(), "r")) {
-        long left = Math.max(0, file.length() - wish.offset());
+        long left = Math.max(0, file.length() - request.offset());
         byte[] bytes = new byte[(int) Math.min(PART_BYTES, left)];
-        file.seek(wish.offset());
+        file.seek(request.offset());
         file.readFully(bytes);
         boolean last = left <= bytes.length;
         if (last) {
-          PrivateFiles.delete(folder);
+          PrivateFiles.delete(directory);
         }
         return new Reply.Part(Base64.getEncoder().encodeToString(bytes), last);
       }

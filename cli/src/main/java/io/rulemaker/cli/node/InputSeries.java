@@ -36,7 +36,7 @@ final class InputSeries implements AutoCloseable {
   private static final Pattern KEPT = Pattern.compile("(.+)-(\\d{1,9})\\.bz2");
   private static final int MAX_QUEUE_SIZE = 20;
 
-  private final Path folder;
+  private final Path directory;
   private final BiConsumer<MemberOutput.KeepInput, Path> kept;
   private final Map<String, Long> next = new HashMap<>();
   private final ThreadPoolExecutor writer =
@@ -59,11 +59,11 @@ final class InputSeries implements AutoCloseable {
   /**
    * Creates a series writer.
    *
-   * @param folder the output directory; created if it is missing
+   * @param directory the output directory; created if it is missing
    * @param kept receives each file, on the thread that wrote it
    */
-  InputSeries(Path folder, BiConsumer<MemberOutput.KeepInput, Path> kept) {
-    this.folder = folder;
+  InputSeries(Path directory, BiConsumer<MemberOutput.KeepInput, Path> kept) {
+    this.directory = directory;
     this.kept = kept;
   }
 
@@ -78,22 +78,22 @@ final class InputSeries implements AutoCloseable {
     String series = input.series();
     try {
       Files.createDirectories(
-          folder,
+          directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
       long number = number(series);
       if (input.limit() > 0) {
         number %= input.limit();
       }
       next.put(series, number + 1);
-      Path unfinished = folder.resolve(series + ".unfinished");
+      Path unfinished = directory.resolve(series + ".unfinished");
       try (OutputStream out =
           new BZip2CompressorOutputStream(
               new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
         out.write(CibWriter.write(input.cib()).getBytes(StandardCharsets.UTF_8));
       }
-      Path file = folder.resolve(series + "-" + number + ".bz2");
+      Path file = directory.resolve(series + "-" + number + ".bz2");
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-      Files.writeString(folder.resolve(series + ".last"), Long.toString(number + 1));
+      Files.writeString(directory.resolve(series + ".last"), Long.toString(number + 1));
       LOG.info(
           "Decision {}{}: scheduler input saved to {}", input.decision(), remark(series), file);
       kept.accept(input, file);
@@ -101,7 +101,7 @@ final class InputSeries implements AutoCloseable {
       LOG.warn(
           "Decision {}: cannot save the scheduler input in [{}]: {}",
           input.decision(),
-          folder,
+          directory,
           e.toString());
     }
   }
@@ -120,7 +120,7 @@ final class InputSeries implements AutoCloseable {
       return known;
     }
     try {
-      return Long.parseLong(Files.readString(folder.resolve(series + ".last")).strip());
+      return Long.parseLong(Files.readString(directory.resolve(series + ".last")).strip());
     } catch (IOException | NumberFormatException e) {
       return nextSequenceNumber(
           series); // the counter file was lost in a power failure or never written
@@ -128,7 +128,7 @@ final class InputSeries implements AutoCloseable {
   }
 
   private long nextSequenceNumber(String series) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .map(file -> KEPT.matcher(file.getFileName().toString()))
           .filter(name -> name.matches() && name.group(1).equals(series))

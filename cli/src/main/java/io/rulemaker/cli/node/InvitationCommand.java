@@ -179,7 +179,7 @@ abstract class InvitationCommand implements Callable<Integer> {
   /** Returns the key for a joining host. Members share one key; each executor is issued its own. */
   private static byte[] key(NodeConfig config, Invitation.Guest guest)
       throws IOException, CommandFailure {
-    try (TemporaryDirectory folder = new TemporaryDirectory()) {
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
       ClusterKey shared = ClusterKey.read(config.key());
       if (!shared.isMemberKey()) {
         throw new CommandFailure(
@@ -188,7 +188,7 @@ abstract class InvitationCommand implements Callable<Integer> {
       if (!guest.role().equals(NodeRole.EXECUTOR_NAME)) {
         return Files.readAllBytes(config.key());
       }
-      Path own = folder.file(ClusterCommand.KEY);
+      Path own = directory.file(ClusterCommand.KEY);
       shared.issue(guest.node(), own);
       return Files.readAllBytes(own);
     } catch (LinkException e) {

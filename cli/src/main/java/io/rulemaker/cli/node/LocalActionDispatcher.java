@@ -9,21 +9,21 @@ import io.rulemaker.engine.port.ClusterLink;
  */
 record LocalActionDispatcher(
     ClusterLink link, MemberLoop member, LocalWorker worker, EventLogger eventLogger) {
-  void perform(MemberOutput.Perform wish) {
+  void perform(MemberOutput.Perform request) {
     act(
-        wish,
+        request,
         () -> {
-          eventLogger.ordered(wish.order());
-          worker.perform(wish.order());
+          eventLogger.ordered(request.order());
+          worker.perform(request.order());
         });
   }
 
-  void fence(MemberOutput.Fence wish) {
+  void fence(MemberOutput.Fence request) {
     act(
-        wish,
+        request,
         () -> {
-          eventLogger.ordered(wish.order());
-          worker.fence(wish);
+          eventLogger.ordered(request.order());
+          worker.fence(request);
         });
   }
 
@@ -31,9 +31,9 @@ record LocalActionDispatcher(
     act(wait, () -> worker.cancelWatchdogWait(wait.node()));
   }
 
-  private void act(MemberOutput wish, Runnable order) {
+  private void act(MemberOutput request, Runnable order) {
     if (member.leads()) {
-      link.confirm(() -> member.attempt(wish, order));
+      link.confirm(() -> member.attempt(request, order));
     } else {
       order.run();
     }

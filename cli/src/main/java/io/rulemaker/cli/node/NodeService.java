@@ -459,8 +459,8 @@ final class NodeService implements ClusterLink.Listener {
       current.set(order.document().cib());
       policies.configured(ConfiguredPolicies.of(order.document().cib()));
       disk.store(order);
-    } else if (output instanceof MemberOutput.Decide wish) {
-      decisions.begin(wish);
+    } else if (output instanceof MemberOutput.Decide request) {
+      decisions.begin(request);
     } else if (output instanceof MemberOutput.Obey promise) {
       worker.obey(promise.epoch());
     } else if (output instanceof MemberOutput.Perform perform) {
@@ -479,15 +479,15 @@ final class NodeService implements ClusterLink.Listener {
       eventLogger.told(tell.effect());
     } else if (output instanceof MemberOutput.Alert alert) {
       alerts.tell(alert.event());
-    } else if (output instanceof MemberOutput.LookForStarted wish) {
-      worker.probeStartedResources(wish.instance());
-    } else if (output instanceof MemberOutput.CheckPolicies wish) {
+    } else if (output instanceof MemberOutput.LookForStarted request) {
+      worker.probeStartedResources(request.instance());
+    } else if (output instanceof MemberOutput.CheckPolicies request) {
       timers.after(
           0,
           () ->
               loop.offer(
                   new MemberInput.PoliciesChecked(
-                      wish.question(), policies.problem(wish.policies()))));
+                      request.question(), policies.problem(request.policies()))));
     } else if (output instanceof MemberOutput.KeepInput input) {
       inputs.keep(input);
       if (!current.integrations().isEmpty()) {

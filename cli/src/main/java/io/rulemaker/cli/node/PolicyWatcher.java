@@ -49,12 +49,12 @@ final class PolicyWatcher {
    * Loads the policies.
    *
    * @param paths this node's policy files and directories
-   * @param folder the directory in which valid policies are stored
+   * @param directory the directory in which valid policies are stored
    * @param configured the policies in the configuration
    */
-  PolicyWatcher(List<Path> paths, Path folder, List<PolicySource> configured) {
+  PolicyWatcher(List<Path> paths, Path directory, List<PolicySource> configured) {
     this.paths = paths;
-    this.store = new PolicyStore(folder);
+    this.store = new PolicyStore(directory);
     this.configured = configured;
     try {
       store.open();

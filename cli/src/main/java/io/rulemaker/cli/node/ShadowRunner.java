@@ -23,7 +23,7 @@ final class ShadowRunner {
   /** The maximum number of queued decisions; older ones are dropped and counted. */
   private static final int MAX_QUEUE_SIZE = 100;
 
-  private final Supplier<List<PolicySource>> inForce;
+  private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> answers;
   private final LowPriorityProcesses processes;
   private final Queue<Wish> waiting = new ArrayDeque<>();
@@ -40,15 +40,15 @@ final class ShadowRunner {
   /**
    * Creates the runner.
    *
-   * @param inForce supplies the active user policies
+   * @param activePolicies supplies the active user policies
    * @param answers receives the differences from the actual decision
    */
   ShadowRunner(
       LowPriorityProcesses processes,
-      Supplier<List<PolicySource>> inForce,
+      Supplier<List<PolicySource>> activePolicies,
       Consumer<MemberInput> answers) {
     this.processes = processes;
-    this.inForce = inForce;
+    this.activePolicies = activePolicies;
     this.answers = answers;
   }
 
@@ -67,32 +67,33 @@ final class ShadowRunner {
   }
 
   private void next() {
-    Wish wish = busy ? null : waiting.poll();
-    if (wish == null) {
+    Wish request = busy ? null : waiting.poll();
+    if (request == null) {
       return;
     }
     busy = true;
     processes.run(
         ShadowDecision.class,
-        List.of(wish.input().toString()),
-        ShadowDecision.input(inForce.get()),
-        outcome -> ended(wish, outcome));
+        List.of(request.input().toString()),
+        ShadowDecision.input(activePolicies.get()),
+        outcome -> ended(request, outcome));
   }
 
-  private synchronized void ended(Wish wish, ProcessOutcome outcome) {
+  private synchronized void ended(Wish request, ProcessOutcome outcome) {
     if (!outcome.succeeded()) {
       LOG.warn(
           "Cannot evaluate decision {} with the shadow-mode policies: {} {}",
-          wish.decision(),
+          request.decision(),
           outcome.ending(),
           outcome.errors().strip());
     }
-    answer(wish, outcome.succeeded() ? outcome.output().lines().toList() : null);
+    answer(request, outcome.succeeded() ? outcome.output().lines().toList() : null);
     busy = false;
     next();
   }
 
-  private void answer(Wish wish, List<String> difference) {
-    answers.accept(new MemberInput.ShadowDecided(wish.policies(), wish.decision(), difference));
+  private void answer(Wish request, List<String> difference) {
+    answers.accept(
+        new MemberInput.ShadowDecided(request.policies(), request.decision(), difference));
   }
 }

@@ -28,26 +28,26 @@ import org.slf4j.LoggerFactory;
 final class StartedFiles implements StartedResourceStore {
   private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);
 
-  private final Path folder;
+  private final Path directory;
   private final String node;
   private final WireFormat format = new WireFormat();
 
   /** Opens the directory, creating it if necessary. */
-  StartedFiles(Path folder, String node) throws IOException {
-    this.folder = folder;
+  StartedFiles(Path directory, String node) throws IOException {
+    this.directory = directory;
     this.node = node;
-    Files.createDirectories(folder, PrivateFiles.FOLDER);
+    Files.createDirectories(directory, PrivateFiles.FOLDER);
   }
 
   @Override
   public List<OperationRequest> load() {
     List<OperationRequest> all = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.json")) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
       for (Path file : files) {
         read(file, all);
       }
     } catch (IOException e) {
-      LOG.warn("Cannot read the resource start records in [{}]: {}", folder, e.toString());
+      LOG.warn("Cannot read the resource start records in [{}]: {}", directory, e.toString());
     }
     return all;
   }
@@ -67,7 +67,7 @@ final class StartedFiles implements StartedResourceStore {
   @Override
   public void keep(OperationRequest started) {
     Path file = file(started.resource());
-    Path draft = folder.resolve("draft");
+    Path draft = directory.resolve("draft");
     TransitionKey none = new TransitionKey(0, 0, ExitCode.OK, node);
     PerformOperation order = new PerformOperation(none, 0, node, started);
     try {
@@ -93,6 +93,6 @@ final class StartedFiles implements StartedResourceStore {
   }
 
   private Path file(String resource) {
-    return folder.resolve(URLEncoder.encode(resource, StandardCharsets.UTF_8) + ".json");
+    return directory.resolve(URLEncoder.encode(resource, StandardCharsets.UTF_8) + ".json");
   }
 }

@@ -39,7 +39,7 @@ final class SurvivalRunner {
   private final TaskTimer timers;
   private final Supplier<RuntimeFacts> surroundings;
   private final BiConsumer<Command, Consumer<Reply>> member;
-  private final Supplier<List<PolicySource>> inForce;
+  private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> answers;
 
   /** The {@code essence} of the most recent input that triggered an analysis. */
@@ -54,7 +54,7 @@ final class SurvivalRunner {
    *
    * @param surroundings supplies the timings to assume until a fencing duration has been measured
    * @param member sends a command to the member, with a callback for the reply
-   * @param inForce supplies the active user policies
+   * @param activePolicies supplies the active user policies
    * @param answers receives the results
    */
   SurvivalRunner(
@@ -62,13 +62,13 @@ final class SurvivalRunner {
       TaskTimer timers,
       Supplier<RuntimeFacts> surroundings,
       BiConsumer<Command, Consumer<Reply>> member,
-      Supplier<List<PolicySource>> inForce,
+      Supplier<List<PolicySource>> activePolicies,
       Consumer<MemberInput> answers) {
     this.processes = processes;
     this.timers = timers;
     this.surroundings = surroundings;
     this.member = member;
-    this.inForce = inForce;
+    this.activePolicies = activePolicies;
     this.answers = answers;
   }
 
@@ -122,7 +122,7 @@ final class SurvivalRunner {
       processes.run(
           FailureSimulationProcess.class,
           List.of(file, new ObjectMapper().writeValueAsString(known)),
-          ShadowDecision.input(inForce.get()),
+          ShadowDecision.input(activePolicies.get()),
           this::ended);
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("cannot serialize the timing settings as JSON", e);

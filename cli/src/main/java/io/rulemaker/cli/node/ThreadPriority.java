@@ -99,10 +99,10 @@ final class ThreadPriority {
   private static void run(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String message = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     try {
       if (process.waitFor() != 0) {
-        throw new IOException(said.strip().replace('\n', ' '));
+        throw new IOException(message.strip().replace('\n', ' '));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -51,7 +51,7 @@ final class TimelineRecorder implements AutoCloseable {
   private static final int MAX_INCIDENTS = 100;
   private static final String NAME = "[0-9TZ:.-]{1,40}";
 
-  private final Path folder;
+  private final Path directory;
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final Supplier<PolicySet> policies;
   private final Clock clock;
@@ -96,18 +96,18 @@ final class TimelineRecorder implements AutoCloseable {
   /**
    * Creates the recorder.
    *
-   * @param folder the directory for incident reports
+   * @param directory the directory for incident reports
    * @param detectionMs how long a node is silent before the others detect its failure, in ms
    * @param member sends a command to the member, with a callback for the reply
    */
   TimelineRecorder(
-      Path folder,
+      Path directory,
       long detectionMs,
       BiConsumer<Command, Consumer<Reply>> member,
       Supplier<PolicySet> policies,
       Clock clock,
       Listener listener) {
-    this.folder = folder;
+    this.directory = directory;
     this.member = member;
     this.policies = policies;
     this.clock = clock;
@@ -274,8 +274,8 @@ final class TimelineRecorder implements AutoCloseable {
   }
 
   private void keep(Reply.Account account) throws IOException {
-    DurableFile.createDirectories(folder);
-    Path file = folder.resolve(account.incidents().get(0).id() + ".json");
+    DurableFile.createDirectories(directory);
+    Path file = directory.resolve(account.incidents().get(0).id() + ".json");
     try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
       durable.write(json.writeValueAsBytes(account)).commit();
     }
@@ -287,16 +287,16 @@ final class TimelineRecorder implements AutoCloseable {
 
   /** Returns the report files, newest first. */
   private List<Path> files() {
-    if (!Files.isDirectory(folder)) {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.toString().endsWith(".json"))
           .sorted(Comparator.reverseOrder())
           .toList();
     } catch (IOException e) {
-      LOG.error("Cannot list the incident reports in [{}]: {}", folder, e.getMessage());
+      LOG.error("Cannot list the incident reports in [{}]: {}", directory, e.getMessage());
       return List.of();
     }
   }
@@ -310,14 +310,14 @@ final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Handles a request for the timeline or for incidents. */
-  Reply answer(Command.LookBack wish) {
+  Reply answer(Command.LookBack request) {
     Timeline now;
     synchronized (timeline) {
       now = timeline.build().until(clock.nowMs());
     }
     List<Incident> current = unreportedIncidents(now);
     try {
-      return wish.incident() == null ? all(now, current) : one(wish.incident(), now, current);
+      return request.incident() == null ? all(now, current) : one(request.incident(), now, current);
     } catch (IOException e) {
       return new Reply.Refused(
           Reply.Kind.INVALID, "cannot read an incident report: " + e.getMessage());
@@ -341,7 +341,7 @@ final class TimelineRecorder implements AutoCloseable {
         return new Reply.Account(part(now, incident), List.of(incident));
       }
     }
-    Path file = folder.resolve(id + ".json");
+    Path file = directory.resolve(id + ".json");
     return id.matches(NAME) && Files.exists(file)
         ? read(file)
         : new Reply.Refused(

@@ -55,11 +55,11 @@ public final class AccessControl {
     if (section != null) {
       Set<String> roles = new HashSet<>();
       for (Element list : section.children()) {
-        boolean meant =
+        boolean suggestion =
             list.is("acl_target")
                 ? user.equals(list.get("name", list.id()))
                 : list.is("acl_group") && groups.contains(list.get("name", list.id()));
-        if (meant) {
+        if (suggestion) {
           list.children("role").forEach(role -> roles.add(role.id()));
         }
       }

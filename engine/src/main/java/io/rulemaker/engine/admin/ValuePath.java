@@ -34,8 +34,8 @@ final class ValuePath {
     String name = names[names.length - 1];
     if (names.length > 1) {
       for (Element operation : owner.getOrCreateChild("operations").children("op")) {
-        boolean meant = names.length < 3 || names[1].equals(operation.get("interval"));
-        if (meant && names[0].equals(operation.get("name"))) {
+        boolean suggestion = names.length < 3 || names[1].equals(operation.get("interval"));
+        if (suggestion && names[0].equals(operation.get("name"))) {
           operation.set(name, value);
           return true;
         }

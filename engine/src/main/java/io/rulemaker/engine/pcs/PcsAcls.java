@@ -21,7 +21,7 @@ final class PcsAcls {
     this.acls = edit.result().getOrCreateChild("acls");
   }
 
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     String what = words.next("enable, disable, role, user, group or permission");
     if (what.equals("enable") || what.equals("disable")) {
       edit.property("enable-acl", Boolean.toString(what.equals("enable")));
@@ -126,10 +126,10 @@ final class PcsAcls {
   }
 
   private String deleteRole(String id) throws EditException {
-    String said = delete("acl_role", id);
+    String message = delete("acl_role", id);
     acls.children()
         .forEach(holder -> holder.removeChildren(r -> r.is("role") && id.equals(r.id())));
-    return said;
+    return message;
   }
 
   private String delete(String tag, String id) throws EditException {

@@ -21,7 +21,7 @@ final class PcsAlerts {
    * Executes {@code create path=P [id=ID] [options K=V…] [meta K=V…]}, {@code update ID …}, {@code
    * remove ID…} or {@code recipient add ALERT value=V …}.
    */
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     if (words.take("recipient")) {
       return recipient();
     }

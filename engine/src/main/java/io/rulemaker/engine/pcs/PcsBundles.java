@@ -24,7 +24,7 @@ final class PcsBundles {
    * K=V…]… [meta K=V…]}, {@code update ID …} with the same arguments, or {@code reset ID …}, which
    * replaces all settings with the given ones.
    */
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     String verb = words.next("create or update");
     String id = words.next("the id");
     if (verb.equals("create")) {

@@ -23,12 +23,12 @@ public final class PcsChange {
     PcsArguments left = new PcsArguments(words);
     String subject = left.next("resource, stonith, constraint, alert, acl or tag");
     return switch (subject) {
-      case "resource" -> new PcsResources(edit, left, false).carryOut();
-      case "stonith" -> new PcsResources(edit, left, true).carryOut();
-      case "constraint" -> new PcsConstraints(edit, left).carryOut();
-      case "alert" -> new PcsAlerts(edit, left).carryOut();
-      case "acl" -> new PcsAcls(edit, left).carryOut();
-      case "tag" -> new PcsTags(edit, left).carryOut();
+      case "resource" -> new PcsResources(edit, left, false).execute();
+      case "stonith" -> new PcsResources(edit, left, true).execute();
+      case "constraint" -> new PcsConstraints(edit, left).execute();
+      case "alert" -> new PcsAlerts(edit, left).execute();
+      case "acl" -> new PcsAcls(edit, left).execute();
+      case "tag" -> new PcsTags(edit, left).execute();
       default ->
           throw new EditException(
               "unknown command ["

@@ -74,7 +74,7 @@ public final class PcsConfigParser {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
     if (isScript(text)) {
       for (Statement command : Lexer.statements(text)) {
-        carryOut(edit, command);
+        execute(edit, command);
       }
     } else {
       new PcsConfigParser(edit, text).read();
@@ -82,7 +82,7 @@ public final class PcsConfigParser {
     return edit.result();
   }
 
-  private static void carryOut(ConfigurationEdit edit, Statement command) throws EditException {
+  private static void execute(ConfigurationEdit edit, Statement command) throws EditException {
     List<String> words = new ArrayList<>(command.words());
     words.remove("pcs");
     if (words.size() > 1 && words.get(0).equals("-f")) {
@@ -107,12 +107,12 @@ public final class PcsConfigParser {
    * {@code resource show web} or {@code constraint location config}.
    */
   private static boolean isReadOnlyCommand(List<String> words) {
-    List<String> said = words.stream().filter(word -> !word.startsWith("--")).toList();
-    return said.size() == 1
-        || READ_ONLY_SUBCOMMANDS.contains(said.get(1))
-        || said.get(0).equals("constraint")
-            && said.size() > 2
-            && READ_ONLY_SUBCOMMANDS.contains(said.get(2));
+    List<String> positional = words.stream().filter(word -> !word.startsWith("--")).toList();
+    return positional.size() == 1
+        || READ_ONLY_SUBCOMMANDS.contains(positional.get(1))
+        || positional.get(0).equals("constraint")
+            && positional.size() > 2
+            && READ_ONLY_SUBCOMMANDS.contains(positional.get(2));
   }
 
   private static void change(ConfigurationEdit edit, List<String> words) throws EditException {

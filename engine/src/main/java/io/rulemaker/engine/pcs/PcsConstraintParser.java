@@ -153,14 +153,17 @@ final class PcsConstraintParser {
         continue;
       }
       List<String> words = new ArrayList<>(command);
-      List<String> said = new ArrayList<>(List.of(line.plain().split("\\s+")));
+      List<String> tokens = new ArrayList<>(List.of(line.plain().split("\\s+")));
       if (command.contains("ticket")) { // e.g. web loss-policy=stop ticket=T
         String ticket =
-            said.stream().filter(word -> word.startsWith("ticket=")).findFirst().orElse("ticket=");
-        said.remove(ticket);
+            tokens.stream()
+                .filter(word -> word.startsWith("ticket="))
+                .findFirst()
+                .orElse("ticket=");
+        tokens.remove(ticket);
         words.add(ticket.substring("ticket=".length()));
       }
-      words.addAll(said);
+      words.addAll(tokens);
       PcsChange.apply(edit, PcsConfigParser.words(words, line.remarks()));
     }
   }

@@ -28,7 +28,7 @@ final class PcsConstraints {
     this.words = words;
   }
 
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     String kind = words.next("location, order, colocation, ticket or remove");
     return switch (kind) {
       case "location" -> location();

@@ -31,7 +31,7 @@ final class PcsDefaults {
   }
 
   /** Executes {@code [update] K=V…} or {@code set create|update|delete …}. */
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     if (words.take("set")) {
       return set();
     }

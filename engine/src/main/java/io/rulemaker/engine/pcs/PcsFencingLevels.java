@@ -19,7 +19,7 @@ final class PcsFencingLevels {
    * Executes {@code stonith level add N NODE DEVICE…}, {@code level remove N [NODE]} or {@code
    * clear}.
    */
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     String verb = words.verb("add", "remove", "delete", "clear");
     Element topology = edit.result().getOrCreateChild("fencing-topology");
     if (verb.equals("clear")) {

@@ -33,7 +33,7 @@ final class PcsResources {
     this.devices = devices;
   }
 
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     String verb = words.next("the subcommand");
     switch (verb) {
       case "create" -> {
@@ -55,7 +55,7 @@ final class PcsResources {
         return group();
       }
       case "bundle" -> {
-        return new PcsBundles(edit, words).carryOut();
+        return new PcsBundles(edit, words).execute();
       }
       case "ungroup" -> {
         return new PcsGroups(edit, words).removeFromGroup(words.next("the group"), words.rest());
@@ -64,10 +64,10 @@ final class PcsResources {
         return operation();
       }
       case "defaults" -> {
-        return new PcsDefaults(edit, words, "rsc_defaults").carryOut();
+        return new PcsDefaults(edit, words, "rsc_defaults").execute();
       }
       case "level" -> {
-        return new PcsFencingLevels(edit, words).carryOut();
+        return new PcsFencingLevels(edit, words).execute();
       }
       default ->
           throw new EditException(
@@ -268,7 +268,7 @@ final class PcsResources {
   private String operation() throws EditException {
     String verb = words.verb("add", "remove", "delete", "defaults");
     if (verb.equals("defaults")) {
-      return new PcsDefaults(edit, words, "op_defaults").carryOut();
+      return new PcsDefaults(edit, words, "op_defaults").execute();
     }
     String id = words.next("the resource, or the id of the operation");
     Element known = edit.tree().find(id);

@@ -16,7 +16,7 @@ final class PcsTags {
   }
 
   /** Runs {@code create TAG R…}, {@code remove TAG…} or {@code update TAG [add R…] [remove R…]}. */
-  String carryOut() throws EditException {
+  String execute() throws EditException {
     String verb = words.next("create, update or remove");
     return switch (verb) {
       case "create" -> create(words.next("the id of the tag"));

@@ -81,12 +81,12 @@ final class ClusterCheck {
   void check() {
     Element section = cluster.document.section("crm_config");
     for (String name : cluster.options().texts.keySet()) {
-      String meant = SpellingSuggester.nearest(name, OPTIONS);
-      if (meant != null) {
+      String suggestion = SpellingSuggester.nearest(name, OPTIONS);
+      if (suggestion != null) {
         cluster.warn(
             section,
             "option [" + name + "] is unknown and has no effect",
-            "did you mean " + meant + "?");
+            "did you mean " + suggestion + "?");
       }
     }
     version();

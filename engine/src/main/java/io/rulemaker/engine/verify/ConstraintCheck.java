@@ -77,13 +77,13 @@ final class ConstraintCheck {
   }
 
   private void pattern(Element location, String pattern) {
-    ResourcePattern meant = ResourcePattern.compile(pattern);
-    if (meant == null) {
+    ResourcePattern suggestion = ResourcePattern.compile(pattern);
+    if (suggestion == null) {
       cluster.error(
           location,
           "rsc-pattern [" + pattern + "] is not a valid regular expression",
           "correct the pattern");
-    } else if (cluster.resources.stream().noneMatch(each -> meant.match(each.id) != null)) {
+    } else if (cluster.resources.stream().noneMatch(each -> suggestion.match(each.id) != null)) {
       cluster.warn(
           location, "rsc-pattern [" + pattern + "] matches no resource", "correct the pattern");
     }

@@ -142,12 +142,12 @@ final class ResourceCheck {
     for (Element block : resource.config.definition().children("meta_attributes")) {
       for (Element pair : block.children("nvpair")) {
         String name = pair.get("name");
-        String meant = name == null ? null : SpellingSuggester.nearest(name, META);
-        if (meant != null) {
+        String suggestion = name == null ? null : SpellingSuggester.nearest(name, META);
+        if (suggestion != null) {
           cluster.warn(
               resource.config.definition(),
               "meta-attribute [" + name + "] is unknown and has no effect",
-              "did you mean " + meant + "?");
+              "did you mean " + suggestion + "?");
         }
       }
     }
@@ -169,12 +169,12 @@ final class ResourceCheck {
             "use a different interval for each, even if their roles differ");
       }
       // Agents may define custom operations, so report only likely misspellings.
-      String meant = SpellingSuggester.nearest(operation.name(), OPERATIONS);
-      if (meant != null) {
+      String suggestion = SpellingSuggester.nearest(operation.name(), OPERATIONS);
+      if (suggestion != null) {
         cluster.warn(
             operation.xml(),
             "unknown operation name [" + operation.name() + "]",
-            "did you mean " + meant + "?");
+            "did you mean " + suggestion + "?");
       }
       if (operation.role() != null && Role.parse(operation.role()).isEmpty()) {
         cluster.error(

@@ -30,8 +30,10 @@ final class SpellingSuggester {
 
   /** Returns a suggestion for replacing an unknown name. */
   static String proposal(String name, List<String> known) {
-    String meant = nearest(name, known);
-    return meant == null ? "use one of " + String.join(" ", known) : "did you mean " + meant + "?";
+    String suggestion = nearest(name, known);
+    return suggestion == null
+        ? "use one of " + String.join(" ", known)
+        : "did you mean " + suggestion + "?";
   }
 
   /** Returns the Levenshtein distance, capped at the given bound. */

@@ -42,10 +42,10 @@ final class AdaptiveMerge extends MERGE3 {
    * Creates the protocol with the given timing.
    *
    * @param pauseMs the interval between checks, in ms
-   * @param patienceMs how long to wait for responses, in ms
+   * @param timeoutMs how long to wait for responses, in ms
    * @param expected the names of all members; may include this one
    */
-  AdaptiveMerge(int pauseMs, int patienceMs, Set<String> expected) {
+  AdaptiveMerge(int pauseMs, int timeoutMs, Set<String> expected) {
     this.pauseMs = pauseMs;
     this.expected = Set.copyOf(expected);
     setId(
@@ -53,7 +53,7 @@ final class AdaptiveMerge extends MERGE3 {
             MERGE3.class)); // Reuse MERGE3's protocol ID for the message headers.
     setMinInterval(pauseMs / 4);
     setMaxInterval(pauseMs / 2);
-    setCheckInterval((long) WAITS_PER_CHECK_INTERVAL * patienceMs);
+    setCheckInterval((long) WAITS_PER_CHECK_INTERVAL * timeoutMs);
   }
 
   /** Replaces the expected members. */

@@ -63,7 +63,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   private volatile ViewTracker.Members members = ViewTracker.NOBODY;
   private final ViewTracker tracker = new ViewTracker();
   private final Map<String, Long> awaitedSinceMs = new HashMap<>();
-  private List<PeerLink> inTouch = List.of();
+  private List<PeerLink> connected = List.of();
   private List<PeerLink> told = List.of();
 
   /** Creates a channel that is not open yet. */
@@ -174,7 +174,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
                 link.changedMs() + offsetMs));
       }
     }
-    inTouch = named;
+    connected = named;
     reportLinks();
   }
 
@@ -182,7 +182,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   private synchronized void reportLinks() {
     Set<String> seen = members.addresses().keySet();
     awaitedSinceMs.keySet().removeAll(seen);
-    List<PeerLink> now = new ArrayList<>(inTouch);
+    List<PeerLink> now = new ArrayList<>(connected);
     now.removeIf(link -> !seen.contains(link.node()));
     for (String peer : peers.keySet()) {
       if (!seen.isEmpty() && !seen.contains(peer)) {

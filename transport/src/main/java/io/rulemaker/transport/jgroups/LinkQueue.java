@@ -52,10 +52,10 @@ final class LinkQueue {
     }
   }
 
-  /** Adds a packet; returns false if the queue stayed full for {@code patienceMs}. */
-  boolean offer(byte[] packet, long patienceMs) throws InterruptedException {
+  /** Adds a packet; returns false if the queue stayed full for {@code timeoutMs}. */
+  boolean offer(byte[] packet, long timeoutMs) throws InterruptedException {
     return !sender.isShutdown()
-        && sender.getQueue().offer(() -> send(packet), patienceMs, TimeUnit.MILLISECONDS);
+        && sender.getQueue().offer(() -> send(packet), timeoutMs, TimeUnit.MILLISECONDS);
   }
 
   private void send(byte[] packet) {

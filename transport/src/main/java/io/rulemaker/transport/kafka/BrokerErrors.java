@@ -43,11 +43,11 @@ final class BrokerErrors {
   static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation doing)
       throws RetriableBrokerException {
     Throwable cause = root(thrown);
-    String said = "brokers [" + settings.brokers() + "] " + describe(settings, cause, doing);
+    String message = "brokers [" + settings.brokers() + "] " + describe(settings, cause, doing);
     if (isRecoverable(cause)) {
-      throw new RetriableBrokerException(said, cause);
+      throw new RetriableBrokerException(message, cause);
     }
-    return new LinkException(said, cause);
+    return new LinkException(message, cause);
   }
 
   static String text(KafkaSettings settings, Throwable thrown, AclOperation doing) {
@@ -82,7 +82,7 @@ final class BrokerErrors {
   }
 
   private static String describe(KafkaSettings settings, Throwable cause, AclOperation doing) {
-    String said = firstLine(cause);
+    String message = firstLine(cause);
     if (cause instanceof TimeoutException) {
       return new BrokerProbe(settings)
           .trouble()
@@ -95,7 +95,7 @@ final class BrokerErrors {
     }
     if (cause instanceof SslAuthenticationException) {
       return "failed the TLS handshake: "
-          + said
+          + message
           + " ("
           + firstLine(last(cause))
           + "); check security.protocol, ssl.truststore.* and ssl.keystore.* of the bus in"
@@ -103,7 +103,7 @@ final class BrokerErrors {
     }
     if (cause instanceof AuthenticationException) {
       return "failed to authenticate this node: "
-          + said
+          + message
           + "; check sasl.mechanism and sasl.jaas.config of the bus in node.yaml, and the"
           + " user's credentials on the brokers";
     }
@@ -114,13 +114,13 @@ final class BrokerErrors {
       return "cannot provide replication factor ["
           + settings.replication()
           + "]: "
-          + said
+          + message
           + "; start more brokers, or lower replication in node.yaml";
     }
     String why = firstLine(last(cause));
     return "cannot be used: "
-        + said
-        + (said.contains(why) ? "" : " (" + why + ")")
+        + message
+        + (message.contains(why) ? "" : " (" + why + ")")
         + "; check bootstrap and properties of the bus in node.yaml";
   }
 

@@ -43,7 +43,7 @@ final class KafkaTopics {
   private static final String RETENTION_MS = "3600000";
 
   private final KafkaSettings settings;
-  private final int patienceMs;
+  private final int timeoutMs;
 
   /** The operation in progress, as named in Kafka ACLs. */
   private AclOperation doing = AclOperation.DESCRIBE;
@@ -51,11 +51,11 @@ final class KafkaTopics {
   /**
    * Creates the checker.
    *
-   * @param patienceMs the timeout for broker requests, in ms
+   * @param timeoutMs the timeout for broker requests, in ms
    */
-  KafkaTopics(KafkaSettings settings, int patienceMs) {
+  KafkaTopics(KafkaSettings settings, int timeoutMs) {
     this.settings = settings;
-    this.patienceMs = patienceMs;
+    this.timeoutMs = timeoutMs;
   }
 
   /**
@@ -68,8 +68,8 @@ final class KafkaTopics {
    */
   int ensureTopics() throws LinkException, RetriableBrokerException {
     Map<String, Object> properties = settings.common();
-    properties.put("request.timeout.ms", String.valueOf(patienceMs));
-    properties.put("default.api.timeout.ms", String.valueOf(patienceMs));
+    properties.put("request.timeout.ms", String.valueOf(timeoutMs));
+    properties.put("default.api.timeout.ms", String.valueOf(timeoutMs));
     new BrokerProbe(settings).checkTls();
     try (Admin admin = Admin.create(properties)) {
       Map<String, TopicDescription> there = describe(admin, 0);
@@ -86,7 +86,7 @@ final class KafkaTopics {
       check(there, configs, settings.actionsTopic(), partitions);
       warnIfUnderReplicated(there.values());
       if (!settings.executor()) {
-        new TransactionCheck(settings, patienceMs).check(admin);
+        new TransactionCheck(settings, timeoutMs).check(admin);
       }
       return partitions;
     } catch (ExecutionException | KafkaException e) {

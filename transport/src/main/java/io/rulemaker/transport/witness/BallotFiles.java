@@ -18,15 +18,15 @@ import java.util.UUID;
  */
 public final class BallotFiles {
   private final ObjectMapper json = new ObjectMapper();
-  private final Path folder;
+  private final Path directory;
 
   /**
    * Opens the ballot directory, creating it if necessary.
    *
    * @throws IOException if that fails; the message is one line for the operator
    */
-  public BallotFiles(Path folder) throws IOException {
-    this.folder = DurableFile.createDirectories(folder);
+  public BallotFiles(Path directory) throws IOException {
+    this.directory = DurableFile.createDirectories(directory);
   }
 
   WitnessState read(String cluster) throws IOException {
@@ -57,6 +57,6 @@ public final class BallotFiles {
   }
 
   private Path file(String cluster) {
-    return folder.resolve(cluster + ".json");
+    return directory.resolve(cluster + ".json");
   }
 }

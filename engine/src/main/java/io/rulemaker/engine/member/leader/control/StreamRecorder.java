@@ -107,11 +107,14 @@ public final class StreamRecorder {
 
   /** Records a completed decision and finishes its step. */
   void decided(Decision decision, Effects effects) {
-    Effect.Decided said = effects.decisions().get(0);
+    Effect.Decided message = effects.decisions().get(0);
     if (on()) {
       decisions.add(
           new Recording.Decided(
-              said.transition(), said.causes(), said.summary(), GraphXml.write(decision.graph())));
+              message.transition(),
+              message.causes(),
+              message.summary(),
+              GraphXml.write(decision.graph())));
     }
     stepped();
   }
