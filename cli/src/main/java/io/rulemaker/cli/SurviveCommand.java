@@ -95,14 +95,14 @@ final class SurviveCommand implements Callable<Integer> {
 
   private void print(FailureForecast forecast) {
     console.line("");
-    console.line(forecast.loss());
-    print("stops", forecast.stops());
+    console.line(forecast.failure());
+    print("stops", forecast.stopped());
     print("cannot be fenced (no fence device covers it)", forecast.unfenceable());
-    print("risk of split brain or concurrent mounts", forecast.twice());
+    print("risk of split brain or concurrent mounts", forecast.multipleActive());
     print("also restarts", forecast.restarted());
     print(
         "estimated downtime",
-        forecast.away().entrySet().stream().map(SurviveCommand::seconds).toList());
+        forecast.downtimeSeconds().entrySet().stream().map(SurviveCommand::seconds).toList());
     print("runs on fewer nodes", forecast.degraded());
     if (forecast.remedy() != null) {
       console.line("  suggested fix: " + Program.name() + " " + forecast.remedy());

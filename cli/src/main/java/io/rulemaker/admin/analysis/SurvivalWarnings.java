@@ -73,10 +73,10 @@ public final class SurvivalWarnings {
   }
 
   private static String line(FailureForecast forecast) {
-    boolean stops = !forecast.stops().isEmpty();
+    boolean stops = !forecast.stopped().isEmpty();
     return "after this change, "
-        + String.join(", ", stops ? forecast.stops() : forecast.twice())
+        + String.join(", ", stops ? forecast.stopped() : forecast.multipleActive())
         + (stops ? " would stop if " : " could be active on several nodes if ")
-        + forecast.loss();
+        + forecast.failure();
   }
 }

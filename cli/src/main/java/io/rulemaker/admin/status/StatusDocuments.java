@@ -68,8 +68,8 @@ public final class StatusDocuments {
     if (survival != null) {
       json.putObject("survival")
           .put("version", survival.version())
-          .put("losses", survival.losses())
-          .put("exceptions", survival.exceptions());
+          .put("simulatedFailures", survival.simulatedFailures())
+          .put("unsurvivedFailures", survival.unsurvivedFailures());
     }
     return json;
   }

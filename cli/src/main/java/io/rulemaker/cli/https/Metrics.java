@@ -151,7 +151,7 @@ final class Metrics {
             "single_loss_exceptions",
             "Number of single failures that would cause an outage or a split brain.");
     if (state.findings().survival() != null) {
-      outages.value(state.findings().survival().exceptions());
+      outages.value(state.findings().survival().unsurvivedFailures());
     }
   }
 

@@ -47,7 +47,7 @@ record Notification(Progress place, String kind, String subject, ObjectNode json
     return new Notification(
         new Progress(0, 0, 0, incident.lasts() ? incident.id() : incident.id() + "."),
         "incident",
-        subject(cluster, "incident: " + incident.what()),
+        subject(cluster, "incident: " + incident.summary()),
         json,
         null);
   }

@@ -94,19 +94,19 @@ final class IncidentCommand extends ClusterQueryCommand {
         "%s  %s; %s"
             .formatted(
                 incident.id(),
-                incident.what(),
+                incident.summary(),
                 incident.lasts()
                     ? incident.away()
                     : "resolved after " + seconds(incident.toMs() - incident.fromMs())));
     incident.failures().stream()
-        .filter(failure -> !failure.equals(incident.what()))
+        .filter(failure -> !failure.equals(incident.summary()))
         .forEach(failure -> session.line("  then: " + failure));
     for (Incident.Outage outage : incident.outages()) {
       session.line(
           "  downtime: "
               + outage.service()
               + " for "
-              + seconds(outage.ms())
+              + seconds(outage.durationMs())
               + ", "
               + outage.from()
               + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to()));
@@ -120,8 +120,8 @@ final class IncidentCommand extends ClusterQueryCommand {
                       .formatted(seconds(decision.atMs() - incident.fromMs()), decision.text()));
               decision.details().forEach(line -> session.line("    " + line));
             });
-    if (!incident.longest().isEmpty()) {
-      session.line("  longest step: " + incident.longest());
+    if (!incident.longestStep().isEmpty()) {
+      session.line("  longest step: " + incident.longestStep());
     }
     if (incident.remedy() != null) {
       session.line("  to reduce the impact: rulemaker " + incident.remedy());
@@ -132,8 +132,8 @@ final class IncidentCommand extends ClusterQueryCommand {
     Element xml =
         new Element("incident")
             .set("id", incident.id())
-            .set("what", incident.what())
-            .set("ms", Long.toString(incident.toMs() - incident.fromMs()))
+            .set("summary", incident.summary())
+            .set("duration-ms", Long.toString(incident.toMs() - incident.fromMs()))
             .set("over", Boolean.toString(!incident.lasts()))
             .set("remedy", incident.remedy());
     for (Incident.Outage outage : incident.outages()) {
@@ -141,7 +141,7 @@ final class IncidentCommand extends ClusterQueryCommand {
           .set("service", outage.service())
           .set("from", outage.from())
           .set("to", outage.to())
-          .set("ms", Long.toString(outage.ms()));
+          .set("duration-ms", Long.toString(outage.durationMs()));
     }
     return xml;
   }

@@ -40,7 +40,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
   private JsonNode forecast(String loss) throws Exception {
     run("survive", "--live", "--json");
     for (JsonNode each : new ObjectMapper().readTree(output)) {
-      if (each.path("loss").asText().equals(loss)) {
+      if (each.path("failure").asText().equals(loss)) {
         return each;
       }
     }
@@ -64,7 +64,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
   @Test
   void detectsAndFixesForgottenBan() throws Exception {
     begin("location cli-ban-web-on-n2 web -inf: n2\nlocation cli-ban-web-on-n3 web -inf: n3\n");
-    isMended("node n1 loses power", "stops", "[\"web\"]", "resource clear web");
+    isMended("node n1 loses power", "stopped", "[\"web\"]", "resource clear web");
   }
 
   @Test
@@ -105,7 +105,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
             + "location c data 50: n3\nlocation d log 50: n2\n");
     isMended(
         "node n1 loses power",
-        "twice",
+        "multipleActive",
         "[\"data\",\"log\"]",
         "configure colocation log-with-data inf: log data");
   }
@@ -116,7 +116,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
     String loss = "the only link between members fails";
     cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000));
     JsonNode found = forecast(loss);
-    assertEquals("[\"web\"]", found.path("stops").toString());
+    assertEquals("[\"web\"]", found.path("stopped").toString());
     assertTrue(found.path("advice").asText().contains("a second network"), found::toString);
     cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000));
     assertEquals(0, run("survive", "--live", "--all"), output);

@@ -111,7 +111,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
       assertEquals("0.5", told.survival().version());
       assertEquals(
           List.of("web"),
-          told.survival().forecasts().get(0).stops().stream().toList(),
+          told.survival().forecasts().get(0).stopped().stream().toList(),
           "it may not run on n2");
     }
   }

@@ -80,13 +80,13 @@ class TimelineRecorderTest {
                     List.of("  * Move vip"),
                     new Element("transition_graph")))));
     List<Incident> incidents = recorded(1);
-    assertEquals("n1 was lost", incidents.get(0).what());
+    assertEquals("n1 was lost", incidents.get(0).summary());
     assertTrue(
         incidents.get(0).outages().stream().anyMatch(each -> each.service().equals("apache")),
         incidents.toString());
     TimelineRecorder later = timelineRecorder();
     assertEquals(incidents, account(later, null).incidents());
-    assertEquals(2, account(later, incidents.get(0).id()).timeline().happenings().size());
+    assertEquals(2, account(later, incidents.get(0).id()).timeline().events().size());
     assertInstanceOf(
         Reply.Refused.class, later.answer(new Command.LookBack("../incidents/unfinished")));
 

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
  * @param id its start time, such as {@code 2026-12-24T02:15:07Z}
  * @param toMs its end time; the current time if a service is still down
  * @param subject the node or resource that failed first; empty if nothing failed
- * @param what a one-line description of the first failure or of the change
+ * @param summary a one-line description of the first failure or of the change
  * @param failures all failures, in chronological order
  * @param outages the service outages during the incident
  * @param decisions the cluster's decisions, each with its causes
- * @param longest the longest step of the recovery; empty if there is none
- * @param hindrance why services are still down, such as {@code no quorum}; empty if the incident is
+ * @param longestStep the longest step of the recovery; empty if there is none
+ * @param blocker why services are still down, such as {@code no quorum}; empty if the incident is
  *     over or the reason is unknown
  * @param remedy a command that would reduce the impact next time; null if none is known
  */
@@ -27,12 +27,12 @@ public record Incident(
     long fromMs,
     long toMs,
     String subject,
-    String what,
+    String summary,
     List<String> failures,
     List<Outage> outages,
     List<TimelineEvent> decisions,
-    String longest,
-    String hindrance,
+    String longestStep,
+    String blocker,
     String remedy) {
 
   /** Events at most this many milliseconds apart belong to the same incident. */
@@ -46,7 +46,7 @@ public record Incident(
     failures = Require.all(failures, "failures");
     outages = Require.all(outages, "outages");
     decisions = Require.all(decisions, "decisions");
-    hindrance = hindrance == null ? "" : hindrance; // absent in incidents saved by older builds
+    blocker = blocker == null ? "" : blocker; // absent in incidents saved by older builds
   }
 
   /**
@@ -55,14 +55,24 @@ public record Incident(
    * @param from the node where it last ran
    * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
    *     no longer supposed to run
-   * @param ms the duration in milliseconds
+   * @param durationMs the duration in milliseconds
    */
-  public record Outage(String service, String from, String to, long ms) {}
+  public record Outage(String service, String from, String to, long durationMs) {}
 
   /** Returns a copy of this incident with the given remedy. */
   public Incident withRemedy(String command) {
     return new Incident(
-        id, fromMs, toMs, subject, what, failures, outages, decisions, longest, hindrance, command);
+        id,
+        fromMs,
+        toMs,
+        subject,
+        summary,
+        failures,
+        outages,
+        decisions,
+        longestStep,
+        blocker,
+        command);
   }
 
   /** Returns whether a service that should be running is still down. */
@@ -73,10 +83,10 @@ public record Incident(
   /** Returns a one-line summary of the cause and the resulting outages. */
   public String account() {
     if (lasts()) {
-      return what + ": " + away();
+      return summary + ": " + away();
     }
-    long longestMs = outages.stream().mapToLong(Outage::ms).max().orElse(0);
-    return what
+    long longestMs = outages.stream().mapToLong(Outage::durationMs).max().orElse(0);
+    return summary
         + (longestMs == 0
             ? ": no downtime"
             : ": "
@@ -89,12 +99,12 @@ public record Incident(
   /** Describes which services are still down, since when (UTC) and, if known, why. */
   public String away() {
     List<Outage> ongoing = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
-    long longestMs = ongoing.stream().mapToLong(Outage::ms).max().orElse(0);
+    long longestMs = ongoing.stream().mapToLong(Outage::durationMs).max().orElse(0);
     return "ONGOING: "
         + ongoing.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))
         + " down since "
         + Instant.ofEpochSecond((toMs - longestMs) / 1000).toString().substring(11)
-        + (hindrance.isEmpty() ? "" : " (" + hindrance + ")");
+        + (blocker.isEmpty() ? "" : " (" + blocker + ")");
   }
 
   /**

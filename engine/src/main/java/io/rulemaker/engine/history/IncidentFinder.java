@@ -84,10 +84,10 @@ final class IncidentFinder {
 
   private List<BusyPeriod> busyPeriods() {
     List<long[]> all = new ArrayList<>();
-    timeline.happenings().stream()
+    timeline.events().stream()
         .filter(each -> each.kind() != Kind.NEWS)
         .forEach(each -> all.add(new long[] {each.atMs(), each.atMs()}));
-    timeline.acts().forEach(each -> all.add(new long[] {each.fromMs(), each.toMs()}));
+    timeline.actions().forEach(each -> all.add(new long[] {each.fromMs(), each.toMs()}));
     all.sort(Comparator.comparingLong(span -> span[0]));
     List<long[]> spans = new ArrayList<>();
     for (long[] next : all) {
@@ -105,7 +105,7 @@ final class IncidentFinder {
     return new BusyPeriod(
         fromMs,
         toMs,
-        timeline.happenings().stream()
+        timeline.events().stream()
             .filter(each -> each.atMs() >= fromMs && each.atMs() <= toMs)
             .toList());
   }
@@ -119,7 +119,7 @@ final class IncidentFinder {
     // A move also interrupts a service, but restores it before the cluster becomes idle.
     List<OutagePeriod> lost =
         gapsSince(busy.fromMs(), busy.toMs()).stream()
-            .filter(gap -> gap.endMs() > busy.toMs() && gap.outage().ms() > QUIET_MS)
+            .filter(gap -> gap.endMs() > busy.toMs() && gap.outage().durationMs() > QUIET_MS)
             .toList();
     long beganMs = lost.stream().mapToLong(gap -> gap.last().toMs()).min().orElse(0);
     return busy.of(Kind.DECISION).stream()
@@ -141,7 +141,7 @@ final class IncidentFinder {
 
   private static List<OutagePeriod> gaps(Timeline timeline) {
     Map<String, List<RunPeriod>> services = new TreeMap<>();
-    for (RunPeriod stay : timeline.stays()) {
+    for (RunPeriod stay : timeline.runPeriods()) {
       services.computeIfAbsent(stay.service(), each -> new ArrayList<>()).add(stay);
     }
     List<OutagePeriod> gaps = new ArrayList<>();
@@ -156,7 +156,7 @@ final class IncidentFinder {
         add(gaps, last, "", timeline.toMs());
       }
     }
-    gaps.sort(Comparator.comparingLong((OutagePeriod gap) -> gap.outage().ms()).reversed());
+    gaps.sort(Comparator.comparingLong((OutagePeriod gap) -> gap.outage().durationMs()).reversed());
     return gaps;
   }
 
@@ -186,12 +186,12 @@ final class IncidentFinder {
         outages,
         draft.happenings.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
-        lasts && !TimelineBuilder.hasQuorum(timeline.happenings()) ? TimelineBuilder.NO_QUORUM : "",
+        lasts && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",
         null);
   }
 
   private String longest(long fromMs, long toMs) {
-    return timeline.acts().stream()
+    return timeline.actions().stream()
         .filter(act -> act.fromMs() >= fromMs && act.toMs() <= toMs && act.toMs() > act.fromMs())
         .max(Comparator.comparingLong(act -> act.toMs() - act.fromMs()))
         .map(IncidentFinder::words)

@@ -6,24 +6,24 @@ import java.util.List;
 /**
  * The history of a cluster. All times are milliseconds since the Unix epoch.
  *
- * @param happenings the events, in chronological order
- * @param acts the actions executed on nodes, in order of completion
- * @param stays the periods during which services ran on each node
+ * @param events the events, in chronological order
+ * @param actions the actions executed on nodes, in order of completion
+ * @param runPeriods the periods during which services ran on each node
  */
 public record Timeline(
     long fromMs,
     long toMs,
-    List<TimelineEvent> happenings,
-    List<ExecutedAction> acts,
-    List<RunPeriod> stays) {
+    List<TimelineEvent> events,
+    List<ExecutedAction> actions,
+    List<RunPeriod> runPeriods) {
 
   /** The end time of a {@code RunPeriod} that is still ongoing. */
   public static final long ONGOING = Long.MAX_VALUE;
 
   public Timeline {
-    happenings = Require.all(happenings, "happenings");
-    acts = Require.all(acts, "acts");
-    stays = Require.all(stays, "stays");
+    events = Require.all(events, "events");
+    actions = Require.all(actions, "actions");
+    runPeriods = Require.all(runPeriods, "runPeriods");
   }
 
   /** Returns the part of the timeline within a period. */
@@ -31,14 +31,16 @@ public record Timeline(
     return new Timeline(
         beginMs,
         endMs,
-        happenings.stream().filter(each -> each.atMs() >= beginMs && each.atMs() <= endMs).toList(),
-        acts.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList(),
-        stays.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList());
+        events.stream().filter(each -> each.atMs() >= beginMs && each.atMs() <= endMs).toList(),
+        actions.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList(),
+        runPeriods.stream()
+            .filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs)
+            .toList());
   }
 
   /** Returns a copy extended to a later end time, with no additional events. */
   public Timeline until(long nowMs) {
-    return new Timeline(fromMs, Math.max(toMs, nowMs), happenings, acts, stays);
+    return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods);
   }
 
   /** The kinds of events. */

@@ -61,10 +61,10 @@ public final class TimelineBuilder {
   public void resume(Timeline kept) {
     passed(kept.fromMs());
     passed(kept.toMs());
-    happenings.addAll(kept.happenings());
+    happenings.addAll(kept.events());
     quorate = hasQuorum(happenings);
-    acts.addAll(kept.acts());
-    for (RunPeriod stay : kept.stays()) {
+    acts.addAll(kept.actions());
+    for (RunPeriod stay : kept.runPeriods()) {
       if (stay.toMs() == Timeline.ONGOING) {
         running.put(key(stay.service(), stay.node()), stay);
       } else {

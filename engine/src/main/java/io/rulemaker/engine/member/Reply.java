@@ -203,7 +203,7 @@ public sealed interface Reply extends Message {
 
     /** Returns the leader's runtime facts about the cluster that are not in the CIB. */
     public RuntimeFacts surroundings() {
-      return survival == null ? RuntimeFacts.UNKNOWN : survival.surroundings();
+      return survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
     }
 
     public Findings with(Shadow news) {

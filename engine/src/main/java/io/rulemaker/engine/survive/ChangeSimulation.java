@@ -47,10 +47,10 @@ public final class ChangeSimulation {
    *     (its set of nodes changes without it ever being stopped everywhere)
    * @param from the nodes on which it runs now
    * @param to the nodes on which it would run
-   * @param awaySeconds the estimated downtime; 0 for a service that starts or stops
+   * @param downtimeSeconds the estimated downtime; 0 for a service that starts or stops
    */
   public record Effect(
-      String service, String change, List<String> from, List<String> to, long awaySeconds) {}
+      String service, String change, List<String> from, List<String> to, long downtimeSeconds) {}
 
   /**
    * Creates a simulation that starts from the current state of a cluster.

@@ -128,7 +128,7 @@ public final class FailureReport {
         .filter(now -> !now.survived())
         .map(
             now -> {
-              FailureCase then = known.getOrDefault(now.loss(), FailureCase.NOTHING);
+              FailureCase then = known.getOrDefault(now.failure(), FailureCase.NOTHING);
               return now.restrictedToServices(before.services.keySet())
                   .beyond(before.simulate(then).forecast());
             })

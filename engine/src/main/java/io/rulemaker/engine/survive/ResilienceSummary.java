@@ -7,17 +7,17 @@ import java.util.List;
  * A summary of the failures that a cluster survives.
  *
  * @param version the version of the analyzed configuration, as {@code A.E}
- * @param surroundings the runtime facts about the cluster
- * @param losses the number of simulated single failures
- * @param exceptions how many of them stop a service or may leave it multiple active
+ * @param runtimeFacts the runtime facts about the cluster
+ * @param simulatedFailures the number of simulated single failures
+ * @param unsurvivedFailures how many of them stop a service or may leave it multiple active
  * @param idle the services that were not running and were excluded
  * @param forecasts the consequences of the most severe failures, worst first
  */
 public record ResilienceSummary(
     String version,
-    RuntimeFacts surroundings,
-    int losses,
-    int exceptions,
+    RuntimeFacts runtimeFacts,
+    int simulatedFailures,
+    int unsurvivedFailures,
     List<String> idle,
     List<FailureForecast> forecasts) {
   /** The maximum number of forecasts to keep, because they are sent to every member. */
@@ -26,16 +26,16 @@ public record ResilienceSummary(
   public ResilienceSummary {
     Require.present(version, "version");
     // null if sent by a leader running an older version
-    surroundings = surroundings == null ? RuntimeFacts.UNKNOWN : surroundings;
+    runtimeFacts = runtimeFacts == null ? RuntimeFacts.UNKNOWN : runtimeFacts;
     idle = Require.all(idle, "idle");
     forecasts = Require.all(forecasts, "forecasts");
   }
 
   /** Returns a short verdict, such as {@code no, 2 exceptions}. */
   public String answer() {
-    return exceptions == 0
+    return unsurvivedFailures == 0
         ? "yes"
-        : "no, " + exceptions + (exceptions == 1 ? " exception" : " exceptions");
+        : "no, " + unsurvivedFailures + (unsurvivedFailures == 1 ? " exception" : " exceptions");
   }
 
   /** Simulates all single failures and summarizes the results. */

@@ -23,7 +23,7 @@ record SimulatedFailure(
   SimulatedFailure beside(SimulatedFailure other) {
     return new SimulatedFailure(
         loss,
-        forecast.withMultipleActive(other.forecast.twice()),
+        forecast.withMultipleActive(other.forecast.multipleActive()),
         FailureCase.union(parts, other.parts),
         FailureCase.union(gone, other.gone),
         FailureCase.union(needed, other.needed));

@@ -80,10 +80,10 @@ class IncidentTest {
     operation(66_000, "start", "web", "s2", 0, 1_900);
     Incident incident = incidents().get(0);
     assertEquals(1, incidents().size());
-    assertEquals("s1 was lost", incident.what());
+    assertEquals("s1 was lost", incident.summary());
     assertEquals("s1", incident.subject());
     assertEquals(List.of(new Outage("web", "s1", "s2", 7_000)), incident.outages());
-    assertEquals("fence on s1 took 4.0 s", incident.longest());
+    assertEquals("fence on s1 took 4.0 s", incident.longestStep());
     assertEquals("s1 was lost", incident.decisions().get(0).text());
     assertEquals(List.of("* Move web ( s1 )"), incident.decisions().get(0).details());
   }
@@ -96,7 +96,7 @@ class IncidentTest {
     operation(41_000, "stop", "web", "s1", 0, 900);
     operation(43_000, "start", "web", "s1", 0, 1_000);
     Incident incident = incidents().get(0);
-    assertEquals("web: monitor on s1 returned 'Not running' (disk full)", incident.what());
+    assertEquals("web: monitor on s1 returned 'Not running' (disk full)", incident.summary());
     assertEquals(List.of(new Outage("web", "s1", "s1", 3_000)), incident.outages());
   }
 

@@ -43,7 +43,7 @@ class FailureReportTest {
   }
 
   private static FailureForecast of(List<FailureForecast> forecasts, String loss) {
-    return forecasts.stream().filter(each -> each.loss().equals(loss)).findFirst().orElseThrow();
+    return forecasts.stream().filter(each -> each.failure().equals(loss)).findFirst().orElseThrow();
   }
 
   @Test
@@ -53,9 +53,9 @@ class FailureReportTest {
     FailureForecast loss = of(forecasts, "node n1 loses power");
     // 2 s detection, 5 s fencing and 2 s start: these are defaults, as the history has no timings
     // yet.
-    assertEquals(Set.of("web"), loss.away().keySet());
-    assertEquals(9, loss.away().get("web"), 1);
-    assertEquals(Set.of(), of(forecasts, "node n2 loses power").away().keySet());
+    assertEquals(Set.of("web"), loss.downtimeSeconds().keySet());
+    assertEquals(9, loss.downtimeSeconds().get("web"), 1);
+    assertEquals(Set.of(), of(forecasts, "node n2 loses power").downtimeSeconds().keySet());
   }
 
   @Test
@@ -66,8 +66,8 @@ class FailureReportTest {
         location cli-ban-web-on-n3 web -inf: n3
         """;
     FailureForecast loss = report(FENCED + bans).singles().get(0);
-    assertEquals("node n1 loses power", loss.loss());
-    assertEquals(List.of("web"), loss.stops());
+    assertEquals("node n1 loses power", loss.failure());
+    assertEquals(List.of("web"), loss.stopped());
     assertEquals("resource clear web", loss.remedy());
   }
 
@@ -75,7 +75,7 @@ class FailureReportTest {
   void forecastsOutageWhenQuorumIsLost() throws CibException {
     FailureReport report = report(FENCED);
     FailureForecast pair = of(report.pairs(), "node n1 loses power, and node n2 loses power");
-    assertEquals(List.of("web"), pair.stops());
+    assertEquals(List.of("web"), pair.stopped());
   }
 
   @Test
@@ -85,7 +85,7 @@ class FailureReportTest {
             + "location l web 100: n1\n";
     FailureForecast loss = of(report(text).singles(), "node n1 loses power");
     assertEquals(List.of("n1"), loss.unfenceable());
-    assertEquals(List.of("web"), loss.stops());
+    assertEquals(List.of("web"), loss.stopped());
     assertEquals("resource param power pcmk_host_list=n2,n3,n1", loss.remedy());
     FailureForecast alone =
         of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
@@ -105,11 +105,11 @@ class FailureReportTest {
               """;
     List<FailureForecast> forecasts = report(text).singles();
     FailureForecast loss = of(forecasts, "resource ip fails once");
-    assertEquals(List.of("ip"), loss.stops());
+    assertEquals(List.of("ip"), loss.stopped());
     assertEquals("configure monitor ip 11s", loss.remedy());
     FailureForecast promoted = of(forecasts, "resource db fails once");
     assertEquals(
-        List.of("db (promoted)"), promoted.stops(), "its monitor covers only the other role");
+        List.of("db (promoted)"), promoted.stopped(), "its monitor covers only the other role");
     assertEquals("configure monitor db:Promoted 11s", promoted.remedy());
   }
 
@@ -122,19 +122,19 @@ class FailureReportTest {
             + "location l data 100: n1\nlocation m log 100: n1\nlocation o log 50: n2\n"
             + "location p data 50: n3\n";
     FailureForecast loss = of(report(text).singles(), "node n1 loses power");
-    assertEquals(List.of("data", "log"), loss.twice());
+    assertEquals(List.of("data", "log"), loss.multipleActive());
     assertEquals("configure colocation log-with-data inf: log data", loss.remedy());
   }
 
   @Test
   void forecastsOutageWhenOnlyLinkFails() throws CibException {
     FailureForecast loss = report(FENCED, 1).singles().get(0);
-    assertEquals("the only link between members fails", loss.loss());
-    assertEquals(List.of("web"), loss.stops());
+    assertEquals("the only link between members fails", loss.failure());
+    assertEquals(List.of("web"), loss.stopped());
     assertTrue(loss.advice().contains("a second network"), loss.advice());
     assertTrue(report(FENCED, 2).singles().stream().allMatch(FailureForecast::survived));
     FailureForecast both = of(report(FENCED, 2).pairs(), "both links between members fail");
-    assertEquals(List.of("web"), both.stops());
+    assertEquals(List.of("web"), both.stopped());
   }
 
   @Test
@@ -143,7 +143,7 @@ class FailureReportTest {
     FailureReport report = report(text);
     assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
     FailureForecast both = of(report.pairs(), "node n1 loses power, and the witness fails");
-    assertEquals(List.of("web"), both.stops());
+    assertEquals(List.of("web"), both.stopped());
   }
 
   /**
@@ -168,9 +168,10 @@ class FailureReportTest {
       for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
         FailureForecast put = report.both(one, other);
         FailureForecast played = report.simulate(one.loss().and(other.loss())).forecast();
-        assertEquals(played.stops(), put.stops(), put.loss());
-        assertEquals(played.twice(), put.twice(), put.loss());
-        assertEquals(played.away().keySet(), put.away().keySet(), put.loss());
+        assertEquals(played.stopped(), put.stopped(), put.failure());
+        assertEquals(played.multipleActive(), put.multipleActive(), put.failure());
+        assertEquals(
+            played.downtimeSeconds().keySet(), put.downtimeSeconds().keySet(), put.failure());
       }
     }
   }
@@ -180,7 +181,7 @@ class FailureReportTest {
     String text =
         NODES + "primitive web ocf:heartbeat:Dummy\n" + UNFENCED + "location l web 100: n1\n";
     FailureForecast loss = of(report(text).singles(), "node n1 loses power");
-    assertEquals(List.of("web"), loss.twice());
+    assertEquals(List.of("web"), loss.multipleActive());
     assertFalse(loss.survived());
   }
 
@@ -203,7 +204,7 @@ class FailureReportTest {
   @Test
   void forecastsOutageAfterSingleFailureWithOnFailStop() throws CibException {
     String text = FENCED.replace("interval=10s", "interval=10s on-fail=stop");
-    assertEquals(List.of("web"), of(report(text).singles(), "resource web fails once").stops());
+    assertEquals(List.of("web"), of(report(text).singles(), "resource web fails once").stopped());
   }
 
   @Test
@@ -224,8 +225,9 @@ class FailureReportTest {
     assertEquals(List.of("off"), report.idle());
     List<FailureForecast> forecasts = report.singles();
     assertEquals(
-        Set.of("db (promoted)", "ip"), of(forecasts, "node n1 loses power").away().keySet());
-    assertEquals(List.of("web"), of(forecasts, "ticket T is revoked").stops());
+        Set.of("db (promoted)", "ip"),
+        of(forecasts, "node n1 loses power").downtimeSeconds().keySet());
+    assertEquals(List.of("web"), of(forecasts, "ticket T is revoked").stopped());
   }
 
   @Test
@@ -238,9 +240,12 @@ class FailureReportTest {
               location m web inf: g1
               """;
     List<FailureForecast> forecasts = report(text).singles();
-    assertEquals(Set.of("vm", "web"), of(forecasts, "node n1 loses power").away().keySet());
-    assertEquals(Set.of("vm", "web"), of(forecasts, "resource vm fails once").away().keySet());
-    assertEquals(3, of(forecasts, "resource web fails once").away().get("web"), 1, "no fencing");
+    assertEquals(
+        Set.of("vm", "web"), of(forecasts, "node n1 loses power").downtimeSeconds().keySet());
+    assertEquals(
+        Set.of("vm", "web"), of(forecasts, "resource vm fails once").downtimeSeconds().keySet());
+    assertEquals(
+        3, of(forecasts, "resource web fails once").downtimeSeconds().get("web"), 1, "no fencing");
   }
 
   @Test
@@ -263,12 +268,12 @@ class FailureReportTest {
               colocation together inf: neighbour web
               """;
     FailureForecast loss = of(report(text).singles(), "resource web fails and its stop hangs");
-    assertEquals(Set.of("neighbour", "web"), loss.away().keySet());
+    assertEquals(Set.of("neighbour", "web"), loss.downtimeSeconds().keySet());
     // 40 s stop timeout, 5 s fencing and 2 s start.
-    assertEquals(47, loss.away().get("web"), 2);
+    assertEquals(47, loss.downtimeSeconds().get("web"), 2);
     String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
     FailureForecast held = of(report(unfenced).singles(), "resource web fails and its stop hangs");
-    assertEquals(List.of("web"), held.stops());
+    assertEquals(List.of("web"), held.stopped());
   }
 
   @Test
@@ -285,18 +290,19 @@ class FailureReportTest {
     assertEquals(List.of(), report.idle());
     List<FailureForecast> forecasts = report.singles();
     assertEquals(
-        Set.of("web"), of(forecasts, "node n1 cannot reach any ping target").away().keySet());
+        Set.of("web"),
+        of(forecasts, "node n1 cannot reach any ping target").downtimeSeconds().keySet());
     assertEquals(
         List.of("web"),
-        of(forecasts, "a ping target of reach becomes unreachable from all nodes").stops());
+        of(forecasts, "a ping target of reach becomes unreachable from all nodes").stopped());
   }
 
   /** The lost node runs only the fence device, which then moves to the service's node. */
   @Test
   void rebalancesServiceWithoutStickinessAfterNodeFailure() throws CibException {
     String loss = "node n1 loses power";
-    assertEquals(Set.of("web"), of(report(FENCED).singles(), loss).away().keySet());
+    assertEquals(Set.of("web"), of(report(FENCED).singles(), loss).downtimeSeconds().keySet());
     String held = FENCED + "rsc_defaults resource-stickiness=1\n";
-    assertEquals(Set.of(), of(report(held).singles(), loss).away().keySet());
+    assertEquals(Set.of(), of(report(held).singles(), loss).downtimeSeconds().keySet());
   }
 }

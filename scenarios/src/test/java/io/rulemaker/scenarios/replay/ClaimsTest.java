@@ -117,7 +117,7 @@ class ClaimsTest {
   void matchesSimulationForPairsOfFailures(String cluster) throws Exception {
     begin(Path.of("../scenarios", cluster));
     for (FailureForecast forecast : report().pairs()) {
-      if (!forecast.loss().matches("node \\S+ loses power, and node \\S+ loses power")) {
+      if (!forecast.failure().matches("node \\S+ loses power, and node \\S+ loses power")) {
         check(forecast);
       }
     }
@@ -170,7 +170,7 @@ class ClaimsTest {
   private void check(FailureForecast forecast) throws Exception {
     List<StepAction> actions = new ArrayList<>();
     Set<String> mayNotRun = new TreeSet<>();
-    for (String loss : forecast.loss().split(AT_ONCE)) {
+    for (String loss : forecast.failure().split(AT_ONCE)) {
       actions.addAll(actions(loss));
       Matcher broken = LOSS.matcher(loss);
       if (broken.matches() && broken.group("broken") != null) {
@@ -192,24 +192,24 @@ class ClaimsTest {
       }
     }
     stopped.removeAll(mayNotRun);
-    expect(forecast, "stops", new TreeSet<>(forecast.stops()), stopped);
+    expect(forecast, "stops", new TreeSet<>(forecast.stopped()), stopped);
     // otherwise the result depends on how far a transition got before the next failure
     if (mayNotRun.isEmpty()) {
-      expect(forecast, "is away", forecast.away().keySet(), awayMs.keySet());
+      expect(forecast, "is away", forecast.downtimeSeconds().keySet(), awayMs.keySet());
     }
     forecast
-        .away()
+        .downtimeSeconds()
         .forEach(
             (service, seconds) -> {
               double really = awayMs.getOrDefault(service, seconds * 1000) / 1000.0;
               if (seconds + 0.5 < really / 2 || seconds - 0.5 > really * 2) {
                 wrong.add(
-                    forecast.loss() + ": " + service + " " + seconds + " s, really " + really);
+                    forecast.failure() + ": " + service + " " + seconds + " s, really " + really);
               }
             });
-    if (LOSS.matcher(forecast.loss()).matches() && forecast.loss().endsWith(" loses power")) {
+    if (LOSS.matcher(forecast.failure()).matches() && forecast.failure().endsWith(" loses power")) {
       Set<String> twice = play(cib, List.of(new Cut(lost(forecast), List.of(), false))).twice();
-      Set<String> started = new TreeSet<>(forecast.twice());
+      Set<String> started = new TreeSet<>(forecast.multipleActive());
       started.removeIf(service -> service.contains(" "));
       expect(forecast, "runs twice", started, twice);
     }
@@ -217,12 +217,12 @@ class ClaimsTest {
 
   private void expect(FailureForecast forecast, String what, Set<String> said, Set<String> is) {
     if (!said.equals(is)) {
-      wrong.add(forecast.loss() + ": " + what + " " + said + ", really " + is);
+      wrong.add(forecast.failure() + ": " + what + " " + said + ", really " + is);
     }
   }
 
   private static List<String> lost(FailureForecast forecast) {
-    Matcher loss = LOSS.matcher(forecast.loss());
+    Matcher loss = LOSS.matcher(forecast.failure());
     return loss.matches() ? List.of(loss.group(2)) : List.of();
   }
 
@@ -267,7 +267,7 @@ class ClaimsTest {
    */
   private Element begin(FailureForecast forecast) {
     Element begin = cib.copy();
-    if (forecast.loss().startsWith("a ping target")) {
+    if (forecast.failure().startsWith("a ping target")) {
       StatusDocument status = new StatusDocument(begin);
       nodes.forEach(
           node -> StatusDocument.setTransientAttribute(status.nodeState(node), "pingd", "0"));
@@ -329,7 +329,7 @@ class ClaimsTest {
       long untilMs = 0;
       long awayMs = 0;
       for (RunPeriod stay :
-          timeline.stays().stream()
+          timeline.runPeriods().stream()
               .filter(each -> each.service().equals(service))
               .sorted(Comparator.comparing(RunPeriod::fromMs))
               .toList()) {
@@ -344,7 +344,7 @@ class ClaimsTest {
      * soon as fencing begins.
      */
     private long powerOffMs(Timeline timeline, RunPeriod stay) {
-      return timeline.acts().stream()
+      return timeline.actions().stream()
           .filter(act -> act.task().equals("fence") && act.node().equals(stay.node()))
           .filter(act -> act.fromMs() >= stay.fromMs() && act.toMs() == stay.toMs())
           .mapToLong(ExecutedAction::fromMs)

@@ -83,7 +83,7 @@ class SurviveLabTest {
     String said = lab.attempt(active(), command).output();
     try {
       for (JsonNode each : new ObjectMapper().readTree(said.substring(said.indexOf("[ {")))) {
-        if (each.path("loss").asText().equals(loss)) {
+        if (each.path("failure").asText().equals(loss)) {
           return each;
         }
       }
@@ -99,13 +99,13 @@ class SurviveLabTest {
     event.happen();
     String what;
     boolean right;
-    if (forecast.path("stops").toString().contains('"' + SERVER + '"')) {
+    if (forecast.path("stopped").toString().contains('"' + SERVER + '"')) {
       Lab.pause(STOPPED_MS);
       boolean stopped = client.pageSince(begin + STOPPED_MS / 2).isEmpty();
       what = "stops; really " + (stopped ? "it does" : "it goes on");
       right = stopped;
     } else {
-      double said = forecast.path("away").path(SERVER).asDouble();
+      double said = forecast.path("downtimeSeconds").path(SERVER).asDouble();
       cluster.await("the page is missed", () -> client.lost(begin) > 0);
       cluster.await("the page is back", () -> isSteady(System.currentTimeMillis() - STEADY_MS));
       cluster.settle();
