@@ -36,6 +36,12 @@ public final class ConfigurationChanges {
 
   /** Applies one crmsh statement, given as its verb and at least one more word (L-40). */
   public static Change define(List<String> statement) {
+    if (statement.size() < 2 || !CrmshLoader.VERBS.contains(statement.get(0))) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid statement: expected one of %s, followed by its arguments.",
+          CrmshLoader.VERBS);
+    }
     return Change.edit(
         (edit, state) -> {
           new CrmshLoader(edit.result(), false).statement(statement);

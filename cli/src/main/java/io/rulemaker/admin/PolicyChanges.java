@@ -1,5 +1,6 @@
 package io.rulemaker.admin;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.change.Change;
@@ -11,7 +12,9 @@ import io.rulemaker.engine.model.Cluster;
 import io.rulemaker.engine.policy.ConfiguredPolicies;
 import io.rulemaker.rules.PolicySource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Changes to the user policies, which take effect on all nodes at once. */
@@ -24,6 +27,18 @@ public final class PolicyChanges {
    * @param shadow whether the policies are only evaluated, without affecting decisions
    */
   public static Change load(List<PolicySource> policies, boolean shadow) {
+    Set<String> names = new HashSet<>();
+    for (PolicySource policy : policies) {
+      if (!names.add(policy.file())) {
+        throw new AdminException(INVALID_ARGUMENT, "Duplicate policy name '%s'.", policy.file());
+      }
+      if (!policy.file().matches(ConfiguredPolicies.NAME)) {
+        throw new AdminException(
+            INVALID_ARGUMENT,
+            "Invalid policy name '%s': expected a file name without a directory.",
+            policy.file());
+      }
+    }
     return context ->
         context.edit(
             (edit, state) -> {

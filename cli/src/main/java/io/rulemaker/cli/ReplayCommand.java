@@ -5,6 +5,7 @@ import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.console.OutputFile;
 import io.rulemaker.cli.https.TimelinePage;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
@@ -160,7 +161,7 @@ final class ReplayCommand implements Callable<Integer> {
   private void write(String title, io.rulemaker.engine.history.Timeline timeline)
       throws CommandFailure {
     try {
-      TimelinePage.write(html, title, timeline);
+      OutputFile.write(html, TimelinePage.render(title, timeline));
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.CANNOT_WRITE, "Cannot write '" + html + "': " + e.getMessage(), e);

@@ -7,15 +7,27 @@ import static org.eclipse.jetty.http.HttpStatus.REQUEST_TIMEOUT_408;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 import static org.eclipse.jetty.http.HttpStatus.UNSUPPORTED_MEDIA_TYPE_415;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.InvalidNullException;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.rulemaker.cli.channel.LiveClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
@@ -39,7 +51,13 @@ record Exchange(
     User user,
     Map<String, String> pathParameters,
     Semaphore bodyMemory) {
-  static final ObjectMapper JSON = new ObjectMapper();
+  static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .withConfigOverride(
+              List.class, list -> list.setSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL)))
+          .build();
   static final String JSON_TYPE = "application/json";
   static final int MAX_BODY_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 
@@ -53,6 +71,59 @@ record Exchange(
 
   String pathParameter(String name) {
     return URIUtil.decodePath(pathParameters.get(name));
+  }
+
+  /** Returns whether a boolean query parameter is true. */
+  boolean flag(String name) {
+    return queryParameters().contains(name + "=true");
+  }
+
+  /** Rejects other query parameters, so that a misspelled dry run cannot change the cluster. */
+  void requireOnlyFlags(List<String> names) throws HttpError {
+    for (String parameter : queryParameters()) {
+      if (names.stream().noneMatch(name -> parameter.matches(name + "=(true|false)"))) {
+        throw new HttpError(
+            BAD_REQUEST_400,
+            "Invalid query parameter '%s': expected one of %s with the value true or false."
+                .formatted(parameter, names));
+      }
+    }
+  }
+
+  private List<String> queryParameters() {
+    String query = request.getHttpURI().getQuery();
+    return query == null || query.isEmpty() ? List.of() : List.of(query.split("&"));
+  }
+
+  /** Binds the body to a record. Unknown fields are errors. */
+  <T> T readJson(Class<T> type) throws HttpError, IOException {
+    try {
+      T value = readBody(body -> JSON.readValue(body, type));
+      if (value == null) {
+        throw new HttpError(BAD_REQUEST_400, "The request body must be a JSON object.");
+      }
+      return value;
+    } catch (MismatchedInputException e) {
+      throw new HttpError(BAD_REQUEST_400, describe(e), e);
+    } catch (JsonProcessingException e) {
+      throw new HttpError(BAD_REQUEST_400, "Invalid JSON: " + e.getOriginalMessage(), e);
+    }
+  }
+
+  private static String describe(MismatchedInputException e) {
+    String field =
+        e.getPath().stream()
+            .map(step -> Objects.toString(step.getFieldName(), Integer.toString(step.getIndex())))
+            .collect(Collectors.joining("."));
+    if (e instanceof UnrecognizedPropertyException unknown) {
+      return "Unknown field '%s': expected one of %s."
+          .formatted(field, unknown.getKnownPropertyIds());
+    } else if (field.isEmpty()) {
+      return "The request body must be a JSON object.";
+    }
+    return "Field '"
+        + field
+        + (e instanceof InvalidNullException ? "' is required." : "' has the wrong type.");
   }
 
   /** Reads and parses the JSON body, unless the request could be a cross-site request forgery. */

@@ -5,14 +5,16 @@ import static io.rulemaker.cli.https.UserRole.SENDER;
 import static io.rulemaker.cli.https.UserRole.VIEWER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.eclipse.jetty.http.HttpStatus.BAD_REQUEST_400;
-import static org.eclipse.jetty.http.HttpStatus.GATEWAY_TIMEOUT_504;
 import static org.eclipse.jetty.http.HttpStatus.NOT_FOUND_404;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.recipe.Recipe;
-import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.cli.channel.PendingReply;
 import io.rulemaker.cli.integration.IncomingMessageMapper;
@@ -28,6 +30,7 @@ import io.rulemaker.engine.model.Resource;
 import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.verify.Relation;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
@@ -76,11 +79,11 @@ final class HttpsApi {
         VIEWER,
         http -> http.sendJson(explain(http.pathParameter("resource"))));
     router.get(V1 + "/resilience", VIEWER, this::resilience);
-    router.get(V1 + "/timeline", VIEWER, http -> http.sendJson(timeline(null)));
+    router.get(V1 + "/timeline", VIEWER, http -> timeline(http, null));
     router.get(
         V1 + "/incidents/{incident}",
         VIEWER,
-        http -> http.sendJson(timeline(http.pathParameter("incident"))));
+        http -> timeline(http, http.pathParameter("incident")));
     router.get(V1 + "/recipes", VIEWER, HttpsApi::recipes);
     // These paths are also served without the version prefix, for existing clients.
     for (String prefix : List.of(V1, "")) {
@@ -88,7 +91,12 @@ final class HttpsApi {
       router.get(prefix + "/policies", VIEWER, this::policies);
       router.post(prefix + "/integrations/{name}", SENDER, this::receiveEvents);
     }
-    router.post("/run", OPERATOR, new RemoteCommands(member));
+    router.get(
+        V1 + "/policies/shadow",
+        OPERATOR,
+        http -> http.sendJson(admin(http.user()).policies().shadow()));
+    router.post(V1 + "/policies/compare", OPERATOR, this::comparePolicies);
+    new ChangeRoutes(router, this::admin).addAll();
   }
 
   private void status(Exchange http) throws HttpError, IOException {
@@ -112,13 +120,7 @@ final class HttpsApi {
 
   private static void recipes(Exchange http) throws IOException {
     Map<String, Recipe> recipes = new LinkedHashMap<>();
-    for (String name : Recipe.NAMES) {
-      try {
-        recipes.put(name, Recipe.read(name));
-      } catch (RecipeException e) {
-        throw new IllegalStateException("invalid built-in recipe " + name, e);
-      }
-    }
+    Recipe.NAMES.forEach(name -> recipes.put(name, Recipe.read(name)));
     http.sendJson(recipes);
   }
 
@@ -130,13 +132,15 @@ final class HttpsApi {
     http.sendJson(summary);
   }
 
-  /** Returns the timeline of an incident, or of the last day if {@code incident} is null. */
-  private Reply timeline(String incident) throws HttpError {
-    Reply reply = submit(null, new Command.LookBack(incident));
-    if (reply instanceof Reply.Refused refused) {
-      throw new HttpError(NOT_FOUND_404, refused.text());
-    }
-    return reply;
+  /** Sends the timeline of an incident, or of the last day if {@code incident} is null. */
+  private void timeline(Exchange http, String incident) throws IOException {
+    // Like the status, timelines contain no parameters, so ACLs do not apply.
+    http.sendJson(new Admin(connection(null), caller(http.user())).history().incidents(incident));
+  }
+
+  private void comparePolicies(Exchange http) throws HttpError, IOException {
+    List<PolicySource> candidates = http.readJson(ChangeRoutes.Policies.class).sources();
+    http.sendJson(admin(http.user()).policies().compare(candidates, null));
   }
 
   /** Explains a resource's placement. Synchronized because each request runs the full scheduler. */
@@ -185,9 +189,7 @@ final class HttpsApi {
       throw new HttpError(BAD_REQUEST_400, e.getMessage(), e);
     }
     for (AttributeChanged change : changes) {
-      if (submit(http.user(), new Command.Happen(change)) instanceof Reply.Refused refused) {
-        throw new HttpError(SERVICE_UNAVAILABLE_503, refused.text());
-      }
+      connection(http.user().name()).ask(new Command.Happen(change), Reply.Done.class);
     }
     http.sendJson(Map.of("attributesSet", changes.size()));
   }
@@ -199,7 +201,11 @@ final class HttpsApi {
       throw new HttpError(
           BAD_REQUEST_400, "Unknown command; check that client and server versions match.");
     }
-    Reply reply = submit(http.user(), command);
+    Command attributed =
+        command instanceof Command.ChangeConfiguration change
+            ? change.withOriginUser(caller(http.user()).name())
+            : command;
+    Reply reply = connection(http.user().name()).ask(attributed);
     http.send(Exchange.JSON_TYPE, wire.write(new Envelope(node, request.number(), reply)));
   }
 
@@ -211,18 +217,26 @@ final class HttpsApi {
     }
   }
 
-  private Reply submit(User user, Command command) throws HttpError {
-    String name = user == null ? null : user.name();
-    Command attributed =
-        command instanceof Command.ChangeConfiguration change
-            ? change.withOriginUser(name + " over https")
-            : command;
-    Reply reply =
-        PendingReply.get(callback -> member.ask(name, attributed, callback), LiveClient.TIMEOUT_MS);
-    if (reply == null) {
-      throw new HttpError(
-          GATEWAY_TIMEOUT_504, "The member timed out; the request may or may not have succeeded.");
-    }
-    return reply;
+  private Admin admin(User user) {
+    return new Admin(connection(user.name()), caller(user));
+  }
+
+  private static Caller caller(User user) {
+    Caller.Role role = user.role() == OPERATOR ? Caller.Role.OPERATOR : Caller.Role.VIEWER;
+    return new Caller(user.name() + " over https", role);
+  }
+
+  /** Returns a connection to the member that applies the ACLs of a user, or none for null. */
+  private LiveConnection connection(String user) {
+    return command -> {
+      Reply reply =
+          PendingReply.get(callback -> member.ask(user, command, callback), LiveClient.TIMEOUT_MS);
+      if (reply == null) {
+        throw new AdminException(
+            AdminException.Kind.UNREACHABLE,
+            "The member timed out; the request may or may not have succeeded.");
+      }
+      return reply;
+    };
   }
 }

@@ -8,6 +8,7 @@ import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 import static org.eclipse.jetty.http.HttpStatus.TOO_MANY_REQUESTS_429;
 import static org.eclipse.jetty.http.HttpStatus.UNAUTHORIZED_401;
 
+import io.rulemaker.admin.common.AdminException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +57,9 @@ final class Router extends Handler.Abstract {
    *
    * @param path a URI template, such as {@code /console/{file}}
    * @param role the role that is allowed in addition to operators; null if no login is required
+   * @param flags the boolean query parameters that a POST request may have
    */
-  record Route(String method, String path, UserRole role, Endpoint endpoint) {}
+  record Route(String method, String path, UserRole role, Endpoint endpoint, List<String> flags) {}
 
   private final Authentication authentication;
   private final PathMappings<Route> routes = new PathMappings<>();
@@ -69,11 +71,12 @@ final class Router extends Handler.Abstract {
   }
 
   void get(String path, UserRole role, Endpoint endpoint) {
-    routes.put(new UriTemplatePathSpec(path), new Route("GET", path, role, endpoint));
+    routes.put(new UriTemplatePathSpec(path), new Route("GET", path, role, endpoint, List.of()));
   }
 
-  void post(String path, UserRole role, Endpoint endpoint) {
-    routes.put(new UriTemplatePathSpec(path), new Route("POST", path, role, endpoint));
+  void post(String path, UserRole role, Endpoint endpoint, String... flags) {
+    routes.put(
+        new UriTemplatePathSpec(path), new Route("POST", path, role, endpoint, List.of(flags)));
   }
 
   List<Route> routes() {
@@ -88,6 +91,8 @@ final class Router extends Handler.Abstract {
       callback.succeeded();
     } catch (HttpError e) {
       Response.writeError(request, response, callback, e.status(), e.getMessage());
+    } catch (AdminException e) {
+      Response.writeError(request, response, callback, e.kind().httpStatus(), e.getMessage());
     } catch (IOException e) {
       callback.failed(e); // the client has disconnected
     } catch (RuntimeException e) {
@@ -116,6 +121,9 @@ final class Router extends Handler.Abstract {
     if (user == null) {
       route.endpoint().handle(exchange);
     } else if (user.role() == route.role() || user.role() == UserRole.OPERATOR) {
+      if (route.method().equals("POST")) {
+        exchange.requireOnlyFlags(route.flags());
+      }
       handleWithinQuota(route, exchange);
     } else {
       throw new HttpError(

@@ -2,20 +2,19 @@ package io.rulemaker.cli.https;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rulemaker.cli.console.OutputFile;
 import io.rulemaker.engine.history.Timeline;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 
 /**
- * Writes a timeline as a self-contained HTML page that embeds the web console's scripts and styles.
+ * Renders a timeline as a self-contained HTML page that embeds the web console's scripts and
+ * styles.
  */
 public final class TimelinePage {
   private static final List<String> SCRIPTS =
-      List.of("preact.module.js", "timeline.js", "words.js");
+      List.of("preact.module.js", "timeline.js", "messages.js");
 
   private static final String PAGE =
       """
@@ -33,8 +32,8 @@ public final class TimelinePage {
         <script type="module">
           import {h, render} from 'preact.module';
           import {Timeline} from 'timeline';
-          import {speak} from 'words';
-          speak(navigator.language.slice(0, 2));
+          import {setLanguage} from 'messages';
+          setLanguage(navigator.language.slice(0, 2));
           const timeline = JSON.parse(document.getElementById('timeline').textContent);
           render([
             h('header', {}, h('h1', {class: 'name'}, document.title)),
@@ -47,8 +46,7 @@ public final class TimelinePage {
 
   private TimelinePage() {}
 
-  /** Writes the page. */
-  public static void write(Path file, String title, Timeline timeline) throws IOException {
+  public static String render(String title, Timeline timeline) throws IOException {
     ObjectMapper json = new ObjectMapper();
     ObjectNode scripts = json.createObjectNode();
     for (String name : SCRIPTS) {
@@ -59,13 +57,11 @@ public final class TimelinePage {
           "data:text/javascript;base64,"
               + Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
     }
-    OutputFile.write(
-        file,
-        PAGE.formatted(
-            title.replace("&", "&amp;").replace("<", "&lt;"),
-            text("console.css"),
-            json.createObjectNode().set("imports", scripts),
-            json.writeValueAsString(timeline).replace("<", "\\u003c")));
+    return PAGE.formatted(
+        title.replace("&", "&amp;").replace("<", "&lt;"),
+        text("console.css"),
+        json.createObjectNode().set("imports", scripts),
+        json.writeValueAsString(timeline).replace("<", "\\u003c"));
   }
 
   private static String text(String name) throws IOException {

@@ -1,8 +1,5 @@
 package io.rulemaker.cli.live;
 
-import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.cli.console.CommandErrorHandling;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.engine.crmsh.CrmshLoader;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -94,25 +91,6 @@ public final class LiveCommands {
     }
     addClassSubcommands(command, factory);
     return command;
-  }
-
-  /**
-   * Executes a command in this process.
-   *
-   * @param words the arguments, such as {@code resource move web n2}; the first must be one of
-   *     {@link #NAMES}
-   * @param console receives the output
-   * @param live the member to use, regardless of any member specified in the arguments
-   * @return the exit code
-   */
-  public static int run(List<String> words, Console console, LiveConnection live) {
-    IFactory factory = new CommandFactory(console, whom -> live);
-    CommandLine command = assemble(classes(words.get(0)), factory);
-    int exitCode =
-        CommandErrorHandling.prepare(command, console)
-            .execute(words.subList(1, words.size()).toArray(String[]::new));
-    console.flush();
-    return exitCode;
   }
 
   /** Adds the subcommands that are not methods. */

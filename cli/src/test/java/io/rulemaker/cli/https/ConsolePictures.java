@@ -48,7 +48,7 @@ class ConsolePictures extends HttpsTest {
         String id = cluster.account.incidents().get(0).id();
         browser.value("location.hash = '#/" + page.get(1).replace("ID", id) + "'");
         Thread.sleep(500);
-        browser.await("!/Trying it|Loading/.test(document.body.innerText)");
+        browser.await("!/Simulating|Loading/.test(document.body.innerText)");
         browser.value("document.querySelector('main details')?.setAttribute('open', '')");
         for (boolean dark : new boolean[] {false, true}) {
           browser.look(1280, 800, dark);

@@ -54,7 +54,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @AfterEach
-  void nothingIsComplainedOf() throws Exception {
+  void assertNoBrowserErrors() throws Exception {
     assertEquals(List.of(), browser.complaints);
     // Leave the page; otherwise it would report the shutdown of this test's cluster.
     browser.value("location = 'about:blank'");
@@ -115,7 +115,7 @@ class ConsoleTest extends HttpsTest {
     browser.click("header nav a", "Incidents");
     browser.click(".incidents a", "n3 was lost");
     browser.await("document.querySelector('.outages').innerText.includes('apache')");
-    browser.click("header nav a", "Time line");
+    browser.click("header nav a", "Timeline");
     browser.await("document.querySelector('.lanes .fence')");
     browser.await("document.querySelector('.node').innerText.includes('apache')");
     browser.value(
@@ -131,11 +131,12 @@ class ConsoleTest extends HttpsTest {
   void triesRuleBeforeLoadingIt() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
-    browser.click(".rule button", "Try it");
-    browser.await("document.querySelector('.rule pre').innerText.includes('1 decision')");
+    browser.click(".rule button", "Try");
+    browser.await(
+        "document.querySelector('.rule pre').innerText.includes('of 1 decisions differ')");
     browser.click(".rule button", "Load");
-    browser.click("dialog button", "Do it");
-    browser.await("document.querySelector('.toast')?.innerText.includes('loaded site.drl')");
+    browser.click("dialog button", "Apply");
+    browser.await("document.querySelector('.toast')?.innerText.includes('Loaded site.drl')");
     assertTrue(cluster.text().contains("site.drl"), cluster.text());
   }
 
@@ -146,7 +147,50 @@ class ConsoleTest extends HttpsTest {
     browser.value("document.querySelector('header input').focus()");
     browser.call("Input.insertText", Map.of("text", "resource meta db priority=5"));
     browser.press("Enter", ENTER);
-    browser.await("document.querySelector('dialog').innerText.includes('priority=5: not sent')");
+    browser.await(
+        "document.querySelector('dialog').textContent.includes('meta attributes of db: priority=5')");
+  }
+
+  /** Runs a dry run through the console's command translation; returns the error, if any. */
+  private String dryRunError(String command) throws Exception {
+    String script =
+        "import('/console/commands.js').then(module => module.execute('%s'.split(' '), true))"
+            + ".then(result => result.dryRun ? '' : 'not a dry run', error => error.message)";
+    return browser.value(script.formatted(command)).asText("no result");
+  }
+
+  /** Includes every command that a button or a suggested remedy can contain. */
+  @Test
+  void translatesCommandsToValidRequests() throws Exception {
+    cluster.members(List.of("n1", "n2"));
+    open("alice", alicesToken);
+    String commands =
+        """
+        resource start db web, resource stop db, resource manage db, resource unmanage db, \
+        resource promote ms, resource demote ms, resource restart vip, resource cleanup, \
+        resource refresh db n2, resource ban web, resource clear web, \
+        resource param vip ip=10.0.0.9, resource utilization db cpu=1, node online n1 n2, \
+        node maintenance n1, node ready n1, node delete n3, node attribute n1 rack=, \
+        node utilization n1 cpu=4, node fence n2, fence node n2, fence confirm n3 --force, \
+        ticket grant T, ticket revoke T, ticket standby T, ticket activate T, \
+        property set maintenance-mode=true, property unset cluster-name, configure delete db, \
+        configure monitor db 11s, configure colocation db-with-web inf: db web""";
+    for (String command : commands.split(", ")) {
+      assertEquals("", dryRunError(command), command);
+    }
+    for (String command : List.of("configure show", "node standby n1 --wait", "fence node n1 n2")) {
+      assertTrue(dryRunError(command).startsWith("The console does not support"), command);
+    }
+    assertEquals(List.of(), cluster.heard);
+  }
+
+  @Test
+  void showsRejectionAndDisablesApplyButton() throws Exception {
+    open("alice", alicesToken);
+    browser.value("location.hash = '#/do/resource/stop/missing'");
+    browser.await("document.querySelector('dialog .problem.bad')?.innerText.includes('missing')");
+    assertTrue(browser.value("document.querySelector('dialog .main').disabled").asBoolean());
+    browser.complaints.removeIf(complaint -> complaint.contains("status of 404"));
   }
 
   @Test
@@ -156,12 +200,12 @@ class ConsoleTest extends HttpsTest {
     browser.click(".group > a", "web");
     browser.click("dialog a.button", "n2");
     browser.await("document.querySelector('dialog .steps li')");
-    assertTrue(cluster.heard.isEmpty(), "a preview only");
-    browser.click("dialog button", "Do it");
+    assertTrue(cluster.heard.isEmpty(), "the preview changed the cluster");
+    browser.click("dialog button", "Apply");
     browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
     assertFalse(node("n1").contains("apache"), node("n1"));
     browser.click(".toast a", "Undo");
-    browser.click("dialog button", "Do it");
+    browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('dialog').open");
     assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
   }
@@ -191,7 +235,7 @@ class ConsoleTest extends HttpsTest {
         return;
       }
     }
-    throw new AssertionError("the keyboard does not reach [" + words + "]");
+    throw new AssertionError("not reachable by keyboard: [" + words + "]");
   }
 
   @Test
@@ -204,7 +248,7 @@ class ConsoleTest extends HttpsTest {
     choose("n1");
     choose("Standby");
     browser.await("document.querySelector('dialog .steps li')");
-    choose("Do it");
+    choose("Apply");
     browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
   }
 
@@ -216,7 +260,7 @@ class ConsoleTest extends HttpsTest {
       open("alice", alicesToken);
       for (String page : List.of("", "failures", "incidents", "timeline", "policies", "recipes")) {
         browser.value("location.hash = '#/" + page + "'");
-        browser.await("!/Trying it|Loading/.test(document.body.innerText)");
+        browser.await("!/Simulating|Loading/.test(document.body.innerText)");
         int width = browser.value("document.documentElement.scrollWidth").asInt();
         assertTrue(width <= 390, "page [" + page + "] is [" + width + "] wide");
       }
@@ -236,10 +280,11 @@ class ConsoleTest extends HttpsTest {
     browser.call("Input.insertText", Map.of("text", "10.0.0.77"));
     browser.press("Enter", ENTER);
     browser.await("document.querySelector('dialog .steps li')");
-    assertFalse(cluster.text().contains("10.0.0.77"), "a preview only");
-    assertFalse(browser.value("location.href").asText().contains("10.0.0.77"), "it may be secret");
-    browser.click("dialog button", "Do it");
-    browser.await("document.querySelector('.toast')?.innerText.includes('configured')");
+    assertFalse(cluster.text().contains("10.0.0.77"), "the preview changed the cluster");
+    assertFalse(
+        browser.value("location.href").asText().contains("10.0.0.77"), "values may be secret");
+    browser.click("dialog button", "Apply");
+    browser.await("document.querySelector('.toast')?.innerText.includes('Configured')");
     assertTrue(cluster.text().contains("10.0.0.77"), cluster.text());
   }
 
@@ -247,12 +292,12 @@ class ConsoleTest extends HttpsTest {
   void loadsRuleInShadowModeAndPromotesIt() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
-    browser.click(".rule button", "Load without effect");
-    browser.click("dialog button", "Do it");
+    browser.click(".rule button", "Load in shadow mode");
+    browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('dialog').open");
     browser.await("document.querySelector('.shadow')?.innerText.includes('site.drl')");
-    browser.click(".shadow a", "Put in force");
-    browser.click("dialog button", "Do it");
+    browser.click(".shadow a", "Activate");
+    browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('.shadow')");
   }
 
@@ -260,8 +305,8 @@ class ConsoleTest extends HttpsTest {
   void confirmsUnconfirmedChange() throws Exception {
     new UnconfirmedChange("0.4", "0.5", 1_795_000_600_000L).writeTo(cluster.cib);
     open("alice", alicesToken);
-    browser.click(".trouble a", "Keep it");
-    browser.click("dialog button", "Do it");
+    browser.click(".problem a", "Keep the change");
+    browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('dialog').open");
     assertEquals(List.of(new Command.ConfirmChange()), cluster.heard);
   }
@@ -289,7 +334,7 @@ class ConsoleTest extends HttpsTest {
       open("alice", alicesToken);
       ms.add((System.nanoTime() - begin) / 1_000_000);
     }
-    reporter.publishEntry("first picture after ms", ms.toString());
+    reporter.publishEntry("time to first render, ms", ms.toString());
     assertTrue(ms.stream().sorted().toList().get(2) <= 1_000, ms.toString());
   }
 

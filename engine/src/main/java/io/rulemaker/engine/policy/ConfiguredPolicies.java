@@ -28,7 +28,7 @@ public final class ConfiguredPolicies {
   private static final String SHADOW_NAME = "name";
 
   /** The pattern of valid policy names. Each member uses the name as a file name. */
-  private static final String NAME = "[^/\\p{Cntrl}]{1,100}";
+  public static final String NAME = "[^/\\p{Cntrl}]{1,100}";
 
   private ConfiguredPolicies() {}
 

@@ -1,24 +1,23 @@
-// The picture of the cluster: what is wrong first, then the nodes with what runs on them.
+// The cluster overview: problems first, then the nodes and their resources.
 import {h} from './preact.module.js';
-import {survives} from './failures.js';
+import {resilienceText} from './failures.js';
 import {path} from './links.js';
-import {has, t} from './words.js';
+import {has, t} from './messages.js';
 
-/** The whole picture. */
 export function cluster({state}) {
   const {status, user} = state;
   const matches = name => name.toLowerCase().includes(state.filter.toLowerCase());
-  const rest = status.resources.map(resource => pick(resource, runsNowhere)).filter(Boolean);
+  const inactive = status.resources.map(resource => filterResource(resource, isInactive)).filter(Boolean);
   return [
-    h('section', {'aria-label': t('troubles'), class: 'troubles'},
-      status.problems.map(each => trouble(each, user)),
-      status.survival?.exceptions > 0 && h('a', {class: 'trouble next', href: '#/failures'},
-        h('p', {}, h('b', {}, t('next'), ' '), survives(status.survival)), '→')),
+    h('section', {'aria-label': t('problems'), class: 'problems'},
+      status.problems.map(each => problem(each, user)),
+      status.survival?.unsurvivedFailures > 0 && h('a', {class: 'problem next', href: '#/failures'},
+        h('p', {}, h('b', {}, t('atRisk'), ' '), resilienceText(status.survival)), '→')),
     h('section', {class: 'nodes', 'aria-label': t('nodes')},
       status.nodes.map(node => nodeCard(status, node, matches)),
-      rest.length > 0 && h('article', {class: 'node rest', key: ' '},
+      inactive.length > 0 && h('article', {class: 'node rest', key: ' '},
         h('h2', {}, t('notRunning')),
-        rest.map(resource => resourceBox(resource, null, matches)))),
+        inactive.map(resource => resourceBox(resource, null, matches)))),
     status.tickets.length > 0 && h('section', {class: 'tickets', 'aria-label': t('tickets')},
       status.tickets.map(ticket => h('a', {
         class: `chip ${ticket.granted && !ticket.standby ? 'ok' : 'off'}`, key: ticket.id,
@@ -26,7 +25,7 @@ export function cluster({state}) {
       }, ticket.id, h('small', {}, t(ticket.granted ? 'granted' : 'revoked'))))),
     h('p', {class: 'facts'},
       [
-        status.survival?.exceptions === 0 && survives(status.survival),
+        status.survival?.unsurvivedFailures === 0 && resilienceText(status.survival),
         t('facts', status.leader ?? '–', status.version),
         status.lastChange && t('changed', new Date(status.lastChange).toLocaleString(undefined, {hour12: false})),
         status.lastChangeBy,
@@ -36,43 +35,43 @@ export function cluster({state}) {
 
 const severityClasses = {ERROR: 'bad', WARNING: 'warn', INFO: 'busy', OK: 'ok'};
 
-function trouble({severity, kind, message, subjects, remedy}, user) {
-  const does = remedy.slice(0, 2).join(' ');
-  return h('div', {class: `trouble ${severityClasses[severity]}`, key: kind + message + subjects[0]},
+function problem({severity, kind, message, subjects, remedy}, user) {
+  const command = remedy.slice(0, 2).join(' ');
+  return h('div', {class: `problem ${severityClasses[severity]}`, key: kind + message + subjects[0]},
     h('p', {},
       h('b', {}, has(`is ${kind}`) ? t(`is ${kind}`) : message),
       subjects.length > 0 && ' ' + subjects.slice(0, 10).join(', ') + (subjects.length > 10 ? ' …' : '')),
     remedy.length > 0 && user.role === 'operator' &&
       h('a', {class: 'button', href: path('do', ...remedy), title: `rulemaker ${remedy.join(' ')}`},
-        t(has(does) ? does : remedy[1])));
+        t(has(command) ? command : remedy[1])));
 }
 
-/** The part of a resource that some primitives make up; null if there is none. */
-function pick(resource, wanted) {
+/** Returns a resource with only the matching primitives, or null if none match. */
+function filterResource(resource, wanted) {
   if (!resource.children) {
     return wanted(resource) ? resource : null;
   }
-  const children = resource.children.map(child => pick(child, wanted)).filter(Boolean);
+  const children = resource.children.map(child => filterResource(child, wanted)).filter(Boolean);
   return children.length > 0 ? {...resource, children} : null;
 }
 
-/** Instances of clones may rest: there may be more of them than nodes. */
-const runsNowhere = resource =>
+/** Inactive clone instances are normal, because there may be more instances than nodes. */
+const isInactive = resource =>
   resource.nodes.length === 0 && !resource.id.includes(':') && !resource.removed;
 
 function nodeCard(status, node, matches) {
   const here = status.resources
-    .map(resource => pick(resource, each => each.nodes.includes(node.name))).filter(Boolean);
-  const well = node.online && node.state === 'online';
+    .map(resource => filterResource(resource, each => each.nodes.includes(node.name))).filter(Boolean);
+  const healthy = node.online && node.state === 'online';
   return h('article', {class: node.online ? 'node' : 'node away', key: node.name},
     h('h2', {},
       h('a', {href: path('node', node.name)}, node.name),
       node.name === status.leader && h('small', {}, t('leader')),
-      !well && h('small', {class: node.online ? 'warn' : 'bad'}, node.state.toLowerCase())),
+      !healthy && h('small', {class: node.online ? 'warn' : 'bad'}, node.state.toLowerCase())),
     here.map(resource => resourceBox(resource, node.name, matches)));
 }
 
-/** A resource, or what is around several. */
+/** Renders a primitive, or a group or clone with its members. */
 function resourceBox(resource, node, matches) {
   if (resource.children) {
     const parts = resource.children.flatMap(child => child.children ?? [child]);

@@ -1,61 +1,61 @@
-// The console: keeps what is known, and draws it anew when that changes.
+// The console: holds the state and renders it after each change.
 import {h, render} from './preact.module.js';
-import {follow} from './server.js';
+import {subscribe} from './server.js';
 import {cluster} from './cluster.js';
 import {Dialog} from './dialogs.js';
 import {Failures} from './failures.js';
-import {incidents, lately} from './incidents.js';
+import {incidents, recentTimeline} from './incidents.js';
 import {path} from './links.js';
 import {Policies} from './policies.js';
 import {Recipes} from './recipes.js';
-import {languages, speak, t} from './words.js';
+import {languages, setLanguage, t} from './messages.js';
 
 const state = {
-  status: null, // the document of /status
+  status: null, // from /api/v1/status
   user: {name: '', role: 'viewer'},
   connected: false,
-  trouble: '', // why there is no status
+  error: '', // why the status is unavailable
   filter: '',
-  address: [''], // of the page, which may lie under a dialog
-  files: {}, // for the command that is looked at
-  values: [], // of it that are not for the address and the browser's history
-  done: null, // what was done last: {text, undo}
+  route: [''], // of the page, which may be covered by a dialog
+  policies: [], // the files for a `policy load` command
+  values: [], // recipe arguments, which may be secret and must stay out of the URL
+  done: null, // the last change: {text, undo}
 };
 
-/** By the first word of the address. */
+/** The pages by the first segment of the route. */
 const pages = {
   '': cluster,
   failures: props => h(Failures, props),
   incidents,
-  timeline: lately,
+  timeline: recentTimeline,
   policies: props => h(Policies, props),
   recipes: props => h(Recipes, props),
 };
 
-let drawn = false;
+let renderScheduled = false;
 
-/** Changes what is known, and draws it soon. */
+/** Updates the state and schedules rendering. */
 function update(change) {
   Object.assign(state, change);
-  if (!drawn) {
-    drawn = true;
+  if (!renderScheduled) {
+    renderScheduled = true;
     requestAnimationFrame(() => {
-      drawn = false;
+      renderScheduled = false;
       draw();
     });
   }
 }
 
 function draw() {
-  const before = places();
+  const before = positions();
   render(frame(), document.body);
-  move(before);
-  const worst = state.status?.problems[0].kind === 'ok' ? '' : '● ';
-  document.title = worst + (state.status?.cluster ?? 'Rulemaker');
+  animateMoves(before);
+  const marker = state.status?.problems[0].kind === 'ok' ? '' : '● ';
+  document.title = marker + (state.status?.cluster ?? 'Rulemaker');
 }
 
 function frame() {
-  const {status, address: [page]} = state;
+  const {status, route: [page]} = state;
   return [
     h('header', {},
       h('a', {href: '#/', class: 'name'},
@@ -73,19 +73,19 @@ function frame() {
         t(state.connected ? 'live' : 'disconnected')),
       h('select', {
         'aria-label': t('language'),
-        onChange: event => { speak(event.target.value); update({}); },
+        onChange: event => { setLanguage(event.target.value); update({}); },
       }, Object.entries(languages).map(([code, name]) =>
         h('option', {value: code, selected: code === document.documentElement.lang}, name))),
       h('span', {class: 'user'}, state.user.name)),
     h('main', {class: state.connected ? '' : 'stale'},
-      state.trouble && h('p', {class: 'trouble bad'}, state.trouble),
+      state.error && h('p', {class: 'problem bad'}, state.error),
       status && pages[page]({state, update})),
     status && h(Dialog, {path: location.hash, state, update}),
     state.done && toast(state.done),
   ];
 }
 
-/** Whatever the program does can be typed, too: its preview opens. */
+/** Opens the preview of a typed command. */
 function command(text) {
   const words = text.trim().replace(/^rulemaker\s+/, '').split(/\s+/);
   if (words.length > 1) {
@@ -94,24 +94,24 @@ function command(text) {
   }
 }
 
-/** What was done last, and the way back. */
+/** Shows the last change, with a button to undo it. */
 function toast({text, undo}) {
   return h('aside', {class: 'toast', role: 'status'},
     h('p', {}, text),
-    undo.length > 0 && h('a', {class: 'button', href: path('do', ...undo)}, t('undo')),
+    undo && h('a', {class: 'button', href: path('do', ...undo)}, t('undo')),
     h('button', {class: 'close', 'aria-label': t('close'), onClick: () => update({done: null})}, '×'));
 }
 
-/** Where each resource is drawn, by the name of its element. */
-function places() {
+/** Returns the position of each resource on the screen. */
+function positions() {
   const found = new Map();
   document.querySelectorAll('[data-moves]').forEach(element =>
     found.set(element.dataset.moves, element.getBoundingClientRect()));
   return found;
 }
 
-/** Lets what is elsewhere now come from where it was. */
-function move(before) {
+/** Animates resources from their previous positions. */
+function animateMoves(before) {
   if (matchMedia('(prefers-reduced-motion: reduce)').matches || !before.size || before.size > 500) {
     return;
   }
@@ -128,17 +128,17 @@ function move(before) {
   });
 }
 
-/** A dialog lies over the page that was there before. */
-function turn() {
-  const address = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-  update(address[0] in pages ? {address, files: {}, values: []} : {});
+/** Follows the URL. A dialog keeps the previous page behind it. */
+function navigate() {
+  const route = location.hash.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
+  update(route[0] in pages ? {route, policies: [], values: []} : {});
 }
 
-speak(localStorage.getItem('language') ?? navigator.language.slice(0, 2));
-addEventListener('hashchange', turn);
-turn();
-follow({
+setLanguage(localStorage.getItem('language') ?? navigator.language.slice(0, 2));
+addEventListener('hashchange', navigate);
+navigate();
+subscribe({
   user: user => update({user}),
-  status: status => update({status, connected: true, trouble: ''}),
-  trouble: trouble => update({connected: false, trouble: trouble ?? state.trouble}),
+  status: status => update({status, connected: true, error: ''}),
+  unavailable: error => update({connected: false, error: error ?? state.error}),
 });

@@ -1,28 +1,25 @@
-// What opens over a page: a resource with its reasons, a node, a loss, a command before it is done.
+// Dialogs for a resource, a node, a ticket, a simulated failure, and the preview of a command.
 import {Component, h} from './preact.module.js';
-import {story} from './failures.js';
+import {execute, undoCommand} from './commands.js';
+import {impact} from './failures.js';
 import {path} from './links.js';
-import {get, run} from './server.js';
+import {get} from './server.js';
 import {why} from './why.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
-/** What is drawn, and what is asked for before, by the first word of the address. */
+/** How each dialog is rendered and which data it loads, by the first segment of the route. */
 const kinds = {
-  resource: {draw: ofResource, ask: ([id]) => get(`/resources/${encodeURIComponent(id)}/explanation`)},
-  node: {draw: ofNode, ask: (names, {status}) => status.survival && get('/resilience')},
-  ticket: {draw: ofTicket},
-  loss: {draw: ofLoss},
-  do: {draw: ofCommand, ask: (command, state) => run(whole(command, state), true, files(command, state))},
+  resource: {draw: resourceDialog, load: ([id]) => get(`/resources/${encodeURIComponent(id)}/explanation`)},
+  node: {draw: nodeDialog, load: (names, {status}) => status.survival && get('/resilience')},
+  ticket: {draw: ticketDialog},
+  failure: {draw: failureDialog},
+  do: {draw: commandDialog, load: (command, state) => run(command, state, true)},
 };
 
-/** What a command reads; the others are sent alone. */
-const files = ([subject, verb], state) => subject === 'policy' && verb === 'load' ? state.files : {};
+const run = (command, {values, policies}, dryRun) =>
+  execute(command[0] === 'recipe' ? [...command, ...values] : command, dryRun, policies);
 
-/** With the values that the address does not tell. */
-const whole = ([subject, ...rest], state) =>
-  [subject, ...rest, ...(subject === 'recipe' ? state.values : [])];
-
-/** Shows what the address names: #/resource/ID, #/node/NAME, #/do/COMMAND and so on. */
+/** Shows the dialog for the route: #/resource/ID, #/node/NAME, #/do/COMMAND and so on. */
 export class Dialog extends Component {
   componentDidMount() {
     this.opened();
@@ -35,9 +32,9 @@ export class Dialog extends Component {
   }
 
   async opened() {
-    const here = this.props.path;
-    const [kind, ...names] = here.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
-    this.setState({kind, names, answer: null, error: ''});
+    const route = this.props.path;
+    const [kind, ...names] = route.replace(/^#\/?/, '').split('/').map(decodeURIComponent);
+    this.setState({kind, names, data: null, error: ''});
     if (!(kind in kinds)) {
       this.element.close();
       return;
@@ -46,77 +43,77 @@ export class Dialog extends Component {
       this.element.showModal();
     }
     try {
-      const answer = await kinds[kind].ask?.(names, this.props.state);
-      if (this.props.path === here) {
-        this.setState({answer});
+      const data = await kinds[kind].load?.(names, this.props.state);
+      if (this.props.path === route) {
+        this.setState({data});
       }
     } catch (error) {
       this.setState({error: error.message});
     }
   }
 
-  async carryOut(command) {
+  async apply(command) {
     this.setState({busy: true});
-    const outcome = await run(whole(command, this.props.state), false, files(command, this.props.state));
-    this.setState({busy: false});
-    if (outcome.exitCode === 0) {
-      this.props.update({done: {text: outcome.output.findLast(line => line), undo: outcome.undo}});
+    try {
+      const result = await run(command, this.props.state, false);
+      this.props.update({done: {text: result.messages.at(-1), undo: undoCommand(result)}});
       this.leave();
-    } else {
-      this.setState({answer: outcome});
+    } catch (error) {
+      this.setState({error: error.message});
     }
+    this.setState({busy: false});
   }
 
-  /** Back to the page under it. */
+  /** Returns to the page behind the dialog. */
   leave() {
-    location.hash = path(...this.props.state.address);
+    location.hash = path(...this.props.state.route);
   }
 
-  render({state}, {kind, names, answer, error, busy}) {
+  render({state}, {kind, names, data, error, busy}) {
     return h('dialog', {
       ref: element => { this.element = element; },
       onClose: () => { if (kind in kinds && this.props.path === location.hash) { this.leave(); } },
       onClick: event => { if (event.target === this.element) { this.element.close(); } },
     }, kind in kinds && h('div', {},
       h('button', {class: 'close', 'aria-label': t('close'), onClick: () => this.element.close()}, '×'),
-      kinds[kind].draw(names, state, answer, {
-        busy, carryOut: command => this.carryOut(command), leave: () => this.leave(),
+      kinds[kind].draw(names, state, data, {
+        error, busy, apply: command => this.apply(command), leave: () => this.leave(),
       }),
-      error && h('p', {class: 'trouble bad'}, error)));
+      error && h('p', {class: 'problem bad'}, error)));
   }
 }
 
-const act = (word, ...command) =>
+const action = (word, ...command) =>
   h('a', {class: 'button', href: path('do', ...command), title: `rulemaker ${command.join(' ')}`}, t(word));
 
 const actions = (user, ...buttons) =>
   user.role === 'operator' && h('nav', {'aria-label': t('actions')}, buttons);
 
-function ofResource([id], {status, user}, answer) {
+function resourceDialog([id], {status, user}, data) {
   const resource = find(status.resources, id);
-  const around = status.resources.find(top => find([top], id));
-  const promotable = around?.kind === 'promotable clone';
+  const parent = status.resources.find(top => find([top], id));
+  const promotable = parent?.kind === 'promotable clone';
   return [
-    h('h1', {}, id, h('small', {}, answer?.agent || resource?.kind)),
-    answer && h('p', {}, answer.decision),
-    answer?.relations.length > 0 && relations(answer.relations),
-    answer?.conditions.length > 0 && h('ul', {}, answer.conditions.map(condition => h('li', {}, condition))),
+    h('h1', {}, id, h('small', {}, data?.agent || resource?.kind)),
+    data && h('p', {}, data.decision),
+    data?.relations.length > 0 && relations(data.relations),
+    data?.conditions.length > 0 && h('ul', {}, data.conditions.map(condition => h('li', {}, condition))),
     resource && actions(user,
-      resource.disabled ? act('start', 'resource', 'start', id) : act('stop', 'resource', 'stop', id),
-      act('restart', 'resource', 'restart', id),
-      promotable && act('promote', 'resource', 'promote', around.id),
-      promotable && act('demote', 'resource', 'demote', around.id),
-      act('cleanup', 'resource', 'cleanup', id),
-      act('refresh', 'resource', 'refresh', id),
-      act('clear', 'resource', 'clear', id),
+      resource.disabled ? action('start', 'resource', 'start', id) : action('stop', 'resource', 'stop', id),
+      action('restart', 'resource', 'restart', id),
+      promotable && action('promote', 'resource', 'promote', parent.id),
+      promotable && action('demote', 'resource', 'demote', parent.id),
+      action('cleanup', 'resource', 'cleanup', id),
+      action('refresh', 'resource', 'refresh', id),
+      action('clear', 'resource', 'clear', id),
       resource.managed === false
-        ? act('manage', 'resource', 'manage', id) : act('unmanage', 'resource', 'unmanage', id)),
-    answer ? why(answer, user) : h('p', {class: 'facts'}, t('thinking')),
-    resource && user.role === 'operator' && setting('resource', id, ['meta', 'param', 'utilization']),
+        ? action('manage', 'resource', 'manage', id) : action('unmanage', 'resource', 'unmanage', id)),
+    data ? why(data, user) : h('p', {class: 'facts'}, t('simulating')),
+    resource && user.role === 'operator' && valueForm('resource', id, ['meta', 'param', 'utilization']),
   ];
 }
 
-/** What runs with it or apart from it, and what has to start before or after it. */
+/** Lists the colocation and ordering constraints of a resource. */
 function relations(all) {
   return h('dl', {}, [...new Set(all.map(each => each.kind))].map(kind => [
     h('dt', {}, t(`is ${kind}`)),
@@ -125,34 +122,34 @@ function relations(all) {
   ]));
 }
 
-function ofNode([name], {status, user}, report) {
+function nodeDialog([name], {status, user}, report) {
   const node = status.nodes.find(each => each.name === name);
-  const loss = report?.forecasts.find(each => each.loss === `node ${name} loses power`);
+  const forecast = report?.forecasts.find(each => each.failure === `node ${name} loses power`);
   return [
     h('h1', {}, name, h('small', {}, node?.state.toLowerCase())),
     node && actions(user,
-      node.standby ? act('online', 'node', 'online', name) : act('standby', 'node', 'standby', name),
-      node.maintenance ? act('ready', 'node', 'ready', name) : act('maintenance', 'node', 'maintenance', name),
-      act('fence', 'fence', 'node', name),
-      !node.online && act('confirm', 'fence', 'confirm', name, '--force'),
-      !node.online && act('delete', 'node', 'delete', name)),
-    node?.online && loss && [h('h2', {}, t('ifLost')), story(loss, user)],
-    node && user.role === 'operator' && setting('node', name, ['attribute', 'utilization']),
+      node.standby ? action('online', 'node', 'online', name) : action('standby', 'node', 'standby', name),
+      node.maintenance ? action('ready', 'node', 'ready', name) : action('maintenance', 'node', 'maintenance', name),
+      action('fence', 'fence', 'node', name),
+      !node.online && action('confirm', 'fence', 'confirm', name, '--force'),
+      !node.online && action('delete', 'node', 'delete', name)),
+    node?.online && forecast && [h('h2', {}, t('ifLost')), impact(forecast, user)],
+    node && user.role === 'operator' && valueForm('node', name, ['attribute', 'utilization']),
   ];
 }
 
-function ofTicket([id], {status, user}) {
+function ticketDialog([id], {status, user}) {
   const ticket = status.tickets.find(each => each.id === id);
   return [
     h('h1', {}, id, h('small', {}, t(ticket?.granted ? 'granted' : 'revoked'))),
     actions(user,
-      ticket?.granted ? act('revoke', 'ticket', 'revoke', id) : act('grant', 'ticket', 'grant', id),
-      ticket?.standby ? act('activate', 'ticket', 'activate', id) : act('standby', 'ticket', 'standby', id)),
+      ticket?.granted ? action('revoke', 'ticket', 'revoke', id) : action('grant', 'ticket', 'grant', id),
+      ticket?.standby ? action('activate', 'ticket', 'activate', id) : action('standby', 'ticket', 'standby', id)),
   ];
 }
 
-/** A value to set, such as migration-threshold=3. */
-function setting(what, id, kinds) {
+/** A form for valueForm a value, such as migration-threshold=3. */
+function valueForm(what, id, kinds) {
   return h('form', {
     onSubmit: event => {
       event.preventDefault();
@@ -165,33 +162,34 @@ function setting(what, id, kinds) {
     h('button', {class: 'button'}, t('set')));
 }
 
-function ofLoss([name], state) {
-  const forecast = state.report?.forecasts.find(each => each.loss === name);
-  return [h('h1', {}, name), forecast && story(forecast, state.user)];
+function failureDialog([name], state) {
+  const forecast = state.report?.forecasts.find(each => each.failure === name);
+  return [h('h1', {}, name), forecast && impact(forecast, state.user)];
 }
 
-function ofCommand(command, state, preview, {busy, carryOut, leave}) {
-  const wrong = preview && preview.exitCode !== 0;
-  const [said, ...more] = preview?.output ?? [];
+function commandDialog(command, state, preview, {error, busy, apply, leave}) {
+  const {fenced, effects, actions: transition, reasons} = preview?.prediction ?? {};
   return [
-    h('h1', {}, t('doThis')),
+    h('h1', {}, t('confirmChange')),
     h('p', {}, h('code', {}, `rulemaker ${command.join(' ')}`)),
-    !preview && h('p', {class: 'facts'}, t('thinking')),
-    preview && !wrong && h('ul', {class: 'steps'},
-      preview.fenced.map(node => h('li', {class: 'bad'}, t('isFenced', node))),
-      preview.effects.map(effect => h('li', {class: effect.change}, consequence(effect))),
-      preview.fenced.length + preview.effects.length === 0 && h('li', {}, t('nothingMoves'))),
-    more.length > 0 && h('details', {}, h('summary', {}, said), h('pre', {}, more.join('\n'))),
-    preview?.errors.length > 0 && h('ul', {class: wrong ? 'trouble bad' : 'trouble warn'},
-      preview.errors.map(line => h('li', {}, line.replace(/^rulemaker: /, '')))),
+    !preview && !error && h('p', {class: 'facts'}, t('simulating')),
+    preview && h('ul', {class: 'steps'},
+      fenced.map(node => h('li', {class: 'bad'}, t('isFenced', node))),
+      effects.map(effect => h('li', {class: effect.change}, consequence(effect))),
+      fenced.length + effects.length === 0 && h('li', {}, t('nothingMoves'))),
+    preview && h('details', {},
+      h('summary', {}, t('details')),
+      h('pre', {}, [...preview.messages, ...transition, ...reasons].join('\n'))),
+    preview?.warnings.length > 0 &&
+      h('ul', {class: 'problem warn'}, preview.warnings.map(warning => h('li', {}, warning))),
     h('nav', {},
-      h('button', {class: 'button main', disabled: !preview || wrong || busy, onClick: () => carryOut(command)},
-        t(busy ? 'working' : 'doIt')),
+      h('button', {class: 'button main', disabled: !preview || busy, onClick: () => apply(command)},
+        t(busy ? 'applying' : 'apply')),
       h('button', {class: 'button', onClick: leave}, t('cancel'))),
   ];
 }
 
-function consequence({service, change, from, to, awaySeconds}) {
+function consequence({service, change, from, to, downtimeSeconds}) {
   if (change === 'spreads') {
     const [left, joined] = [from.filter(node => !to.includes(node)), to.filter(node => !from.includes(node))];
     return [
@@ -201,7 +199,7 @@ function consequence({service, change, from, to, awaySeconds}) {
   }
   return [
     t(change, service, from.join(', '), to.join(', ')),
-    awaySeconds > 0 && h('small', {}, ' ' + t('away', awaySeconds)),
+    downtimeSeconds > 0 && h('small', {}, ' ' + t('downtime', downtimeSeconds)),
   ];
 }
 

@@ -1,11 +1,11 @@
-// What the cluster survives: a map of every loss and every service.
+// The failure analysis: a matrix of single failures and the affected services.
 import {Component, h} from './preact.module.js';
 import {path} from './links.js';
 import {get} from './server.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
-/** Browsers draw so many columns at once with ease; the field above finds the others. */
-const MOST_COLUMNS = 60;
+/** Keeps rendering fast; the search cell finds the other services. */
+const MAX_COLUMNS = 60;
 
 /** The failure report, computed by the cluster after each change. */
 export class Failures extends Component {
@@ -19,9 +19,9 @@ export class Failures extends Component {
 
   async load() {
     const {state, update} = this.props;
-    const found = JSON.stringify(state.status.survival);
-    if (found !== this.found) {
-      this.found = found;
+    const summary = JSON.stringify(state.status.survival);
+    if (summary !== this.summary) {
+      this.summary = summary;
       try {
         update({report: await get('/resilience'), failed: ''});
       } catch (error) {
@@ -33,64 +33,64 @@ export class Failures extends Component {
   render({state}) {
     const {report, filter, failed} = state;
     if (!report) {
-      return h('p', {class: failed ? 'trouble bad' : 'facts'}, failed || t('thinking'));
+      return h('p', {class: failed ? 'problem bad' : 'facts'}, failed || t('simulating'));
     }
-    const services = [...new Set(report.forecasts.flatMap(hurt))].sort()
+    const services = [...new Set(report.forecasts.flatMap(affectedServices))].sort()
       .filter(name => name.toLowerCase().includes(filter.toLowerCase()));
     return [
-      h('p', {class: `trouble ${report.exceptions > 0 ? 'bad' : 'ok'}`},
-        h('b', {}, survives(report))),
+      h('p', {class: `problem ${report.unsurvivedFailures > 0 ? 'bad' : 'ok'}`},
+        h('b', {}, resilienceText(report))),
       h('p', {class: 'legend facts'}, ['stop', 'gone', 'again', 'less', 'twice'].map(kind =>
         h('span', {}, h('i', {class: `mark ${kind}`}, marks[kind]), t(`is ${kind}`)))),
       h('div', {class: 'map'}, h('table', {},
-        h('thead', {}, h('tr', {}, h('td', {}), services.slice(0, MOST_COLUMNS).map(name =>
+        h('thead', {}, h('tr', {}, h('td', {}), services.slice(0, MAX_COLUMNS).map(name =>
           h('th', {scope: 'col', key: name}, h('span', {}, name))))),
-        h('tbody', {}, report.forecasts.filter(each => hurt(each).length > 0 || each.remedy)
-          .map(forecast => h('tr', {key: forecast.loss},
-            h('th', {scope: 'row'}, h('a', {href: path('loss', forecast.loss)}, forecast.loss,
-              forecast.remedy && h('small', {class: 'mend'}, t('mendable')))),
-            services.slice(0, MOST_COLUMNS).map(name => h('td', {key: name}, field(forecast, name)))))))),
+        h('tbody', {}, report.forecasts.filter(each => affectedServices(each).length > 0 || each.remedy)
+          .map(forecast => h('tr', {key: forecast.failure},
+            h('th', {scope: 'row'}, h('a', {href: path('failure', forecast.failure)}, forecast.failure,
+              forecast.remedy && h('small', {class: 'mend'}, t('remedyAvailable')))),
+            services.slice(0, MAX_COLUMNS).map(name => h('td', {key: name}, cell(forecast, name)))))))),
       report.idle.length > 0 && h('p', {class: 'facts'}, t('idle', report.idle.join(', '))),
     ];
   }
 }
 
-/** Whether the cluster survives any single loss, in a sentence. */
-export const survives = ({exceptions, losses}) =>
-  exceptions > 0 ? t('doHarm', exceptions, losses) : t('survivesAll');
+/** Summarizes whether the cluster resilienceText every single failure. */
+export const resilienceText = ({unsurvivedFailures, simulatedFailures}) =>
+  unsurvivedFailures > 0 ? t('unsurvivedFailures', unsurvivedFailures, simulatedFailures) : t('survivesAll');
 
-const hurt = each =>
-  [...each.stops, ...Object.keys(each.away), ...each.degraded, ...each.twice];
+const affectedServices = each =>
+  [...each.stopped, ...Object.keys(each.downtimeSeconds), ...each.degraded, ...each.multipleActive];
 
 const marks = {stop: '×', gone: 's', again: '↻', less: '−', twice: '2'};
 
-/** What a loss does to a service, the worst first. */
-function field(forecast, name) {
-  const kind = forecast.stops.includes(name) ? 'stop'
-    : forecast.twice.includes(name) ? 'twice'
+/** Renders the most severe impact of a failure on a service. */
+function cell(forecast, name) {
+  const kind = forecast.stopped.includes(name) ? 'stop'
+    : forecast.multipleActive.includes(name) ? 'twice'
       : forecast.restarted.includes(name) ? 'again'
-        : name in forecast.away ? 'gone'
+        : name in forecast.downtimeSeconds ? 'gone'
           : forecast.degraded.includes(name) ? 'less' : null;
   return kind && h('a', {
-    class: `mark ${kind}`, href: path('loss', forecast.loss), title: `${name}: ${t(`is ${kind}`)}`,
-  }, name in forecast.away && kind !== 'twice' ? forecast.away[name] : marks[kind]);
+    class: `mark ${kind}`, href: path('failure', forecast.failure), title: `${name}: ${t(`is ${kind}`)}`,
+  }, name in forecast.downtimeSeconds && kind !== 'twice' ? forecast.downtimeSeconds[name] : marks[kind]);
 }
 
-/** What follows from a loss, and the command after which it does less harm. */
-export function story(forecast, user) {
-  const away = Object.entries(forecast.away).map(([name, seconds]) => `${name} (${seconds} s)`);
-  const harmless = hurt(forecast).length === 0;
+/** Describes the impact of a failure, and the command that reduces it. */
+export function impact(forecast, user) {
+  const downtimes = Object.entries(forecast.downtimeSeconds).map(([name, seconds]) => `${name} (${seconds} s)`);
+  const harmless = affectedServices(forecast).length === 0;
   return [
     harmless && h('p', {}, t('nothingMoves')),
     h('dl', {}, [
-      ['is stop', forecast.stops], ['is twice', forecast.twice], ['is gone', away],
+      ['is stop', forecast.stopped], ['is twice', forecast.multipleActive], ['is gone', downtimes],
       ['is again', forecast.restarted], ['is less', forecast.degraded],
       ['is unfenceable', forecast.unfenceable],
     ].filter(([, names]) => names.length > 0)
       .map(([word, names]) => [h('dt', {}, t(word)), h('dd', {}, names.join(', '))])),
-    !forecast.remedy && forecast.advice && h('p', {}, t('helps'), ' ', forecast.advice),
-    forecast.remedy && h('p', {}, t('lessHarm'), ' ', h('code', {}, forecast.remedy)),
+    !forecast.remedy && forecast.advice && h('p', {}, t('recommendation'), ' ', forecast.advice),
+    forecast.remedy && h('p', {}, t('reduceImpact'), ' ', h('code', {}, forecast.remedy)),
     forecast.remedy && user.role === 'operator' && h('nav', {},
-      h('a', {class: 'button main', href: path('do', ...forecast.remedy.split(' '))}, t('look'))),
+      h('a', {class: 'button main', href: path('do', ...forecast.remedy.split(' '))}, t('preview'))),
   ];
 }

@@ -1,65 +1,64 @@
-// The time line of the last day, and the accounts of what failed.
+// The timeline of the last day, and the incident reports.
 import {Component, h} from './preact.module.js';
 import {path} from './links.js';
 import {get} from './server.js';
 import {Timeline} from './timeline.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
-/** Loads what the address asks for, and draws it. */
+/** Loads a path of the API and renders the response. */
 class Loaded extends Component {
   componentDidMount() {
     get(this.props.from).then(
-      account => this.setState({account}), error => this.setState({error: error.message}));
+      data => this.setState({data}), error => this.setState({error: error.message}));
   }
 
-  render({draw}, {account, error}) {
-    return account ? draw(account)
-      : h('p', {class: error ? 'trouble bad' : 'facts'}, error || t('loading'));
+  render({draw}, {data, error}) {
+    return data ? draw(data)
+      : h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading'));
   }
 }
 
-/** What happened lately. */
-export const lately = () => h(Loaded, {
+export const recentTimeline = () => h(Loaded, {
   key: 'timeline', from: '/timeline', draw: ({timeline}) => h(Timeline, {timeline}),
 });
 
-/** All incidents, or the one that the address names. */
+/** Lists all incidents, or shows the one in the route. */
 export function incidents({state}) {
-  const [, id] = state.address;
+  const [, id] = state.route;
   return id
     ? h(Loaded, {
       key: id, from: '/incidents/' + encodeURIComponent(id),
-      draw: ({timeline, incidents: [incident]}) => [account(incident, state.user), h(Timeline, {timeline})],
+      draw: ({timeline, incidents: [incident]}) => [incidentReport(incident, state.user), h(Timeline, {timeline})],
     })
     : h(Loaded, {
       key: 'incidents', from: '/timeline', draw: all => all.incidents.length === 0
-        ? h('p', {class: 'trouble ok'}, h('b', {}, t('nothingFailed')))
+        ? h('p', {class: 'problem ok'}, h('b', {}, t('noIncidents')))
         : h('ul', {class: 'incidents'}, all.incidents.map(incident =>
           h('li', {}, h('a', {href: path('incidents', incident.id)},
             h('time', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false})),
-            h('b', {}, incident.what),
-            h('small', {}, lost(incident)))))),
+            h('b', {}, incident.summary),
+            h('small', {}, outageSummary(incident)))))),
     });
 }
 
 const seconds = ms => (ms / 1000).toFixed(1);
 
-const lost = ({outages}) => outages.length === 0
-  ? t('noneAway')
-  : (outages.some(each => !each.to) ? t('notOver') + ': ' : '')
-    + t('wereAway', outages.length, seconds(Math.max(...outages.map(each => each.ms))));
+const outageSummary = ({outages}) => outages.length === 0
+  ? t('noDowntime')
+  : (outages.some(each => !each.to) ? t('ongoing') + ': ' : '')
+    + t('outageSummary', outages.length, seconds(Math.max(...outages.map(each => each.durationMs))));
 
-/** What happened, what was lost, and what would have been better. */
-function account(incident, user) {
-  const longest = Math.max(1, ...incident.outages.map(each => each.ms));
-  return h('section', {class: 'account'},
-    h('h1', {}, incident.what, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
-    h('ul', {class: 'outages'}, incident.outages.map(({service, from, to, ms}) => h('li', {},
+/** Describes an incident, its outages and a suggested remedy. */
+function incidentReport(incident, user) {
+  const longest = Math.max(1, ...incident.outages.map(each => each.durationMs));
+  return h('section', {class: 'data'},
+    h('h1', {}, incident.summary, h('small', {}, new Date(incident.fromMs).toLocaleString(undefined, {hour12: false}))),
+    h('ul', {class: 'outages'}, incident.outages.map(({service, from, to, durationMs: ms}) => h('li', {},
       h('b', {}, service), h('span', {class: 'bar'}, h('i', {class: 'minus', style: {flexGrow: ms / longest}}),
         h('i', {class: 'rest', style: {flexGrow: 1 - ms / longest}})),
       h('span', {}, `${seconds(ms)} s`), h('small', {}, `${from} → ${to || '–'}`)))),
-    incident.longest && h('p', {}, h('small', {}, t('longest')), ' ', incident.longest),
-    incident.remedy && h('p', {}, h('small', {}, t('lessHarm')), ' ', h('code', {}, incident.remedy), ' ',
+    incident.longestStep && h('p', {}, h('small', {}, t('longest')), ' ', incident.longestStep),
+    incident.remedy && h('p', {}, h('small', {}, t('reduceImpact')), ' ', h('code', {}, incident.remedy), ' ',
       user.role === 'operator' &&
-        h('a', {class: 'button', href: path('do', ...incident.remedy.split(' '))}, t('look'))));
+        h('a', {class: 'button', href: path('do', ...incident.remedy.split(' '))}, t('preview'))));
 }

@@ -1,6 +1,6 @@
-// Addresses within the console.
+// Links within the console.
 
-/** Returns the address of a view, for example of one node. */
+/** Returns the URL fragment of a page or dialog. */
 export function path(...parts) {
   return '#/' + parts.map(encodeURIComponent).join('/');
 }

@@ -1,14 +1,14 @@
-// The operator's policies: those in force, what they conclude, and a field to try another one.
+// The active custom policies and their conclusions, and an editor for trying a policy.
 import {Component, h} from './preact.module.js';
 import {path} from './links.js';
-import {get, run} from './server.js';
-import {t} from './words.js';
+import {get, post} from './server.js';
+import {t} from './messages.js';
 
 const EXAMPLE = `package site;
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.place.LocationScore;
 
-rule "web likes n1"
+rule "web prefers n1"
 when
     ConfiguredResource( $web : id, id == "web" )
 then
@@ -34,7 +34,7 @@ export class Policies extends Component {
       try {
         this.setState({policies: await get('/policies')});
         if (this.props.state.user.role === 'operator') {
-          this.setState({shadow: (await run(['policy', 'shadow'], false)).output});
+          this.setState({shadow: await get('/policies/shadow')});
         }
       } catch (error) {
         this.setState({error: error.message});
@@ -42,18 +42,22 @@ export class Policies extends Component {
     }
   }
 
-  /** What it would change now; nothing is sent to the others. */
+  /** Shows how the policy would change the current decision, without loading it. */
   async tryIt() {
-    this.setState({difference: await run(['policy', 'try'], false, this.files())});
+    try {
+      this.setState({difference: await post('/policies/compare', {policies: this.files()})});
+    } catch (error) {
+      this.setState({difference: {error: error.message}});
+    }
   }
 
   files() {
-    return {[this.state.name]: this.state.text};
+    return [{name: this.state.name, text: this.state.text}];
   }
 
   render({state, update}, {policies, shadow, error, text, name, difference}) {
     return [
-      error && h('p', {class: 'trouble bad'}, error),
+      error && h('p', {class: 'problem bad'}, error),
       policies?.length === 0 && h('p', {class: 'facts'}, t('builtInOnly')),
       policies?.map(policy => h('article', {class: 'policy', key: policy.name},
         h('h2', {}, policy.name),
@@ -61,13 +65,12 @@ export class Policies extends Component {
           h('button', {class: 'button', onClick: () => this.setState({text: policy.text, name: policy.name})}, t('edit')),
           h('a', {class: 'button', href: path('do', 'policy', 'remove', policy.name)}, t('remove'))),
         h('ul', {}, policy.rules.map(rule => h('li', {}, rule.name,
-          rule.conclusions.length === 0 ? h('small', {}, ' ' + t('concludesNothing'))
+          rule.conclusions.length === 0 ? h('small', {}, ' ' + t('noConclusions'))
             : h('ul', {}, rule.conclusions.map(fact => h('li', {}, h('code', {}, fact))))))))),
-      shadow?.length > 0 && !shadow[0].startsWith('no policy') && h('article', {class: 'policy shadow'},
+      shadow?.policies.length > 0 && h('article', {class: 'policy shadow'},
         h('h2', {}, t('shadow')),
-        h('nav', {}, h('a', {class: 'button', href: path('do', 'policy', 'promote')}, t('inForce'))),
-        h('p', {}, shadow[0]),
-        h('pre', {}, shadow.slice(1).join('\n'))),
+        h('nav', {}, h('a', {class: 'button', href: path('do', 'policy', 'promote')}, t('activatePolicy'))),
+        shadowStatistics(shadow)),
       state.user.role === 'operator' && h('form', {
         class: 'rule', onSubmit: event => { event.preventDefault(); this.tryIt(); },
       },
@@ -80,18 +83,32 @@ export class Policies extends Component {
           rows: 14, spellcheck: false, 'aria-label': t('tryRule'), value: text,
           onInput: event => this.setState({text: event.target.value, difference: null}),
         }),
-        difference && h('pre', {class: difference.exitCode ? 'trouble bad' : ''},
-          [...difference.output, ...difference.errors].join('\n')),
+        difference && h('pre', {class: difference.error ? 'problem bad' : ''},
+          difference.error ?? comparisonText(difference)),
         h('nav', {},
           h('button', {class: 'button main'}, t('tryIt')),
           h('button', {
             class: 'button', type: 'button',
-            onClick: () => { update({files: this.files()}); location.hash = path('do', 'policy', 'load'); },
+            onClick: () => { update({policies: this.files()}); location.hash = path('do', 'policy', 'load'); },
           }, t('load')),
           h('button', {
             class: 'button', type: 'button',
-            onClick: () => { update({files: this.files()}); location.hash = path('do', 'policy', 'load', '--shadow'); },
+            onClick: () => { update({policies: this.files()}); location.hash = path('do', 'policy', 'load', '--shadow'); },
           }, t('loadShadow')))),
     ];
   }
 }
+
+function shadowStatistics({policies, statistics}) {
+  const {different = 0, decisions = 0, last = []} = statistics ?? {};
+  return [
+    h('p', {}, `${policies.join(', ')}: ${t('decisionsDiffer', different, decisions)}`),
+    last.map(({atMs, lines}) => h('pre', {}, [new Date(atMs).toLocaleString(), ...lines].join('\n'))),
+  ];
+}
+
+const comparisonText = ({decisions, differences}) => [
+  ...differences.flatMap(({removed, added}) =>
+    [...removed.map(line => '- ' + line), ...added.map(line => '+ ' + line)]),
+  t('decisionsDiffer', differences.length, decisions),
+].join('\n');

@@ -1,8 +1,8 @@
-// New services: a common application is configured by a few values.
+// Forms that configure a common application from a recipe.
 import {Component, h} from './preact.module.js';
 import {path} from './links.js';
 import {get} from './server.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
 export class Recipes extends Component {
   componentDidMount() {
@@ -10,17 +10,17 @@ export class Recipes extends Component {
       recipes => this.setState({recipes}), error => this.setState({error: error.message}));
   }
 
-  /** What it would do is shown before anything is done. */
-  look(name, form) {
+  /** Opens the preview of the recipe with the values of a form. */
+  preview(name, form) {
     const values = [...new FormData(form)].filter(([, value]) => value !== '')
       .map(([key, value]) => `${key}=${value}`);
-    this.props.update({values: [...values, '--yes']}); // there may be a password among them
+    this.props.update({values}); // not in the URL, because they may include a password
     location.hash = path('do', 'recipe', 'apply', name);
   }
 
   render({state}, {recipes, error}) {
     if (!recipes) {
-      return h('p', {class: error ? 'trouble bad' : 'facts'}, error || t('loading'));
+      return h('p', {class: error ? 'problem bad' : 'facts'}, error || t('loading'));
     }
     const filter = state.filter.toLowerCase();
     return Object.entries(recipes)
@@ -29,11 +29,11 @@ export class Recipes extends Component {
         h('summary', {}, h('b', {}, name), ' ', title),
         prepare && h('p', {}, h('small', {}, t('prepare')), ' ', prepare),
         state.user.role === 'operator' && h('form', {
-          onSubmit: event => { event.preventDefault(); this.look(name, event.target); },
+          onSubmit: event => { event.preventDefault(); this.preview(name, event.target); },
         },
           Object.entries(parameters).map(([key, parameter]) => h('label', {key},
             h('span', {}, key, h('small', {}, ' ' + parameter.about)),
             h('input', {name: key, required: parameter.default === null, placeholder: parameter.default}))),
-          h('nav', {}, h('button', {class: 'button main'}, t('look'))))));
+          h('nav', {}, h('button', {class: 'button main'}, t('preview'))))));
   }
 }

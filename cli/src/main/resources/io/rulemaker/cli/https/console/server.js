@@ -1,47 +1,45 @@
-// What the console asks of the node that serves it. A program can ask the same: see /openapi.json.
+// The client of the node's API; see /api/v1/openapi.json.
 
-/** Whatever user and token stand in the address of the page: browsers refuse to ask with them. */
-const here = location.origin;
+// Not a relative URL: browsers refuse to fetch those if the page's URL contains credentials.
+const API = location.origin + '/api/v1';
 
-/** Follows the cluster: calls `on.user`, `on.status` and `on.trouble` whenever there is news. */
-export function follow(on) {
-  const events = new EventSource(here + '/api/v1/events');
+/** Subscribes to the event stream. `on.unavailable` receives null if the connection is lost. */
+export function subscribe(on) {
+  const events = new EventSource(API + '/events');
   events.addEventListener('user', event => on.user(JSON.parse(event.data)));
   events.addEventListener('status', event => on.status(JSON.parse(event.data)));
-  events.addEventListener('unavailable', event => on.trouble(event.data));
+  events.addEventListener('unavailable', event => on.unavailable(event.data));
   events.onerror = () => {
-    on.trouble(null);
-    if (events.readyState === EventSource.CLOSED) { // refused, which a browser takes as final
-      setTimeout(() => follow(on), 5000);
+    on.unavailable(null);
+    if (events.readyState === EventSource.CLOSED) { // browsers do not reconnect after an HTTP error
+      setTimeout(() => subscribe(on), 5000);
     }
   };
 }
 
-/** Reads a document, again if the node is not ready; throws what it says if it refuses. */
+/** Returns the JSON at a path, retrying while the node is not ready. Throws on other errors. */
 export async function get(path) {
-  const answer = await fetch(here + '/api/v1' + path, {headers: {Accept: 'application/json'}});
-  if (answer.status === 503) {
+  const response = await fetch(API + path);
+  if (response.status === 503) {
     await new Promise(resolve => setTimeout(resolve, 1000));
     return get(path);
   }
-  if (!answer.ok) {
-    throw new Error((await answer.json()).detail);
-  }
-  return answer.json();
+  return parse(response);
 }
 
-/**
- * Has a command carried out, or only says what it would do.
- * @param files texts by file name, for commands that read files
- * @returns {exitCode, output, errors, effects, fenced, undo}
- */
-export async function run(command, preview, files = {}) {
-  const answer = await fetch(here + '/run', {
+/** Sends a JSON request once and returns the response. Throws on errors. */
+export async function post(path, body) {
+  return parse(await fetch(API + path, {
     method: 'POST',
     headers: {'Content-Type': 'application/json'},
-    body: JSON.stringify({command, preview, files}),
-  });
-  return answer.ok
-    ? answer.json()
-    : {exitCode: 70, output: [], errors: [await answer.text()], effects: [], fenced: [], undo: []};
+    body: JSON.stringify(body),
+  }));
+}
+
+async function parse(response) {
+  const json = await response.json();
+  if (!response.ok) {
+    throw new Error(json.detail);
+  }
+  return json;
 }

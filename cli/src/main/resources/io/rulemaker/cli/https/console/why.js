@@ -1,11 +1,11 @@
-// Why a resource is where it is: for each node a bar made of its scores.
+// Explains the placement of a resource with one bar of score contributions per node.
 import {h} from './preact.module.js';
 import {path} from './links.js';
-import {t} from './words.js';
+import {t} from './messages.js';
 
 const INFINITY = 1000000;
 
-/** The explanation of a resource and of its parts. */
+/** Renders the explanation of a resource and of its members. */
 export function why(explanation, user) {
   const parts = leaves(explanation);
   return parts.map(part => {

@@ -1,0 +1,82 @@
+// Translates CLI commands to API requests. Buttons, suggested remedies and typed commands all use
+// the CLI syntax, so that operators see the command that they could also run in a shell.
+import {post} from './server.js';
+import {t} from './messages.js';
+
+/** Parsers that consume arguments from the front of a list and return the fields of a request. */
+const one = field => args => ({[field]: args.shift()});
+const all = field => args => ({[field]: args.splice(0)});
+const unset = args => ({values: Object.fromEntries(args.splice(0).map(name => [name, null]))});
+const files = (args, policies) => ({policies});
+
+/** NAME=VALUE sets a value, and NAME= removes it. */
+const values = args => ({
+  values: Object.fromEntries(args.splice(0).map(arg => {
+    const [, name, value] = arg.match(/^([^=]+)=(.*)$/s) ?? fail('invalidAssignment', arg);
+    return [name, value || null];
+  })),
+});
+
+const [resource, node] = [one('resource'), one('node')];
+
+/** The API path and the argument parsers of each command. */
+const commands = {
+  'configure confirm': ['/configuration/confirm'],
+  'configure delete': ['/configuration/delete', all('ids')],
+  'configure undo': ['/configuration/undo', one('version')],
+  'fence confirm': ['/nodes/confirm-down', node],
+  'fence node': ['/nodes/fence', node],
+  'node attribute': ['/nodes/attributes', node, values],
+  'node fence': ['/nodes/fence', node],
+  'node utilization': ['/nodes/utilization', node, values],
+  'policy load': ['/policies/load', files],
+  'policy load --shadow': ['/policies/load-shadow', files],
+  'policy promote': ['/policies/promote', all('names')],
+  'policy remove': ['/policies/remove', all('names')],
+  'policy rollback': ['/policies/rollback', one('version')],
+  'property set': ['/configuration/properties', values],
+  'property unset': ['/configuration/properties', unset],
+  'recipe apply': ['/recipes/apply', one('recipe'), values],
+  'resource meta': ['/resources/meta-attributes', resource, values],
+  'resource param': ['/resources/parameters', resource, values],
+  'resource utilization': ['/resources/utilization', resource, values],
+};
+for (const [noun, verbs, ...parsers] of [
+  ['resource', 'start stop manage unmanage', all('resources')],
+  ['resource', 'promote demote', resource],
+  ['resource', 'restart cleanup refresh move ban clear', resource, node],
+  ['node', 'standby online maintenance ready delete', all('nodes')],
+  ['ticket', 'grant revoke standby activate', one('ticket')],
+]) {
+  verbs.split(' ').forEach(verb => { commands[`${noun} ${verb}`] = [`/${noun}s/${verb}`, ...parsers]; });
+}
+for (const verb of ['colocation', 'monitor']) {
+  commands[`configure ${verb}`] = ['/configuration/define', args => ({statement: [verb, ...args.splice(0)]})];
+}
+
+function fail(message, argument) {
+  throw new Error(t(message, argument));
+}
+
+/**
+ * Executes a command and returns its ChangeResult. Throws if it is unsupported or fails.
+ * @param words the arguments, such as ['resource', 'move', 'web', 'n2']
+ * @param policies the files for `policy load`, as [{name, text}]
+ */
+export async function execute(words, dryRun, policies) {
+  const args = words.filter(word => word !== '--force');
+  const force = args.length < words.length;
+  const name = args.splice(0, args.slice(0, 3).join(' ') in commands ? 3 : 2).join(' ');
+  const [path, ...parsers] = Object.hasOwn(commands, name) ? commands[name] : fail('unsupported', name);
+  args.filter(arg => arg.startsWith('--')).forEach(option => fail('unsupported', option));
+  const body = Object.assign({}, ...parsers.map(parse => parse(args, policies)));
+  if (args.length > 0) {
+    fail('unsupported', args.join(' '));
+  }
+  return post(`${path}?dryRun=${dryRun}&force=${force}`, body);
+}
+
+/** Returns the command that reverts a change, or null if there is none. */
+export const undoCommand = ({undo}) => undo && (undo.version
+  ? ['configure', 'undo', undo.version]
+  : ['ticket', undo.action.toLowerCase(), undo.ticket]);
