@@ -57,6 +57,7 @@
 #endif
 #define GATE(name) (REMOVED != name)
 
+/* CLAIM, GRANT and ALIVE model VoteRequest, VoteResponse and HeartbeatResponse; epoch is the term. */
 mtype = { CLAIM, GRANT, HEARTBEAT, ALIVE, START, ASK_VOTE, VOTE, RETURN_VOTE };
 
 typedef Message {
@@ -68,7 +69,7 @@ typedef Message {
 
 typedef Member {
   bool leads;
-  byte promised;          /* the highest epoch; for a leader, its own */
+  byte promised;          /* the highest term; for a leader, its own */
   byte promised_on_disk;
 
   /* As a leader. */
@@ -83,7 +84,7 @@ typedef Member {
 }
 
 Member member[MEMBERS];
-byte used_epochs;         /* a bit set: no two claims have the same epoch */
+byte used_epochs;         /* a bit set: no two elections have the same term */
 
 /* The witness. */
 byte holder = NOBODY, ballot_epoch, held;
@@ -153,7 +154,7 @@ inline end_term(n) {
   end_fencing(n)
 }
 
-/* Nothing is sent in an epoch before the promise is on disk. */
+/* Nothing is sent in a term before the promise is on disk. */
 inline promise(n, new_epoch) {
   member[n].promised = new_epoch;
   member[n].promised_on_disk = (GATE(PERSIST_PROMISE) -> new_epoch : member[n].promised_on_disk)
@@ -309,7 +310,7 @@ inline deliver() {
 
 inline claim(n, new_epoch) {
   new_epoch <= ELECTIONS && new_epoch > member[n].promised && !(used_epochs & (1 << new_epoch)) &&
-  (n != 2 || used_epochs != 0) -> /* a reduction: before the first claim, 1 and 2 are symmetric */
+  (n != 2 || used_epochs != 0) -> /* a reduction: before the first election, 1 and 2 are symmetric */
   printf("%d claims epoch %d\n", n, new_epoch);
   used_epochs = used_epochs | (1 << new_epoch);
   end_term(n);
@@ -477,7 +478,7 @@ proctype Environment() {
   od
 }
 
-/* Member 0 leads all others in epoch 0. */
+/* Member 0 leads all others in term 0. */
 init {
   atomic {
     member[0].leads = true;

@@ -18,7 +18,7 @@ public final class ActionIdentityVariables {
   public static OperationRequest marked(PerformOperation order) {
     OperationRequest request = order.request();
     Map<String, String> meta = new HashMap<>(request.meta());
-    meta.put("epoch", String.valueOf(order.epoch()));
+    meta.put("epoch", String.valueOf(order.term()));
     meta.put("transition_key", order.key().toString());
     return request.with(request.agent(), request.parameters(), meta);
   }

@@ -136,7 +136,7 @@ public final class LocalExecutor {
       return;
     }
 
-    newestEpoch = order.epoch();
+    newestEpoch = order.term();
 
     if (refusal != null) {
       refuse(order, refusal);
@@ -163,7 +163,7 @@ public final class LocalExecutor {
 
   /** Rejects an action if its leader has been superseded, and returns whether it was rejected. */
   boolean rejectIfStale(PerformOperation order) {
-    boolean stale = order.epoch() < newestEpoch;
+    boolean stale = order.term() < newestEpoch;
     if (stale) {
       refuse(
           order,
@@ -186,11 +186,11 @@ public final class LocalExecutor {
 
   /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation order, OperationResult result) {
-    if (order.epoch() == LOCAL_OPERATION_EPOCH && StartedResources.isAbsent(result)) {
+    if (order.term() == LOCAL_OPERATION_EPOCH && StartedResources.isAbsent(result)) {
       return; // the leader already assumes this result
     }
     TransitionKey key =
-        order.epoch() == LOCAL_OPERATION_EPOCH && StartedResources.isActive(result)
+        order.term() == LOCAL_OPERATION_EPOCH && StartedResources.isActive(result)
             ? new TransitionKey(0, 0, result.exitCode(), order.key().controller())
             : order.key();
     outbox.add(
@@ -233,7 +233,7 @@ public final class LocalExecutor {
       OperationRequest request,
       BiConsumer<PerformOperation, OperationResult> whenDone) {
     PerformOperation performed =
-        new PerformOperation(order.key(), order.epoch(), order.node(), request);
+        new PerformOperation(order.key(), order.term(), order.node(), request);
     started.begins(request);
     AtomicBoolean answered = new AtomicBoolean();
     Consumer<OperationResult> answer =

@@ -43,12 +43,12 @@ public final class LocalFencer {
   public void fence(FenceNode action, Element proposed) {
     Consumer<FencingResult> report =
         result -> results.accept(new FencingFinished(action.key(), action.request(), result));
-    if (action.epoch() < highestTerm) {
+    if (action.term() < highestTerm) {
       String reason = "rejected: the leader of term " + highestTerm + " has replaced the sender";
       report.accept(new FencingResult(FencingResult.Outcome.FAILED, reason, null));
       return;
     }
-    highestTerm = action.epoch();
+    highestTerm = action.term();
     if (proposed == null) {
       CompletableFuture<Void> rejoined =
           rejoins.computeIfAbsent(action.request().target(), node -> new CompletableFuture<>());

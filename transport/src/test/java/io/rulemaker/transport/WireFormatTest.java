@@ -17,7 +17,7 @@ import io.rulemaker.engine.history.Timeline.Kind;
 import io.rulemaker.engine.history.Timeline.RunPeriod;
 import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Voting;
@@ -118,11 +118,11 @@ class WireFormatTest {
                     "0.7", "2026-11-21T12:00:00Z", "root", "a change", List.of(), null))),
         new Reply.Done("web was moved"),
         new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"),
-        new MemberMessage.Hello("web1#3", 65, new DocumentOrder(0, 65, 3, 1), "next=1 a#0="),
-        new MemberMessage.Claim(129, new DocumentOrder(0, 65, 7, 0), 65, 12),
-        new WitnessMessage.AskVote(
-            "web1", 129, 2_000, new DocumentOrder(0, 65, 7, 0), null, 1_767_225_600_000L),
-        new WitnessMessage.VoteAnswer(
+        new MemberMessage.Hello("web1#3", 65, new ConfigurationVersion(0, 65, 3, 1), "next=1 a#0="),
+        new MemberMessage.VoteRequest(129, new ConfigurationVersion(0, 65, 7, 0), 65, 12),
+        new WitnessMessage.WitnessVoteRequest(
+            "web1", 129, 2_000, new ConfigurationVersion(0, 65, 7, 0), null, 1_767_225_600_000L),
+        new WitnessMessage.WitnessVoteResponse(
             "5f3a",
             129,
             1_767_225_600_000L,
@@ -130,38 +130,38 @@ class WireFormatTest {
             194,
             "web2",
             1_200,
-            new DocumentOrder(0, 65, 7, 0)),
+            new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.VotePending(129),
-        new MemberMessage.Deny(129, 194, "web2", "another leader is in touch"),
+        new MemberMessage.VoteRejection(129, 194, "web2", "another leader is in touch"),
         new MemberMessage.Heartbeat(
             129,
             1_767_225_600_000L,
             List.of("web1", "web2"),
             true,
             false,
-            new DocumentOrder(0, 129, 7, 3),
+            new ConfigurationVersion(0, 129, 7, 3),
             41,
             List.of("web3"),
             1_000,
             false),
-        new MemberMessage.Alive(
+        new MemberMessage.HeartbeatResponse(
             129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact", true),
-        new MemberMessage.Recovering("web2#1", new DocumentOrder(0, 65, 7, 0)),
-        new MemberMessage.Readmit(129, "web2#1", new DocumentOrder(0, 129, 7, 3)),
+        new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
+        new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
         new MemberMessage.Resign(129, "it leaves"),
-        new MemberMessage.StoredBy(129, 4, null),
-        new MemberMessage.PoliciesChecked(129, 5, "site.drl:3: unknown fact"),
+        new MemberMessage.ReplicateResponse(129, 4, null),
+        new MemberMessage.CheckPoliciesResponse(129, 5, "site.drl:3: unknown fact"),
         new MemberMessage.Resync(129),
-        new MemberMessage.Attend(129, "box1#1", 7, 9, List.of("web")),
-        new MemberMessage.Attended(129, "box1#1", 4, "stop", true, false),
-        new MemberMessage.Probed(129, "box1#1"),
-        new MemberMessage.Forward(5, new Command.ConfirmDown("web3")),
-        new MemberMessage.Answered(5, new Reply.Done("web3 counts as down")),
+        new MemberMessage.RegisterExecutor(129, "box1#1", 7, 9, List.of("web")),
+        new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", true, false),
+        new MemberMessage.ExecutorProbed(129, "box1#1"),
+        new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
+        new MemberMessage.ForwardResponse(5, new Reply.Done("web3 counts as down")),
         new MemberMessage.Report(
             "web2#1", 6, new Event.OperationFinished(KEY, "web1", REQUEST, RESULT), null),
         new MemberMessage.FencedInstance(129, "web3", "web3#2"),
-        new MemberMessage.Farewell(129, "web3#2"),
-        new MemberMessage.Dismissed(129, "web3#2"));
+        new MemberMessage.LeaveRequest(129, "web3#2"),
+        new MemberMessage.LeaveResponse(129, "web3#2"));
   }
 
   @ParameterizedTest
@@ -249,7 +249,7 @@ class WireFormatTest {
             List.of(new Event.ShutdownRequested("web1")),
             List.of(new Recording.Decided(3, List.of("why"), List.of("Stop web"), configuration))),
         new Reply.Recorded("web1", 129, 7, List.of(SEGMENT_OF.apply(cib)), true),
-        new MemberMessage.StatusFull(status(cib)),
+        new MemberMessage.FullStatus(status(cib)),
         new MemberMessage.StatusUpdate(
             129,
             8,
@@ -269,12 +269,12 @@ class WireFormatTest {
             null,
             true,
             FINDINGS),
-        new MemberMessage.Grant(
+        new MemberMessage.VoteResponse(
             129,
             "web2#1",
             true,
             false,
-            new DocumentOrder(0, 65, 7, 0),
+            new ConfigurationVersion(0, 65, 7, 0),
             cib,
             65,
             65,
@@ -286,20 +286,20 @@ class WireFormatTest {
             true));
   }
 
-  private static MemberMessage.StatusCopy status(Element cib) {
-    return new MemberMessage.StatusCopy(
+  private static MemberMessage.StatusSnapshot status(Element cib) {
+    return new MemberMessage.StatusSnapshot(
         129,
         7,
         new Element("root").set("dc-uuid", "1"),
         List.of(
-            new MemberMessage.NodeCopy(
+            new MemberMessage.NodeSnapshot(
                 new Element("node_state").set("uname", "web1"),
                 cib.child("configuration"),
                 List.of(new Element("lrm_resource").set("id", "web")),
                 129,
                 3)),
         null,
-        List.of(new MemberMessage.Taken("web2", "web2#1", 5)),
+        List.of(new MemberMessage.ReportAck("web2", "web2#1", 5)),
         List.of("a note"),
         List.of(new Reply.Fencing("web3", "off", "web2", 12, "done", "by ipmi", 0)),
         true,
@@ -349,9 +349,9 @@ class WireFormatTest {
         bytes(
             """
             {"schema":1,"sender":"x1","number":1,
-             "body":{"is":"Attend","epoch":64,"instance":"x1#1"}}""");
+             "body":{"is":"RegisterExecutor","term":64,"instance":"x1#1"}}""");
     assertEquals(
-        new MemberMessage.Attend(64, "x1#1", 0, 0, List.of()),
+        new MemberMessage.RegisterExecutor(64, "x1#1", 0, 0, List.of()),
         wire.read(executor).orElseThrow().message());
   }
 

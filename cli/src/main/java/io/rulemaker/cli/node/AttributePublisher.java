@@ -60,6 +60,6 @@ final class AttributePublisher {
   }
 
   private void publish() {
-    loop.offer(new MemberInput.Happened(new Event.AttributeChanged(node, name, value, true)));
+    loop.offer(new MemberInput.LocalEvent(new Event.AttributeChanged(node, name, value, true)));
   }
 }

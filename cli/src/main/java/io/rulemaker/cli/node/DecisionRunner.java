@@ -104,7 +104,7 @@ final class DecisionRunner implements AutoCloseable {
     String why = "no decision within " + deadlineMs / 1000.0 + " s";
     late.abandon();
     LOG.error("{}; abandoning the decision thread, which may keep running until it finishes", why);
-    answers.accept(new MemberInput.Undecided(request.question(), why));
+    answers.accept(new MemberInput.DecisionFailed(request.requestId(), why));
   }
 
   /** Marks a decision as finished and returns whether its result is still needed. */
@@ -161,16 +161,16 @@ final class DecisionRunner implements AutoCloseable {
     private MemberInput answer(MemberOutput.Decide request) {
       try {
         Decision decision = decide(request.snapshot(), policies.get(request.policies()));
-        return new MemberInput.Decided(request.question(), decision);
+        return new MemberInput.Decided(request.requestId(), decision);
       } catch (PolicyException e) {
-        return new MemberInput.Undecided(request.question(), String.join("; ", e.problems()));
+        return new MemberInput.DecisionFailed(request.requestId(), String.join("; ", e.problems()));
       } catch (PolicyFailure e) {
         session = null;
-        return new MemberInput.Undecided(request.question(), e.getMessage());
+        return new MemberInput.DecisionFailed(request.requestId(), e.getMessage());
       } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
         session = null;
         LOG.error("Internal error while computing a decision", e);
-        return new MemberInput.Undecided(request.question(), "internal error: " + e);
+        return new MemberInput.DecisionFailed(request.requestId(), "internal error: " + e);
       }
     }
 

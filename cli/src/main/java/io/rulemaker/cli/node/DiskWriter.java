@@ -61,7 +61,7 @@ final class DiskWriter implements AutoCloseable {
   private void write(List<MemberOutput.Store> orders) {
     try {
       store.store(orders.get(orders.size() - 1).document());
-      orders.forEach(order -> reports.accept(new MemberInput.Stored(order.ticket())));
+      orders.forEach(order -> reports.accept(new MemberInput.Stored(order.writeId())));
     } catch (StoreException e) {
       LOG.error("{}", e.getMessage());
       refuse(orders, e.getMessage());
@@ -72,7 +72,7 @@ final class DiskWriter implements AutoCloseable {
   }
 
   private void refuse(List<MemberOutput.Store> orders, String why) {
-    orders.forEach(order -> reports.accept(order.undone(why)));
+    orders.forEach(order -> reports.accept(order.failureInput(why)));
   }
 
   @Override

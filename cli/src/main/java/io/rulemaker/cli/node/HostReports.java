@@ -1,8 +1,8 @@
 package io.rulemaker.cli.node;
 
 import io.rulemaker.engine.member.Command.Collect;
-import io.rulemaker.engine.member.MemberMessage.Answered;
-import io.rulemaker.engine.member.MemberMessage.Forward;
+import io.rulemaker.engine.member.MemberMessage.ForwardRequest;
+import io.rulemaker.engine.member.MemberMessage.ForwardResponse;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Reply.Kind;
 import io.rulemaker.engine.member.core.ForwardIds;
@@ -83,21 +83,22 @@ final class HostReports {
         () ->
             answered(
                 number, new Reply.Refused(Kind.NO_LEADER, request.node() + " did not respond")));
-    link.accept(request.node(), new Forward(number, request));
+    link.accept(request.node(), new ForwardRequest(number, request));
   }
 
   /**
    * Handles a message from another host and returns whether it was a report request or response.
    */
   boolean took(String sender, Message message) {
-    if (message instanceof Forward question && question.command() instanceof Collect request) {
+    if (message instanceof ForwardRequest question
+        && question.command() instanceof Collect request) {
       if (members.test(sender)) {
         CompletableFuture.runAsync(
-            () -> link.accept(sender, new Answered(question.id(), part(request))));
+            () -> link.accept(sender, new ForwardResponse(question.id(), part(request))));
       }
       return true;
     }
-    return message instanceof Answered answer
+    return message instanceof ForwardResponse answer
         && answer.id() > FIRST_REQUEST_ID
         && answered(answer.id(), answer.reply());
   }

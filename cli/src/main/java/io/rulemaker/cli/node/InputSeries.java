@@ -37,7 +37,7 @@ final class InputSeries implements AutoCloseable {
   private static final int MAX_QUEUE_SIZE = 20;
 
   private final Path directory;
-  private final BiConsumer<MemberOutput.KeepInput, Path> kept;
+  private final BiConsumer<MemberOutput.SaveInput, Path> kept;
   private final Map<String, Long> next = new HashMap<>();
   private final ThreadPoolExecutor writer =
       new ThreadPoolExecutor(
@@ -62,19 +62,19 @@ final class InputSeries implements AutoCloseable {
    * @param directory the output directory; created if it is missing
    * @param kept receives each file, on the thread that wrote it
    */
-  InputSeries(Path directory, BiConsumer<MemberOutput.KeepInput, Path> kept) {
+  InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> kept) {
     this.directory = directory;
     this.kept = kept;
   }
 
   /** Stores an input asynchronously, unless its series limit is 0. */
-  void keep(MemberOutput.KeepInput input) {
+  void keep(MemberOutput.SaveInput input) {
     if (input.limit() != 0) {
       writer.execute(() -> write(input));
     }
   }
 
-  private void write(MemberOutput.KeepInput input) {
+  private void write(MemberOutput.SaveInput input) {
     String series = input.series();
     try {
       Files.createDirectories(

@@ -13,8 +13,8 @@ record LocalActionDispatcher(
     act(
         request,
         () -> {
-          eventLogger.ordered(request.order());
-          worker.perform(request.order());
+          eventLogger.ordered(request.action());
+          worker.perform(request.action());
         });
   }
 
@@ -22,7 +22,7 @@ record LocalActionDispatcher(
     act(
         request,
         () -> {
-          eventLogger.ordered(request.order());
+          eventLogger.ordered(request.action());
           worker.fence(request);
         });
   }

@@ -131,7 +131,7 @@ final class LocalWorker implements AutoCloseable {
 
   /** Fences a node. */
   void fence(MemberOutput.Fence action) {
-    fencer.fence(action.order(), action.proposed());
+    fencer.fence(action.action(), action.proposed());
   }
 
   /** Stops waiting for the watchdog of a node that has rejoined. */

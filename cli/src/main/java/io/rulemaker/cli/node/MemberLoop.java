@@ -98,7 +98,7 @@ final class MemberLoop implements AutoCloseable {
         () -> {
           long request = ++asked;
           questions.put(request, answer);
-          step(new MemberInput.Asked(request, command));
+          step(new MemberInput.ClientRequest(request, command));
         });
   }
 
@@ -133,7 +133,7 @@ final class MemberLoop implements AutoCloseable {
     MemberInput undone =
         id == null
             ? null
-            : wish.undone("internal error [" + id + "]; search this node's log for that id");
+            : wish.failureInput("internal error [" + id + "]; search this node's log for that id");
     if (undone != null) {
       offer(undone);
     }
@@ -231,7 +231,7 @@ final class MemberLoop implements AutoCloseable {
       setTimer(wanted);
     } else if (output instanceof MemberOutput.CancelTimer unwanted) {
       cancel(pendingTimers.remove(unwanted.timer()));
-    } else if (output instanceof MemberOutput.Answer answer) {
+    } else if (output instanceof MemberOutput.ClientResponse answer) {
       Consumer<Reply> asker = questions.remove(answer.request());
       if (asker != null) {
         attempt(output, () -> asker.accept(answer.reply()));

@@ -195,7 +195,7 @@ final class NodeService implements ClusterLink.Listener {
             config.key(),
             config.node(),
             WITNESS_RECONNECT_TIMEOUTS * config.lossDetectionMs(),
-            answer -> loop.offer(new MemberInput.WitnessAnswered(answer)));
+            answer -> loop.offer(new MemberInput.WitnessResponded(answer)));
     this.links = new PeerLinks(eventLogger, witness, current);
     this.reports =
         new HostReports(
@@ -422,7 +422,7 @@ final class NodeService implements ClusterLink.Listener {
         view.cutOff()
             ? "Disconnected from the brokers; reconnecting"
             : "Connected members: " + String.join(", ", view.members()));
-    loop.offer(new MemberInput.Viewed(view));
+    loop.offer(new MemberInput.ViewChanged(view));
   }
 
   @Override
@@ -438,13 +438,13 @@ final class NodeService implements ClusterLink.Listener {
   @Override
   public void received(String sender, Message message) {
     if (!reports.took(sender, message)) {
-      loop.offer(new MemberInput.Heard(sender, message));
+      loop.offer(new MemberInput.MessageReceived(sender, message));
     }
   }
 
   private void happened(Event event) {
     eventLogger.finished(event);
-    loop.offer(new MemberInput.Happened(event));
+    loop.offer(new MemberInput.LocalEvent(event));
   }
 
   /** Handles an output of the member, on the member thread. */
@@ -453,33 +453,33 @@ final class NodeService implements ClusterLink.Listener {
       link.send(message.to(), message.message());
     } else if (output instanceof MemberOutput.Broadcast message) {
       link.broadcast(message.message());
-    } else if (output instanceof MemberOutput.AskWitness ask) {
-      witness.ask(ask.address(), ask.question());
+    } else if (output instanceof MemberOutput.SendToWitness ask) {
+      witness.ask(ask.address(), ask.request());
     } else if (output instanceof MemberOutput.Store order) {
       current.set(order.document().cib());
       policies.configured(ConfiguredPolicies.of(order.document().cib()));
       disk.store(order);
     } else if (output instanceof MemberOutput.Decide request) {
       decisions.begin(request);
-    } else if (output instanceof MemberOutput.Obey promise) {
-      worker.obey(promise.epoch());
+    } else if (output instanceof MemberOutput.AdvanceTerm promise) {
+      worker.obey(promise.term());
     } else if (output instanceof MemberOutput.Perform perform) {
       orders.perform(perform);
     } else if (output instanceof MemberOutput.Fence fence) {
       orders.fence(fence);
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
       orders.cancelWatchdogWait(wait);
-    } else if (output instanceof MemberOutput.KnowMembers news) {
+    } else if (output instanceof MemberOutput.UpdateMembers news) {
       members = news.members().names();
       link.know(news.members().addresses());
       timers.after(0, () -> membersFile.write(news.members()));
     } else if (output instanceof MemberOutput.SetFailureTimeout change) {
       useFailureTimeout(change.timeout());
-    } else if (output instanceof MemberOutput.Tell tell) {
+    } else if (output instanceof MemberOutput.Publish tell) {
       eventLogger.told(tell.effect());
     } else if (output instanceof MemberOutput.Alert alert) {
       alerts.tell(alert.event());
-    } else if (output instanceof MemberOutput.LookForStarted request) {
+    } else if (output instanceof MemberOutput.ProbeStarted request) {
       worker.probeStartedResources(request.instance());
     } else if (output instanceof MemberOutput.CheckPolicies request) {
       timers.after(
@@ -487,8 +487,8 @@ final class NodeService implements ClusterLink.Listener {
           () ->
               loop.offer(
                   new MemberInput.PoliciesChecked(
-                      request.question(), policies.problem(request.policies()))));
-    } else if (output instanceof MemberOutput.KeepInput input) {
+                      request.requestId(), policies.problem(request.policies()))));
+    } else if (output instanceof MemberOutput.SaveInput input) {
       inputs.keep(input);
       if (!current.integrations().isEmpty()) {
         reasons.keep(input.decision(), input.cib());
@@ -496,7 +496,7 @@ final class NodeService implements ClusterLink.Listener {
     } else if (output instanceof MemberOutput.Failed failure) {
       LOG.error("Internal error [{}] during {}", failure.id(), failure.during(), failure.cause());
     } else if (output instanceof MemberOutput.Leave leave) {
-      eventLogger.leaving(leave.clean(), leave.why());
+      eventLogger.leaving(leave.clean(), leave.reason());
       worker.refuse("this node left the cluster");
       if (leave.clean()) {
         sbd.release();

@@ -53,7 +53,7 @@ final class ShadowRunner {
   }
 
   /** Queues a decision whose input has been saved to a file. */
-  synchronized void decided(MemberOutput.KeepInput input, Path file) {
+  synchronized void decided(MemberOutput.SaveInput input, Path file) {
     List<PolicySource> shadows = ConfiguredPolicies.shadows(input.cib());
     if (shadows.isEmpty()) {
       waiting.clear();

@@ -73,7 +73,7 @@ final class SurvivalRunner {
   }
 
   /** Schedules an analysis of a saved scheduler input if the relevant state has changed. */
-  synchronized void decided(MemberOutput.KeepInput input, Path file) {
+  synchronized void decided(MemberOutput.SaveInput input, Path file) {
     String now = inputFingerprint(input.cib());
     if (!now.equals(known)) {
       known = now;

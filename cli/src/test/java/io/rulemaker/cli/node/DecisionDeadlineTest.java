@@ -8,7 +8,7 @@ import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.cib.CibReader;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberInput.Decided;
-import io.rulemaker.engine.member.MemberInput.Undecided;
+import io.rulemaker.engine.member.MemberInput.DecisionFailed;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
@@ -58,13 +58,13 @@ class DecisionDeadlineTest {
   }
 
   private String refused(long question, String policies) throws InterruptedException {
-    Undecided answer = assertInstanceOf(Undecided.class, answer(question, policies));
-    assertEquals(question, answer.question());
-    return answer.why();
+    DecisionFailed answer = assertInstanceOf(DecisionFailed.class, answer(question, policies));
+    assertEquals(question, answer.requestId());
+    return answer.reason();
   }
 
   private void decides(long question) throws InterruptedException {
-    assertEquals(question, assertInstanceOf(Decided.class, answer(question, null)).question());
+    assertEquals(question, assertInstanceOf(Decided.class, answer(question, null)).requestId());
   }
 
   @Test
@@ -106,7 +106,7 @@ class DecisionDeadlineTest {
         });
     assertTrue(refused(1, "hangs").startsWith("no decision within 1"));
     MemberInput next = answer(2, null);
-    assertEquals(2, next instanceof Decided made ? made.question() : -1, next.toString());
+    assertEquals(2, next instanceof Decided made ? made.requestId() : -1, next.toString());
     never.countDown();
     assertEquals(null, answers.poll(300, TimeUnit.MILLISECONDS), "what it comes to is not heard");
   }

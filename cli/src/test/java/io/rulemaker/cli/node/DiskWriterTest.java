@@ -77,7 +77,7 @@ class DiskWriterTest {
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {
       writer.start();
       writer.store(new MemberOutput.Store(7, new MemberDocument(1, 0, null)));
-      assertEquals(new MemberInput.NotStored(7, "no space left"), next());
+      assertEquals(new MemberInput.StoreFailed(7, "no space left"), next());
       full = false;
       writer.store(new MemberOutput.Store(8, new MemberDocument(2, 0, null)));
       assertEquals(new MemberInput.Stored(8), next());

@@ -205,7 +205,7 @@ class ExecutorServiceTest {
     frozen.signal("CONT");
     await("it follows", () -> follows(frozen, next, epoch));
     await("all is done", () -> settled(next) && connected(next, spare.name));
-    assertTrue(frozen.logged().contains("leads no more"), frozen::logged);
+    assertTrue(frozen.logged().contains("Stepped down as leader"), frozen::logged);
     assertEquals(List.of(spare.name), dummy.places());
     assertEquals(started, starts(spare), "nothing was started anew");
     return spare;

@@ -29,9 +29,9 @@ class InputSeriesTest {
     }
   }
 
-  private MemberOutput.KeepInput input(String series, int epoch) {
+  private MemberOutput.SaveInput input(String series, int epoch) {
     Element cib = new Element("cib").set("epoch", Integer.toString(epoch));
-    return new MemberOutput.KeepInput(1, series, limit, cib);
+    return new MemberOutput.SaveInput(1, series, limit, cib);
   }
 
   private String epoch(String file) throws Exception {
@@ -109,7 +109,7 @@ class InputSeriesTest {
             </cib>
             """);
     try (InputSeries keeper = new InputSeries(folder, (kept, at) -> {})) {
-      keeper.keep(new MemberOutput.KeepInput(1, "pe-error", -1, CibReader.read(cib)));
+      keeper.keep(new MemberOutput.SaveInput(1, "pe-error", -1, CibReader.read(cib)));
     }
     String file = folder.resolve("pe-error-0.bz2").toString();
     String simulated = run("simulate", "-S", "-x", file);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage.Heartbeat;
 import io.rulemaker.engine.member.MemberOutput;
@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
  * failures are handled.
  */
 class MemberLoopTest {
-  private static final MemberInput NEWS = new MemberInput.Viewed(new ClusterView(1, List.of("a")));
+  private static final MemberInput NEWS =
+      new MemberInput.ViewChanged(new ClusterView(1, List.of("a")));
 
   private static Heartbeat beat(String... followers) {
     return new Heartbeat(
@@ -37,7 +38,7 @@ class MemberLoopTest {
         List.of(followers),
         true,
         true,
-        new DocumentOrder(0, 64, 1, 0),
+        new ConfigurationVersion(0, 64, 1, 0),
         7,
         List.of(),
         1_000,
@@ -124,7 +125,7 @@ class MemberLoopTest {
             new MemberOutput.Decide(8, null, null),
             new MemberOutput.Perform(new Effect.PerformOperation(key, 1, "a", start)),
             new MemberOutput.Fence(new Effect.FenceNode(key, 1, off), null),
-            new MemberOutput.Obey(1));
+            new MemberOutput.AdvanceTerm(1));
     List<String> heard = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch all = new CountDownLatch(4);
     List<Throwable> ends = new ArrayList<>();

@@ -70,10 +70,10 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
         InputSeries inputs =
             new InputSeries(folder, new ShadowRunner(idle, () -> inForce, answers::add)::decided)) {
       Element cib = CibReader.parse(CIB, "test");
-      inputs.keep(new MemberOutput.KeepInput(6, "pe-input", -1, cib)); // no policies in shadow mode
+      inputs.keep(new MemberOutput.SaveInput(6, "pe-input", -1, cib)); // no policies in shadow mode
       cib = cib.copy();
       ConfiguredPolicies.putShadow(cib.child("configuration"), shadow);
-      inputs.keep(new MemberOutput.KeepInput(7, "pe-input", -1, cib));
+      inputs.keep(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
       MemberInput.ShadowDecided told =
           (MemberInput.ShadowDecided) answers.poll(8, TimeUnit.MINUTES);
       assertEquals(PolicyStore.nameOf(List.of(shadow)), told.policies());
@@ -105,7 +105,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
                         answers::add)
                     ::decided)) {
       Element cib = CibReader.parse(RUNNING, "test");
-      inputs.keep(new MemberOutput.KeepInput(1, "pe-input", -1, cib));
+      inputs.keep(new MemberOutput.SaveInput(1, "pe-input", -1, cib));
       MemberInput.SurvivalFound told =
           (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
       assertEquals("0.5", told.survival().version());

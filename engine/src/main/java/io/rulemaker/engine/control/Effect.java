@@ -16,12 +16,12 @@ public sealed interface Effect extends Message {
   /**
    * Requests an agent operation.
    *
-   * @param epoch the epoch of the dispatching leader; an executor that has seen a higher epoch
-   *     rejects the request
+   * @param term the term of the dispatching leader; an executor that has seen a higher term rejects
+   *     the request
    * @param node the node whose executor runs it; for a remote node, the node that holds its
    *     connection
    */
-  record PerformOperation(TransitionKey key, long epoch, String node, OperationRequest request)
+  record PerformOperation(TransitionKey key, long term, String node, OperationRequest request)
       implements Effect {
     public PerformOperation {
       Require.present(key, "key");
@@ -33,17 +33,17 @@ public sealed interface Effect extends Message {
   /**
    * Requests that a node be fenced or unfenced.
    *
-   * @param epoch the epoch of the dispatching leader; a fencer that has seen a higher epoch rejects
+   * @param term the term of the dispatching leader; a fencer that has seen a higher term rejects
    *     the request
    */
-  record FenceNode(TransitionKey key, long epoch, FencingRequest request) implements Effect {
+  record FenceNode(TransitionKey key, long term, FencingRequest request) implements Effect {
     public FenceNode {
       Require.present(request, "request");
     }
   }
 
   /** Allows a node whose resources have stopped to leave the cluster. */
-  record LetLeave(TransitionKey key, long epoch, String node) implements Effect {
+  record LetLeave(TransitionKey key, long term, String node) implements Effect {
     public LetLeave {
       Require.name(node, "node");
     }

@@ -11,33 +11,33 @@ import java.util.List;
 public sealed interface MemberInput {
 
   /** The cluster view changed. */
-  record Viewed(ClusterView view) implements MemberInput {}
+  record ViewChanged(ClusterView view) implements MemberInput {}
 
-  /** The bus rejects this leader's messages because its epoch has been superseded. */
-  record Outranked(String why) implements MemberInput {}
+  /** The bus rejects this leader's messages because its term has been superseded. */
+  record Outranked(String reason) implements MemberInput {}
 
   /** A message was received from a member, possibly this one. */
-  record Heard(String sender, Message message) implements MemberInput {}
+  record MessageReceived(String sender, Message message) implements MemberInput {}
 
-  /** The witness responded to {@link MemberOutput.AskWitness}. */
-  record WitnessAnswered(WitnessMessage.VoteAnswer answer) implements MemberInput {}
+  /** The witness responded to {@link MemberOutput.SendToWitness}. */
+  record WitnessResponded(WitnessMessage.WitnessVoteResponse response) implements MemberInput {}
 
   /** The CIB of a {@link MemberOutput.Store} was persisted. */
-  record Stored(long ticket) implements MemberInput {}
+  record Stored(long writeId) implements MemberInput {}
 
   /** The CIB of a {@link MemberOutput.Store} could not be persisted. */
-  record NotStored(long ticket, String why) implements MemberInput {}
+  record StoreFailed(long writeId, String reason) implements MemberInput {}
 
   /** The decision requested by {@link MemberOutput.Decide}. */
-  record Decided(long question, Decision decision) implements MemberInput {}
+  record Decided(long requestId, Decision decision) implements MemberInput {}
 
   /**
    * No decision could be made for {@link MemberOutput.Decide}; its snapshot is no longer in use.
    *
-   * @param why a one-line message for the operator: the problem and [value], its location, and the
-   *     remedy
+   * @param reason a one-line message for the operator: the problem and [value], its location, and
+   *     the remedy
    */
-  record Undecided(long question, String why) implements MemberInput {}
+  record DecisionFailed(long requestId, String reason) implements MemberInput {}
 
   /**
    * The user policies loaded on this node.
@@ -59,10 +59,10 @@ public sealed interface MemberInput {
    *
    * @param problem why this node cannot use the policies, in one line; null if it can
    */
-  record PoliciesChecked(long question, String problem) implements MemberInput {}
+  record PoliciesChecked(long requestId, String problem) implements MemberInput {}
 
   /**
-   * Policies in shadow mode were evaluated on the input of a {@link MemberOutput.KeepInput}.
+   * Policies in shadow mode were evaluated on the input of a {@link MemberOutput.SaveInput}.
    *
    * @param policies the content-derived name of the policy set
    * @param decision the decision number
@@ -74,17 +74,18 @@ public sealed interface MemberInput {
 
   /**
    * The predicted impact of each failure, computed from the input of a {@link
-   * MemberOutput.KeepInput}.
+   * MemberOutput.SaveInput}.
    */
   record SurvivalFound(ResilienceSummary survival) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
-  record Happened(Event event) implements MemberInput {}
+  record LocalEvent(Event event) implements MemberInput {}
 
   /**
-   * A client command. The response is a {@link MemberOutput.Answer} with the same request number.
+   * A client command. The response is a {@link MemberOutput.ClientResponse} with the same request
+   * number.
    */
-  record Asked(long request, Command command) implements MemberInput {}
+  record ClientRequest(long request, Command command) implements MemberInput {}
 
   /**
    * The wall clock was stepped.

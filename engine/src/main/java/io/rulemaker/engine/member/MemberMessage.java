@@ -18,7 +18,9 @@ public sealed interface MemberMessage extends Message {
    * Returns whether members accept this message from an executor, which does not hold a member key.
    */
   static boolean isAllowedFromExecutor(Message message) {
-    return message instanceof Report || message instanceof Attend || message instanceof Forward;
+    return message instanceof Report
+        || message instanceof RegisterExecutor
+        || message instanceof ForwardRequest;
   }
 
   /**
@@ -26,119 +28,122 @@ public sealed interface MemberMessage extends Message {
    * silent.
    *
    * @param instance distinguishes this run of the service from earlier ones
-   * @param promised the highest epoch that the sender has promised
-   * @param document the version of the newest configuration it has seen; null if sent by an older
+   * @param votedTerm the highest term that the sender has promised
+   * @param version the version of the newest configuration it has seen; null if sent by an older
    *     release
    * @param members the member list of that configuration, as written by {@link
    *     io.rulemaker.engine.control.Members}; null if it has none
    */
-  record Hello(String instance, long promised, DocumentOrder document, String members)
+  record Hello(String instance, long votedTerm, ConfigurationVersion version, String members)
       implements MemberMessage {
     public Hello {
-      Require.epoch(promised, "promised");
+      Require.epoch(votedTerm, "votedTerm");
       Require.name(instance, "instance");
     }
   }
 
   /**
-   * A vote request from a candidate for an epoch.
+   * A vote request from a candidate for a term.
    *
-   * @param document the version of the candidate's configuration; a member with a newer one returns
+   * @param version the version of the candidate's configuration; a member with a newer one returns
    *     it
-   * @param statusEpoch the epoch of the candidate's copy of the status
+   * @param statusTerm the term of the candidate's copy of the status
    * @param statusNumber the number of the last update in that copy
    */
-  record Claim(long epoch, DocumentOrder document, long statusEpoch, long statusNumber)
+  record VoteRequest(long term, ConfigurationVersion version, long statusTerm, long statusNumber)
       implements MemberMessage {
-    public Claim {
-      Require.epoch(epoch, "epoch");
-      Require.present(document, "document");
+    public VoteRequest {
+      Require.epoch(term, "term");
+      Require.present(version, "version");
     }
   }
 
   /**
-   * Grants a vote. The sender has already persisted its promise for the epoch.
+   * Grants a vote. The sender has already persisted its promise for the term.
    *
    * @param instance the sender's instance
-   * @param sawAll whether it, or a leader it followed, has seen all members connected at once
+   * @param allMembersSeen whether it, or a leader it followed, has seen all members connected at
+   *     once
    * @param leaving whether it was asked to shut down
-   * @param document the version of its configuration
-   * @param newer its CIB if that is newer than the candidate's; null otherwise
-   * @param writtenIn the epoch in which that CIB was written
-   * @param statusEpoch the epoch of its copy of the status; 0 if it has just started and has none
+   * @param version the version of its configuration
+   * @param newerCib its CIB if that is newer than the candidate's; null otherwise
+   * @param cibTerm the term in which that CIB was written
+   * @param statusTerm the term of its copy of the status; 0 if it has just started and has none
    * @param status its copy of the status if the candidate may lack it; null otherwise
-   * @param taken the number of its last report known to be acknowledged by a leader
+   * @param acknowledged the number of its last report known to be acknowledged by a leader
    * @param reports the unacknowledged reports of its executor and fencer, oldest first
-   * @param underWay the keys of the actions pending on its executor; null if sent by an older
+   * @param pendingActions the keys of the actions pending on its executor; null if sent by an older
    *     release
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    */
-  record Grant(
-      long epoch,
+  record VoteResponse(
+      long term,
       String instance,
-      boolean sawAll,
+      boolean allMembersSeen,
       boolean leaving,
-      DocumentOrder document,
-      Element newer,
-      long writtenIn,
-      long statusEpoch,
-      StatusCopy status,
-      long taken,
+      ConfigurationVersion version,
+      Element newerCib,
+      long cibTerm,
+      long statusTerm,
+      StatusSnapshot status,
+      long acknowledged,
       List<Report> reports,
-      List<String> underWay,
+      List<String> pendingActions,
       boolean recovering)
       implements MemberMessage {
-    public Grant {
+    public VoteResponse {
       Require.name(instance, "instance");
-      Require.present(document, "document");
-      newer = newer == null ? null : Require.document(newer, "newer");
+      Require.present(version, "version");
+      newerCib = newerCib == null ? null : Require.document(newerCib, "newerCib");
       reports = Require.all(reports, "reports");
-      underWay = underWay == null ? null : Require.all(underWay, "underWay");
+      pendingActions =
+          pendingActions == null ? null : Require.all(pendingActions, "pendingActions");
     }
   }
 
   /** Asks a candidate to wait: the sender grants its vote as soon as it has persisted it. */
-  record VotePending(long epoch) implements MemberMessage {
+  record VotePending(long term) implements MemberMessage {
     public VotePending {
-      Require.epoch(epoch, "epoch");
+      Require.epoch(term, "term");
     }
   }
 
   /**
    * Rejects a vote request.
    *
-   * @param promised the highest epoch that the sender has promised or campaigned for
+   * @param votedTerm the highest term that the sender has promised or campaigned for
    * @param leader the leader that the sender follows; null if none
    */
-  record Deny(long epoch, long promised, String leader, String why) implements MemberMessage {
-    public Deny {
-      Require.epoch(promised, "promised");
+  record VoteRejection(long term, long votedTerm, String leader, String reason)
+      implements MemberMessage {
+    public VoteRejection {
+      Require.epoch(votedTerm, "votedTerm");
     }
   }
 
   /**
    * The leader's heartbeat.
    *
-   * @param sentMs the send time on the leader's clock; echoed in {@link Alive}
+   * @param sentMs the send time on the leader's clock; echoed in {@link HeartbeatResponse}
    * @param followers the names of all followers, including the leader
    * @param quorate whether they have quorum
-   * @param sawAll whether all members have been seen connected at once
-   * @param document the version of the active configuration
-   * @param status the number of the last {@link StatusUpdate} in this epoch; 0 if none has been
-   *     sent
-   * @param fenced the nodes being fenced, which must stop feeding their watchdogs
+   * @param allMembersSeen whether all members have been seen connected at once
+   * @param version the version of the active configuration
+   * @param statusNumber the number of the last {@link StatusUpdate} in this term; 0 if none has
+   *     been sent
+   * @param fencingTargets the nodes being fenced, which must stop feeding their watchdogs
    * @param leaseMs the cluster-wide failure timeout, which the receivers adopt
    * @param watchdogsReleased whether a committed configuration disables watchdog fencing
    */
   record Heartbeat(
-      long epoch,
+      long term,
       long sentMs,
       List<String> followers,
       boolean quorate,
-      boolean sawAll,
-      DocumentOrder document,
-      long status,
-      List<String> fenced,
+      boolean allMembersSeen,
+      ConfigurationVersion version,
+      long statusNumber,
+      List<String> fencingTargets,
       long leaseMs,
       boolean watchdogsReleased)
       implements MemberMessage {
@@ -147,10 +152,10 @@ public sealed interface MemberMessage extends Message {
         throw new Require.InvalidFieldException(
             "leaseMs [" + leaseMs + "] is not a valid failure timeout");
       }
-      Require.epoch(epoch, "epoch");
+      Require.epoch(term, "term");
       followers = Require.all(followers, "followers");
-      fenced = Require.copyOrEmpty(fenced, "fenced");
-      Require.present(document, "document");
+      fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
+      Require.present(version, "version");
     }
   }
 
@@ -162,15 +167,15 @@ public sealed interface MemberMessage extends Message {
    * @param policyProblem why it cannot use the policies in its configuration; null if it can
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    */
-  record Alive(
-      long epoch,
+  record HeartbeatResponse(
+      long term,
       long sentMs,
       String instance,
       long watchdogMs,
       String policyProblem,
       boolean recovering)
       implements MemberMessage {
-    public Alive {
+    public HeartbeatResponse {
       Require.name(instance, "instance");
     }
   }
@@ -178,41 +183,42 @@ public sealed interface MemberMessage extends Message {
   /**
    * Announces that the sender has no vote, because its disk was empty or restored from a backup.
    *
-   * @param document the version of the configuration on its disk
+   * @param version the version of the configuration on its disk
    */
-  record Recovering(String instance, DocumentOrder document) implements MemberMessage {
+  record Recovering(String instance, ConfigurationVersion version) implements MemberMessage {
     public Recovering {
       Require.name(instance, "instance");
-      Require.present(document, "document");
+      Require.present(version, "version");
     }
   }
 
   /**
    * Restores the vote of a recovering member.
    *
-   * @param epoch the sender's epoch
+   * @param term the sender's term
    * @param instance the receiver's instance; a later instance may have lost its disk again
-   * @param document the minimum configuration version that the receiver must have persisted
+   * @param version the minimum configuration version that the receiver must have persisted
    */
-  record Readmit(long epoch, String instance, DocumentOrder document) implements MemberMessage {
+  record Readmit(long term, String instance, ConfigurationVersion version)
+      implements MemberMessage {
     public Readmit {
-      Require.epoch(epoch, "epoch");
+      Require.epoch(term, "term");
       Require.name(instance, "instance");
-      Require.present(document, "document");
+      Require.present(version, "version");
     }
   }
 
   /** Announces that the leader has stepped down, so that its followers elect a new one. */
-  record Resign(long epoch, String why) implements MemberMessage {}
+  record Resign(long term, String reason) implements MemberMessage {}
 
   /**
    * Has a follower store a configuration.
    *
-   * @param number increases with each configuration that the leader sends in this epoch
-   * @param writtenIn the epoch in which it was written
+   * @param number increases with each configuration that the leader sends in this term
+   * @param cibTerm the term in which it was written
    * @param cib without status
    */
-  record Replicate(long epoch, long number, long writtenIn, Element cib) implements MemberMessage {
+  record Replicate(long term, long number, long cibTerm, Element cib) implements MemberMessage {
     public Replicate {
       Require.document(cib, "cib");
     }
@@ -223,15 +229,15 @@ public sealed interface MemberMessage extends Message {
    *
    * @param problem why it failed; null on success
    */
-  record StoredBy(long epoch, long number, String problem) implements MemberMessage {}
+  record ReplicateResponse(long term, long number, String problem) implements MemberMessage {}
 
   /**
    * Checks whether the receiver, which may run a different version, can use new policies.
    *
-   * @param number the request number, echoed in {@link PoliciesChecked}
+   * @param number the request number, echoed in {@link CheckPoliciesResponse}
    * @param policies the policies element from the configuration
    */
-  record CheckPolicies(long epoch, long number, Element policies) implements MemberMessage {
+  record CheckPolicies(long term, long number, Element policies) implements MemberMessage {
     public CheckPolicies {
       Require.present(policies, "policies");
     }
@@ -242,11 +248,11 @@ public sealed interface MemberMessage extends Message {
    *
    * @param problem why the sender cannot use the policies; null if it can
    */
-  record PoliciesChecked(long epoch, long number, String problem) implements MemberMessage {}
+  record CheckPoliciesResponse(long term, long number, String problem) implements MemberMessage {}
 
   /** A full status snapshot, for a follower whose copy is missing or stale. */
-  record StatusFull(StatusCopy status) implements MemberMessage {
-    public StatusFull {
+  record FullStatus(StatusSnapshot status) implements MemberMessage {
+    public FullStatus {
       Require.present(status, "status");
     }
   }
@@ -254,25 +260,25 @@ public sealed interface MemberMessage extends Message {
   /**
    * An incremental status update.
    *
-   * @param number the sequence number, consecutive within the epoch
+   * @param number the sequence number, consecutive within the term
    * @param root the attributes of the CIB root element
    * @param nodes the changes by node
-   * @param gone the names of the nodes whose status was removed
+   * @param removedNodes the names of the nodes whose status was removed
    * @param tickets the tickets if they changed; null otherwise
-   * @param taken the reports that the leader has acknowledged
+   * @param acknowledgements the reports that the leader has acknowledged
    * @param notes new notes
    * @param fencings the most recent fencings if they changed; null otherwise
    * @param settled whether the leader has no pending actions or decisions
    * @param findings the results of background analysis if they changed; null otherwise
    */
   record StatusUpdate(
-      long epoch,
+      long term,
       long number,
       Element root,
       List<NodeChange> nodes,
-      List<String> gone,
+      List<String> removedNodes,
       Element tickets,
-      List<Taken> taken,
+      List<ReportAck> acknowledgements,
       List<String> notes,
       List<Reply.Fencing> fencings,
       boolean settled,
@@ -281,26 +287,26 @@ public sealed interface MemberMessage extends Message {
     public StatusUpdate {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
-      gone = Require.copyOrEmpty(gone, "gone"); // not sent by older leaders
-      taken = Require.all(taken, "taken");
+      removedNodes = Require.copyOrEmpty(removedNodes, "removedNodes"); // not sent by older leaders
+      acknowledgements = Require.all(acknowledgements, "acknowledgements");
       notes = Require.all(notes, "notes");
       fencings = fencings == null ? null : Require.all(fencings, "fencings");
     }
   }
 
   /** Requests a full status snapshot after the sender missed an update. */
-  record Resync(long epoch) implements MemberMessage {}
+  record Resync(long term) implements MemberMessage {}
 
   /** Forwards a client's command to the leader. */
-  record Forward(long id, Command command) implements MemberMessage {
-    public Forward {
+  record ForwardRequest(long id, Command command) implements MemberMessage {
+    public ForwardRequest {
       Require.present(command, "command");
     }
   }
 
-  /** The reply to a {@link Forward}. */
-  record Answered(long id, Reply reply) implements MemberMessage {
-    public Answered {
+  /** The reply to a {@link ForwardRequest}. */
+  record ForwardResponse(long id, Reply reply) implements MemberMessage {
+    public ForwardResponse {
       Require.present(reply, "reply");
     }
   }
@@ -309,11 +315,13 @@ public sealed interface MemberMessage extends Message {
    * Reports an event on the sender's node.
    *
    * @param instance the sender's instance
-   * @param number the sequence number, which the leader acknowledges with {@link Taken}
+   * @param number the sequence number, which the leader acknowledges with {@link ReportAck}
    * @param event the event
-   * @param about for a fencing, the instance that ran on the target when it began; null if unknown
+   * @param targetInstance for a fencing, the instance that ran on the target when it began; null if
+   *     unknown
    */
-  record Report(String instance, long number, Event event, String about) implements MemberMessage {
+  record Report(String instance, long number, Event event, String targetInstance)
+      implements MemberMessage {
     public Report {
       Require.name(instance, "instance");
       Require.present(event, "event");
@@ -334,7 +342,7 @@ public sealed interface MemberMessage extends Message {
    * Announces that an instance was fenced. If it is still running, it must exit, because its
    * resources are being started elsewhere.
    */
-  record FencedInstance(long epoch, String node, String instance) implements MemberMessage {
+  record FencedInstance(long term, String node, String instance) implements MemberMessage {
     public FencedInstance {
       Require.name(node, "node");
       Require.name(instance, "instance");
@@ -345,15 +353,15 @@ public sealed interface MemberMessage extends Message {
    * Announces that a follower, permitted to leave by {@code LetLeave}, runs no resources and
    * accepts no further actions. From then on, its absence is not treated as a failure.
    */
-  record Farewell(long epoch, String instance) implements MemberMessage {
-    public Farewell {
+  record LeaveRequest(long term, String instance) implements MemberMessage {
+    public LeaveRequest {
       Require.name(instance, "instance");
     }
   }
 
-  /** Acknowledges a {@link Farewell}; the follower may now exit. */
-  record Dismissed(long epoch, String instance) implements MemberMessage {
-    public Dismissed {
+  /** Acknowledges a {@link LeaveRequest}; the follower may now exit. */
+  record LeaveResponse(long term, String instance) implements MemberMessage {
+    public LeaveResponse {
       Require.name(instance, "instance");
     }
   }
@@ -363,37 +371,40 @@ public sealed interface MemberMessage extends Message {
    * leader.
    *
    * @param instance distinguishes this run of its service from earlier ones
-   * @param taken the number of its last report known to be acknowledged by a leader; it retains
-   *     only later reports
-   * @param reported the number of its last report; it will send those after {@code taken}
-   * @param busy the resources that have pending actions on it
+   * @param acknowledged the number of its last report known to be acknowledged by a leader; it
+   *     retains only later reports
+   * @param lastReport the number of its last report; it will send those after {@code
+   *     acknowledgements}
+   * @param busyResources the resources that have pending actions on it
    */
-  record Attend(long epoch, String instance, long taken, long reported, List<String> busy)
+  record RegisterExecutor(
+      long term, String instance, long acknowledged, long lastReport, List<String> busyResources)
       implements MemberMessage {
-    public Attend {
-      Require.epoch(epoch, "epoch");
+    public RegisterExecutor {
+      Require.epoch(term, "term");
       Require.name(instance, "instance");
-      busy = Require.copyOrEmpty(busy, "busy");
+      busyResources = Require.copyOrEmpty(busyResources, "busyResources");
     }
   }
 
   /**
    * Says that the leader counts on an executor, and took its reports.
    *
-   * @param taken the number of the last report that was taken
+   * @param acknowledged the number of the last report that was taken
    * @param noQuorumPolicy the policy that the executor follows if it hears no leader for long
-   * @param missed whether its earlier reports are lost, so that it has to look for what it started
+   * @param reportsLost whether its earlier reports are lost, so that it has to look for what it
+   *     started
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
    */
-  record Attended(
-      long epoch,
+  record RegisterExecutorResponse(
+      long term,
       String instance,
-      long taken,
+      long acknowledged,
       String noQuorumPolicy,
-      boolean missed,
+      boolean reportsLost,
       Boolean storageFencing)
       implements MemberMessage {
-    public Attended {
+    public RegisterExecutorResponse {
       Require.name(instance, "instance");
     }
   }
@@ -403,15 +414,15 @@ public sealed interface MemberMessage extends Message {
    * that may run there. From then on, it can derive what is running from the actions it has
    * executed.
    */
-  record Probed(long epoch, String instance) implements MemberMessage {
-    public Probed {
+  record ExecutorProbed(long term, String instance) implements MemberMessage {
+    public ExecutorProbed {
       Require.name(instance, "instance");
     }
   }
 
   /** Acknowledges the reports of an instance up to the given number. */
-  record Taken(String node, String instance, long number) {
-    public Taken {
+  record ReportAck(String node, String instance, long number) {
+    public ReportAck {
       Require.name(node, "node");
       Require.name(instance, "instance");
     }
@@ -423,16 +434,16 @@ public sealed interface MemberMessage extends Message {
    * @param head the {@code node_state} element, without children
    * @param attributes the {@code transient_attributes} element; null if there is none
    * @param histories all {@code lrm_resource} elements
-   * @param stampEpoch the last epoch in which the node was known for certain to be up or down
-   * @param stampNumber the number of that update
+   * @param confirmedTerm the last term in which the node was known for certain to be up or down
+   * @param confirmedNumber the number of that update
    */
-  record NodeCopy(
+  record NodeSnapshot(
       Element head,
       Element attributes,
       List<Element> histories,
-      long stampEpoch,
-      long stampNumber) {
-    public NodeCopy {
+      long confirmedTerm,
+      long confirmedNumber) {
+    public NodeSnapshot {
       Require.name(Require.present(head, "head").get("uname"), "uname");
       histories = Require.all(histories, "histories");
     }
@@ -445,42 +456,42 @@ public sealed interface MemberMessage extends Message {
   /**
    * The changes to a node's state.
    *
-   * @param head as in {@link NodeCopy}
+   * @param head as in {@link NodeSnapshot}
    * @param attributes the {@code transient_attributes} element, even if unchanged; null if there is
    *     none
    * @param histories the changed {@code lrm_resource} elements
-   * @param forgotten the ids of the removed histories
+   * @param removedHistories the ids of the removed histories
    */
   record NodeChange(
       Element head,
       Element attributes,
       List<Element> histories,
-      List<String> forgotten,
-      long stampEpoch,
-      long stampNumber) {
+      List<String> removedHistories,
+      long confirmedTerm,
+      long confirmedNumber) {
     public NodeChange {
       Require.name(Require.present(head, "head").get("uname"), "uname");
       histories = Require.all(histories, "histories");
-      forgotten = Require.all(forgotten, "forgotten");
+      removedHistories = Require.all(removedHistories, "removedHistories");
     }
   }
 
   /** A full snapshot of the cluster status. See {@link StatusUpdate} for the shared fields. */
-  record StatusCopy(
-      long epoch,
+  record StatusSnapshot(
+      long term,
       long number,
       Element root,
-      List<NodeCopy> nodes,
+      List<NodeSnapshot> nodes,
       Element tickets,
-      List<Taken> taken,
+      List<ReportAck> acknowledgements,
       List<String> notes,
       List<Reply.Fencing> fencings,
       boolean settled,
       Reply.Findings findings) {
-    public StatusCopy {
+    public StatusSnapshot {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
-      taken = Require.all(taken, "taken");
+      acknowledgements = Require.all(acknowledgements, "acknowledgements");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
       findings = findings == null ? Reply.Findings.NONE : findings;

@@ -20,10 +20,10 @@ public sealed interface MemberOutput {
   /**
    * Returns the input to pass to the member if execution of this output cannot be started.
    *
-   * @param why a one-line reason
+   * @param reason a one-line reason
    * @return the input; null if the member does not expect one
    */
-  default MemberInput undone(String why) {
+  default MemberInput failureInput(String reason) {
     return null;
   }
 
@@ -34,31 +34,32 @@ public sealed interface MemberOutput {
   record Broadcast(Message message) implements MemberOutput {}
 
   /**
-   * Sends a vote request to the witness at an address; {@link MemberInput.WitnessAnswered} may
+   * Sends a vote request to the witness at an address; {@link MemberInput.WitnessResponded} may
    * follow.
    */
-  record AskWitness(String address, WitnessMessage.AskVote question) implements MemberOutput {}
+  record SendToWitness(String address, WitnessMessage.WitnessVoteRequest request)
+      implements MemberOutput {}
 
   /** Persists the CIB; the response is a {@link MemberInput.Stored} with the same ticket. */
-  record Store(long ticket, MemberDocument document) implements MemberOutput {
+  record Store(long writeId, MemberDocument document) implements MemberOutput {
     @Override
-    public MemberInput undone(String why) {
-      return new MemberInput.NotStored(ticket, why);
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.StoreFailed(writeId, reason);
     }
   }
 
   /**
    * Requests a decision for a snapshot. The response is a {@link MemberInput.Decided} or {@link
-   * MemberInput.Undecided} with the same number, within a deadline set by the service. The member
-   * does not modify the snapshot until then. A later request supersedes an earlier one.
+   * MemberInput.DecisionFailed} with the same number, within a deadline set by the service. The
+   * member does not modify the snapshot until then. A later request supersedes an earlier one.
    *
    * @param policies the user policy set to use, as named in {@link MemberInput.PoliciesLoaded};
    *     null to use only the built-in policies
    */
-  record Decide(long question, ClusterSnapshot snapshot, String policies) implements MemberOutput {
+  record Decide(long requestId, ClusterSnapshot snapshot, String policies) implements MemberOutput {
     @Override
-    public MemberInput undone(String why) {
-      return new MemberInput.Undecided(question, why);
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.DecisionFailed(requestId, reason);
     }
   }
 
@@ -68,23 +69,24 @@ public sealed interface MemberOutput {
    *
    * @param policies the policies element from a configuration
    */
-  record CheckPolicies(long question, Element policies) implements MemberOutput {
+  record CheckPolicies(long requestId, Element policies) implements MemberOutput {
     @Override
-    public MemberInput undone(String why) {
-      return new MemberInput.PoliciesChecked(question, why);
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.PoliciesChecked(requestId, reason);
     }
   }
 
-  /** Makes the local executor reject actions from epochs before this newly promised one. */
-  record Obey(long epoch) implements MemberOutput {}
+  /** Makes the local executor reject actions from terms before this newly promised one. */
+  record AdvanceTerm(long term) implements MemberOutput {}
 
-  /** Dispatches an action to the local executor, which also checks the epoch. */
-  record Perform(Effect.PerformOperation order) implements MemberOutput {
+  /** Dispatches an action to the local executor, which also checks the term. */
+  record Perform(Effect.PerformOperation action) implements MemberOutput {
     @Override
-    public MemberInput undone(String why) {
-      OperationResult failed = OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, why);
-      return new MemberInput.Happened(
-          new Event.OperationFinished(order.key(), order.node(), order.request(), failed));
+    public MemberInput failureInput(String reason) {
+      OperationResult failed =
+          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
+      return new MemberInput.LocalEvent(
+          new Event.OperationFinished(action.key(), action.node(), action.request(), failed));
     }
   }
 
@@ -94,12 +96,12 @@ public sealed interface MemberOutput {
    *
    * @param proposed the CIB whose devices to use; null for the stored one
    */
-  record Fence(Effect.FenceNode order, Element proposed) implements MemberOutput {
+  record Fence(Effect.FenceNode action, Element proposed) implements MemberOutput {
     @Override
-    public MemberInput undone(String why) {
-      FencingResult failed = new FencingResult(FencingResult.Outcome.FAILED, why, null);
-      return new MemberInput.Happened(
-          new Event.FencingFinished(order.key(), order.request(), failed));
+    public MemberInput failureInput(String reason) {
+      FencingResult failed = new FencingResult(FencingResult.Outcome.FAILED, reason, null);
+      return new MemberInput.LocalEvent(
+          new Event.FencingFinished(action.key(), action.request(), failed));
     }
   }
 
@@ -107,7 +109,7 @@ public sealed interface MemberOutput {
   record EndWatchdogWait(String node) implements MemberOutput {}
 
   /** Sends a response to a client. */
-  record Answer(long request, Reply reply) implements MemberOutput {}
+  record ClientResponse(long request, Reply reply) implements MemberOutput {}
 
   /**
    * Sets a timer, replacing any with the same name. {@link MemberInput.TimerFired} follows on
@@ -124,14 +126,14 @@ public sealed interface MemberOutput {
    *
    * @param clean whether its resources have stopped; if not, the service must exit immediately
    */
-  record Leave(boolean clean, String why) implements MemberOutput {
+  record Leave(boolean clean, String reason) implements MemberOutput {
     /** The exit reason of a fenced node. Its service must not be restarted automatically. */
     public static final String FENCED =
-        "this node was fenced, or confirmed to be down, and must not go on; reboot it";
+        "this node was fenced or confirmed to be down, and must stop; reboot it";
 
     /** Returns whether the node leaves because it was fenced. */
     public boolean fenced() {
-      return why.equals(FENCED);
+      return reason.equals(FENCED);
     }
   }
 
@@ -147,7 +149,7 @@ public sealed interface MemberOutput {
   record Alert(AlertEvent event) implements MemberOutput {}
 
   /** Publishes a decision, its completion or a note to the log and to {@code --watch}. */
-  record Tell(Effect effect) implements MemberOutput {}
+  record Publish(Effect effect) implements MemberOutput {}
 
   /**
    * Stores the input of a decision as a file (L-12).
@@ -157,7 +159,7 @@ public sealed interface MemberOutput {
    * @param limit the number of files to keep in the series; 0 for none, -1 for all
    * @param cib the input CIB, with the time of the decision as {@code execution-date}
    */
-  record KeepInput(long decision, String series, int limit, Element cib) implements MemberOutput {}
+  record SaveInput(long decision, String series, int limit, Element cib) implements MemberOutput {}
 
   /**
    * Probes the resources that were started on this node and not stopped, and reports those that are
@@ -165,10 +167,10 @@ public sealed interface MemberOutput {
    *
    * @param instance this node's service instance, used in the keys of the reports
    */
-  record LookForStarted(String instance) implements MemberOutput {}
+  record ProbeStarted(String instance) implements MemberOutput {}
 
   /** Publishes a change of the members or their addresses, so that messages can reach them. */
-  record KnowMembers(Members members) implements MemberOutput {}
+  record UpdateMembers(Members members) implements MemberOutput {}
 
   /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */
   record SetFailureTimeout(FailureTimeout timeout) implements MemberOutput {}

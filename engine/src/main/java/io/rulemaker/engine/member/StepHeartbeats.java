@@ -16,23 +16,22 @@ public final class StepHeartbeats {
   static final long MAX_STEP_DURATION_MS = 20_000;
 
   private MemberMessage.Heartbeat last;
-  private long beganMs;
+  private long startedMs;
   private boolean busy;
 
-  /** Records the start of a step. */
   public synchronized void recordStepStart(long nowMs) {
-    beganMs = nowMs;
+    startedMs = nowMs;
     busy = true;
   }
 
   /** Observes a member output to track whether the member is the leader. */
   public synchronized void saw(MemberOutput output) {
     if (output instanceof MemberOutput.Broadcast cast
-        && cast.message() instanceof MemberMessage.Heartbeat beat) {
-      last = beat;
+        && cast.message() instanceof MemberMessage.Heartbeat heartbeat) {
+      last = heartbeat;
     } else if (output instanceof MemberOutput.Send send
-        && send.message() instanceof MemberMessage.Heartbeat beat) {
-      last = beat; // the first heartbeat to a new follower, which lists that follower
+        && send.message() instanceof MemberMessage.Heartbeat heartbeat) {
+      last = heartbeat; // the first heartbeat to a new follower, which lists that follower
     } else if (output instanceof MemberOutput.CancelTimer timer
         && timer.timer().equals(Timers.HEARTBEAT)) {
       last = null;
@@ -50,19 +49,19 @@ public final class StepHeartbeats {
    * @return null if no step is running, the step hangs, or the member is not the leader
    */
   public synchronized Message due(long nowMs) {
-    boolean hangs = nowMs - beganMs > MAX_STEP_DURATION_MS;
+    boolean hangs = nowMs - startedMs > MAX_STEP_DURATION_MS;
     if (!busy || last == null || hangs) {
       return null;
     }
     return new MemberMessage.Heartbeat(
-        last.epoch(),
+        last.term(),
         nowMs,
         last.followers(),
         last.quorate(),
-        last.sawAll(),
-        last.document(),
-        last.status(),
-        last.fenced(),
+        last.allMembersSeen(),
+        last.version(),
+        last.statusNumber(),
+        last.fencingTargets(),
         last.leaseMs(),
         last.watchdogsReleased());
   }

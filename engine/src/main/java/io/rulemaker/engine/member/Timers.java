@@ -12,16 +12,16 @@ public final class Timers {
   public static final String ELECTION = "election";
 
   /** The timeout for responses to a vote request. */
-  public static final String VOTE_REQUEST = "claim";
+  public static final String VOTE_REQUEST = "vote request";
 
   /** The timeout for a quorum to confirm a leader whose lease is in doubt. */
-  public static final String CONFIRM_LEASE = "prove";
+  public static final String CONFIRM_LEASE = "confirm lease";
 
   /** The timeout for a node that is shutting down to stop its resources. */
   public static final String ESCALATION = "escalation";
 
-  /** The timeout for the leader to acknowledge a {@code Farewell}. */
-  public static final String LEAVE_REQUEST = "farewell";
+  /** The timeout for the leader to acknowledge a {@code LeaveRequest}. */
+  public static final String LEAVE_REQUEST = "leave request";
 
   /** Triggers a recovering member's next announcement of its state. */
   public static final String RECOVERY = "recovery";

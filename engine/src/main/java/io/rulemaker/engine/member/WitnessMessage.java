@@ -10,29 +10,29 @@ public sealed interface WitnessMessage extends Message {
    * Requests, renews or releases the witness's vote.
    *
    * @param node the requesting member
-   * @param epoch the epoch in which it is leader or candidate, or {@link #POLL}
+   * @param term the term in which it is leader or candidate, or {@link #POLL}
    * @param leaseMs how long the vote is reserved for this member, in ms; 0 releases it
-   * @param document the version of the member's configuration
-   * @param keep the minimum configuration version required for future votes; null to leave it
+   * @param version the version of the member's configuration
+   * @param minVersion the minimum configuration version required for future votes; null to leave it
    *     unchanged
    * @param sentMs the send time on the member's clock; echoed in the response
    */
-  record AskVote(
+  record WitnessVoteRequest(
       String node,
-      long epoch,
+      long term,
       long leaseMs,
-      DocumentOrder document,
-      DocumentOrder keep,
+      ConfigurationVersion version,
+      ConfigurationVersion minVersion,
       long sentMs)
       implements WitnessMessage {
-    /** Special epoch value that queries the witness's state without requesting its vote. */
+    /** Special term value that queries the witness's state without requesting its vote. */
     public static final long POLL = 0;
 
-    public AskVote {
+    public WitnessVoteRequest {
       Require.name(node, "node");
-      Require.epoch(epoch, "epoch");
+      Require.epoch(term, "term");
       Require.nonNegative(leaseMs, "leaseMs");
-      Require.present(document, "document");
+      Require.present(version, "version");
     }
   }
 
@@ -40,28 +40,28 @@ public sealed interface WitnessMessage extends Message {
    * The witness's response.
    *
    * @param witness the identity of the witness, which changes if its disk is lost
-   * @param asked the requested epoch
+   * @param term the requested term
    * @param sentMs the send time from the request
    * @param refusal why the vote was refused; null if it was granted and persisted
-   * @param promised the highest epoch in which the vote was granted
+   * @param votedTerm the highest term in which the vote was granted
    * @param holder the member that last held the vote; null if none
    * @param heldMs the holder's remaining lease, in ms; 0 if another member could get the vote
-   * @param kept the minimum configuration version required to get the vote
+   * @param minVersion the minimum configuration version required to get the vote
    */
-  record VoteAnswer(
+  record WitnessVoteResponse(
       String witness,
-      long asked,
+      long term,
       long sentMs,
       Refusal refusal,
-      long promised,
+      long votedTerm,
       String holder,
       long heldMs,
-      DocumentOrder kept)
+      ConfigurationVersion minVersion)
       implements WitnessMessage {
-    public VoteAnswer {
+    public WitnessVoteResponse {
       Require.name(witness, "witness");
-      Require.epoch(promised, "promised");
-      Require.present(kept, "kept");
+      Require.epoch(votedTerm, "votedTerm");
+      Require.present(minVersion, "minVersion");
     }
   }
 
@@ -71,9 +71,9 @@ public sealed interface WitnessMessage extends Message {
     HELD,
     /** The member's configuration is older than one that was committed with the witness's vote. */
     OUTDATED,
-    /** The vote was already granted in a higher epoch. */
-    OUTBID,
-    /** The request contains an epoch that no cluster can have reached. */
+    /** The vote was already granted in a higher term. */
+    STALE_TERM,
+    /** The request contains a term that no cluster can have reached. */
     IMPLAUSIBLE
   }
 }

@@ -37,7 +37,7 @@ class ControllerTest extends ControllerSteps {
     cluster(false);
     assertEquals(2, open.size());
     assertTrue(open.stream().allMatch(order -> order.request().task().equals("monitor")));
-    assertTrue(open.stream().allMatch(order -> order.epoch() == 7));
+    assertTrue(open.stream().allMatch(order -> order.term() == 7));
     run();
     assertTrue(controller.idle());
     assertTrue(status().contains("id=\"db_last_0\" operation_key=\"db_start_0\""), status());

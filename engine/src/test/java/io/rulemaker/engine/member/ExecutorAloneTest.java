@@ -111,7 +111,7 @@ class ExecutorAloneTest {
     assertNull(x.left);
     assertEquals(List.of("stop db"), x.wanted());
     x.ended(x.next(), ExitCode.OK);
-    assertTrue(x.left.clean(), x.left.why());
+    assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -120,7 +120,7 @@ class ExecutorAloneTest {
     x.askedToLeave();
     assertEquals(List.of("stop db"), x.wanted());
     x.ended(x.next(), ExitCode.OK);
-    assertTrue(x.left.clean(), x.left.why());
+    assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -128,16 +128,16 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").alone();
     x.askedToLeave();
     x.ended(x.next(), ExitCode.OK);
-    assertFalse(x.left.clean(), x.left.why());
+    assertFalse(x.left.clean(), x.left.reason());
   }
 
   @Test
   void ignoresProbeConfirmationForAnotherInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
-    x.hears(new MemberMessage.Probed(LoneExecutor.EPOCH, "x#0"));
+    x.hears(new MemberMessage.ExecutorProbed(LoneExecutor.EPOCH, "x#0"));
     x.alone();
     x.askedToLeave();
-    assertFalse(x.left.clean(), x.left.why());
+    assertFalse(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -148,7 +148,7 @@ class ExecutorAloneTest {
     x.askedToLeave();
     assertEquals(List.of("stop db"), x.wanted());
     x.ended(x.next(), ExitCode.OK);
-    assertTrue(x.left.clean(), x.left.why());
+    assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -158,7 +158,7 @@ class ExecutorAloneTest {
     x.alone();
     x.askedToLeave();
     x.ended(x.next(), TIMED_OUT);
-    assertFalse(x.left.clean(), x.left.why());
+    assertFalse(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -169,7 +169,7 @@ class ExecutorAloneTest {
     assertNull(x.left);
     x.ended(x.next(), TIMED_OUT);
     assertFalse(x.left.clean());
-    assertTrue(x.left.why().contains("[db]"), x.left.why());
+    assertTrue(x.left.reason().contains("[db]"), x.left.reason());
   }
 
   @Test
@@ -180,7 +180,7 @@ class ExecutorAloneTest {
     assertNull(x.left);
     x.ended(start, ExitCode.OK);
     x.ended(x.next(), ExitCode.OK);
-    assertTrue(x.left.clean(), x.left.why());
+    assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -189,7 +189,7 @@ class ExecutorAloneTest {
     x.ended(x.ordered("monitor", "db"), TIMED_OUT);
     x.releasedExecutors();
     assertEquals(List.of(), x.wanted());
-    assertTrue(x.left.clean(), x.left.why());
+    assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
@@ -201,14 +201,15 @@ class ExecutorAloneTest {
     assertNull(x.left, "the leader decides now");
     x.sent.clear();
     x.hears(
-        new MemberMessage.Attended(
+        new MemberMessage.RegisterExecutorResponse(
             LoneExecutor.EPOCH + 64, x.instance(), 0, "ignore", false, false));
     Command wish = new Command.Happen(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
             .filter(
                 each ->
-                    each instanceof MemberMessage.Forward message && message.command().equals(wish))
+                    each instanceof MemberMessage.ForwardRequest message
+                        && message.command().equals(wish))
             .findAny()
             .orElse(null));
   }
@@ -223,7 +224,7 @@ class ExecutorAloneTest {
     x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
     assertFalse(x.looksForStarted);
     x.hears(
-        new MemberMessage.Attended(
+        new MemberMessage.RegisterExecutorResponse(
             LoneExecutor.EPOCH + 64, x.instance(), 1, "ignore", true, false));
     assertTrue(x.looksForStarted);
   }

@@ -61,12 +61,14 @@ final class LoneExecutor {
    */
   LoneExecutor(String noQuorumPolicy) {
     acceptsLeaderEpoch(EPOCH);
-    hears(new MemberMessage.Attended(EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
+    hears(
+        new MemberMessage.RegisterExecutorResponse(
+            EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
   }
 
   /** Delivers a view and heartbeats from the leader in the given epoch. */
   void acceptsLeaderEpoch(long epoch) {
-    step(new MemberInput.Viewed(new ClusterView(++views, List.of("a", "x"))));
+    step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("a", "x"))));
     MemberMessage.Heartbeat beat =
         new MemberMessage.Heartbeat(
             epoch,
@@ -74,7 +76,7 @@ final class LoneExecutor {
             List.of("a"),
             true,
             true,
-            new DocumentOrder(0, 0, 0, 0),
+            new ConfigurationVersion(0, 0, 0, 0),
             0,
             List.of(),
             1_000,
@@ -89,12 +91,12 @@ final class LoneExecutor {
 
   /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
-    hears(new MemberMessage.Probed(EPOCH, node.instance()));
+    hears(new MemberMessage.ExecutorProbed(EPOCH, node.instance()));
     return this;
   }
 
   void hears(Message message) {
-    step(new MemberInput.Heard("a", message));
+    step(new MemberInput.MessageReceived("a", message));
   }
 
   /** Dispatches an action from the leader and returns it, still pending. */
@@ -125,7 +127,7 @@ final class LoneExecutor {
 
   void ended(PerformOperation order, OperationResult result) {
     step(
-        new MemberInput.Happened(
+        new MemberInput.LocalEvent(
             new Event.OperationFinished(order.key(), order.node(), order.request(), result)));
   }
 
@@ -137,14 +139,14 @@ final class LoneExecutor {
 
   /** Isolates the executor until it applies the no-quorum policy. */
   LoneExecutor alone() {
-    step(new MemberInput.Viewed(new ClusterView(++views, List.of("x"))));
+    step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("x"))));
     nowMs += TIMEOUT_MS;
     step(new MemberInput.TimerFired("alone"));
     return this;
   }
 
   void askedToLeave() {
-    step(new MemberInput.Asked(1, new Command.Happen(new Event.ShutdownRequested("x"))));
+    step(new MemberInput.ClientRequest(1, new Command.Happen(new Event.ShutdownRequested("x"))));
   }
 
   void releasedExecutors() {
@@ -163,15 +165,15 @@ final class LoneExecutor {
     nowMs++;
     for (MemberOutput output : node.step(input, nowMs)) {
       if (output instanceof MemberOutput.Perform perform) {
-        orders.add(perform.order());
-      } else if (output instanceof MemberOutput.LookForStarted) {
+        orders.add(perform.action());
+      } else if (output instanceof MemberOutput.ProbeStarted) {
         looksForStarted = true;
       } else if (output instanceof MemberOutput.Send send) {
         sent.add(send.message());
       } else if (output instanceof MemberOutput.Leave leave) {
         left = leave;
       } else if (output instanceof MemberOutput.Store store) {
-        step(new MemberInput.Stored(store.ticket()));
+        step(new MemberInput.Stored(store.writeId()));
       }
     }
   }

@@ -18,7 +18,7 @@ class StepHeartbeatsTest {
         List.of("a", "b"),
         true,
         true,
-        new DocumentOrder(0, epoch, 1, 0),
+        new ConfigurationVersion(0, epoch, 1, 0),
         7,
         List.of("d"),
         1_000,
@@ -32,10 +32,10 @@ class StepHeartbeatsTest {
     stepHeartbeats.recordStepStart(1_200);
     MemberMessage.Heartbeat said =
         assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(1_700));
-    assertEquals(64, said.epoch());
+    assertEquals(64, said.term());
     assertEquals(1_700, said.sentMs(), "an answer to it shows how things are now");
     assertEquals(List.of("a", "b"), said.followers());
-    assertEquals(List.of("d"), said.fenced());
+    assertEquals(List.of("d"), said.fencingTargets());
     stepHeartbeats.ended();
     assertNull(stepHeartbeats.due(1_800));
   }
@@ -50,7 +50,7 @@ class StepHeartbeatsTest {
             List.of("a", "b", "c"),
             true,
             true,
-            new DocumentOrder(0, 64, 1, 0),
+            new ConfigurationVersion(0, 64, 1, 0),
             7,
             List.of(),
             1_000,

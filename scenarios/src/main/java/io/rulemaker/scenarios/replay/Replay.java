@@ -113,9 +113,9 @@ public final class Replay implements Watcher {
   public void stepped(String node, MemberInput input) {
     if (input instanceof MemberInput.Decided answer) {
       reasons = cluster.reasonsOf(answer.decision());
-    } else if (input instanceof MemberInput.Viewed viewed) {
+    } else if (input instanceof MemberInput.ViewChanged viewed) {
       viewed(node, viewed.view().members());
-    } else if (input instanceof MemberInput.Happened happened) {
+    } else if (input instanceof MemberInput.LocalEvent happened) {
       listener.heard(timeMs(), happened.event());
       if (happened.event() instanceof Event.OperationFinished end
           && end.result().status() != ExecutionStatus.CANCELLED) {

@@ -383,7 +383,8 @@ public final class SimulatedMachine {
   public void left(MemberOutput.Leave leave) {
     cluster
         .trace()
-        .tell(name, () -> "leaves " + (leave.clean() ? "clean" : "at once") + ": " + leave.why());
+        .tell(
+            name, () -> "leaves " + (leave.clean() ? "clean" : "at once") + ": " + leave.reason());
     cluster.watcher().left(name, leave);
   }
 }

@@ -104,7 +104,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             later(),
             report -> {
               if (!isRecorded(report)) {
-                take(new MemberInput.Happened(report));
+                take(new MemberInput.LocalEvent(report));
               }
             });
     this.fencer = new LocalFencer(deviceFencer(), later(), this::fenced);
@@ -206,13 +206,13 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
           }
           seen = view.members();
           connections.see(seen);
-          step(new MemberInput.Viewed(view));
+          step(new MemberInput.ViewChanged(view));
         });
   }
 
   @Override
   public void received(String sender, Message message) {
-    take(new MemberInput.Heard(sender, message));
+    take(new MemberInput.MessageReceived(sender, message));
   }
 
   @Override
@@ -224,12 +224,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   public void ask(Command command, Consumer<Reply> whenAnswered) {
     long request = ++requests;
     clients.put(request, whenAnswered);
-    take(new MemberInput.Asked(request, command));
+    take(new MemberInput.ClientRequest(request, command));
   }
 
   /** Reports an event on this machine. */
   public void happened(Event event) {
-    take(new MemberInput.Happened(event));
+    take(new MemberInput.LocalEvent(event));
   }
 
   /** Pauses or resumes the process. Inputs are queued while it is paused. */
@@ -297,12 +297,14 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     Watcher watcher = machine.cluster().watcher();
     watcher.stepped(machine.name(), input);
     machine.cluster().stepped();
-    if (input instanceof MemberInput.Heard heard) {
+    if (input instanceof MemberInput.MessageReceived heard) {
       tell(() -> "hears from " + heard.sender() + ": " + TraceFormatter.of(heard.message()));
     } else {
       tell(() -> "takes " + TraceFormatter.of(input));
     }
-    relays = input instanceof MemberInput.Heard heard && !heard.sender().equals(machine.name());
+    relays =
+        input instanceof MemberInput.MessageReceived heard
+            && !heard.sender().equals(machine.name());
     carryOut(member.step(input, machine.nowMs()));
     end.lead(member.supersedesOtherLeaders());
   }
@@ -325,12 +327,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
           scheduleDecisionResult(
               machine.cluster().decisionMs(),
               wish,
-              () -> new MemberInput.Undecided(wish.question(), "a rule failed"));
+              () -> new MemberInput.DecisionFailed(wish.requestId(), "a rule failed"));
       case HANGS ->
           scheduleDecisionResult(
               DECISION_TIMEOUT_MS,
               wish,
-              () -> new MemberInput.Undecided(wish.question(), "no decision in time"));
+              () -> new MemberInput.DecisionFailed(wish.requestId(), "no decision in time"));
       case KILLS ->
           machine
               .power()
@@ -351,12 +353,12 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     PolicySet rules = machine.cluster().simulatedPolicies().written(wish.policies());
     try {
       return new MemberInput.Decided(
-          wish.question(),
+          wish.requestId(),
           rules == null
               ? decider.decide(wish.snapshot())
               : new Scheduler(rules).schedule(wish.snapshot()));
     } catch (PolicyFailure e) {
-      return new MemberInput.Undecided(wish.question(), e.getMessage());
+      return new MemberInput.DecisionFailed(wish.requestId(), e.getMessage());
     }
   }
 
@@ -398,33 +400,33 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Broadcast cast) {
       watcher.sent(this, cast.message());
       end.members().forEach(name -> end.send(name, cast.message()));
-    } else if (output instanceof MemberOutput.AskWitness ask) {
+    } else if (output instanceof MemberOutput.SendToWitness ask) {
       SimulatedWitness witness = machine.cluster().witness();
       if (witness != null) { // without a witness, the request goes unanswered
         witness.ask(
             machine.name(),
-            ask.question(),
-            answer -> take(new MemberInput.WitnessAnswered(answer)));
+            ask.request(),
+            answer -> take(new MemberInput.WitnessResponded(answer)));
       }
     } else if (output instanceof MemberOutput.Store store) {
       configuration = store.document().cib();
-      machine.disk().store(store.document(), problem -> stored(store.ticket(), problem));
+      machine.disk().store(store.document(), problem -> stored(store.writeId(), problem));
     } else if (output instanceof MemberOutput.Decide wish) {
       decide(wish);
-    } else if (output instanceof MemberOutput.Obey promise) {
-      executor.obey(promise.epoch());
+    } else if (output instanceof MemberOutput.AdvanceTerm promise) {
+      executor.obey(promise.term());
     } else if (output instanceof MemberOutput.Perform perform) {
       if (!relays) {
-        watcher.sent(this, perform.order());
+        watcher.sent(this, perform.action());
       }
       watcher.ordered(
-          member instanceof ExecutorNode node ? node.instance() : null, perform.order());
-      executor.perform(perform.order());
+          member instanceof ExecutorNode node ? node.instance() : null, perform.action());
+      executor.perform(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {
       fence(fence);
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
       fencer.cancelWatchdogWait(wait.node());
-    } else if (output instanceof MemberOutput.Answer answer) {
+    } else if (output instanceof MemberOutput.ClientResponse answer) {
       Consumer<Reply> client = clients.remove(answer.request());
       if (client != null) {
         client.accept(answer.reply());
@@ -445,15 +447,15 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       }
       end(true);
       machine.left(leave);
-    } else if (output instanceof MemberOutput.Tell tell) {
+    } else if (output instanceof MemberOutput.Publish tell) {
       watcher.told(this, tell.effect());
-    } else if (output instanceof MemberOutput.LookForStarted wish) {
+    } else if (output instanceof MemberOutput.ProbeStarted wish) {
       executor.probeStartedResources(wish.instance());
-    } else if (output instanceof MemberOutput.KnowMembers news) {
+    } else if (output instanceof MemberOutput.UpdateMembers news) {
       machine.know(news.members());
     } else if (output instanceof MemberOutput.CheckPolicies wish) {
       check(wish);
-    } else if (output instanceof MemberOutput.KeepInput input) {
+    } else if (output instanceof MemberOutput.SaveInput input) {
       lastInput = new Input(input.cib(), Long.parseLong(input.cib().get("execution-date")));
     }
   }
@@ -464,7 +466,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       String problem =
           ConfiguredPolicies.problem(wish.policies(), List.of())
               .orElse(policies.problemOn(machine.name()));
-      take(new MemberInput.PoliciesChecked(wish.question(), problem));
+      take(new MemberInput.PoliciesChecked(wish.requestId(), problem));
     }
   }
 
@@ -472,7 +474,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     take(
         problem == null
             ? new MemberInput.Stored(ticket)
-            : new MemberInput.NotStored(ticket, problem));
+            : new MemberInput.StoreFailed(ticket, problem));
   }
 
   /** Returns the production fencer, with simulated agent processes. */
@@ -492,10 +494,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   private void fence(MemberOutput.Fence fence) {
     Watcher watcher = machine.cluster().watcher();
     if (!relays) {
-      watcher.sent(this, fence.order());
+      watcher.sent(this, fence.action());
     }
-    watcher.fencing(this, fence.order());
-    fencer.fence(fence.order(), fence.proposed());
+    watcher.fencing(this, fence.action());
+    fencer.fence(fence.action(), fence.proposed());
   }
 
   private void fenced(Event.FencingFinished report) {

@@ -1,8 +1,8 @@
 package io.rulemaker.scenarios.virtual;
 
 import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.member.WitnessMessage.AskVote;
-import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.engine.member.voter.Witness;
 import io.rulemaker.engine.member.voter.Witness.WitnessState;
 import java.util.HashMap;
@@ -42,13 +42,14 @@ public final class SimulatedWitness {
   }
 
   /** Delivers a member's vote request. A response is not guaranteed. */
-  void ask(String node, AskVote question, Consumer<VoteAnswer> whenAnswered) {
+  void ask(String node, WitnessVoteRequest question, Consumer<WitnessVoteResponse> whenAnswered) {
     after(
         () -> {
           if (witness == null || inboundBlocked.contains(node)) {
             return;
           }
-          VoteAnswer answer = witness.answer(question, time.nowMs(), ballot -> disk = ballot);
+          WitnessVoteResponse answer =
+              witness.response(question, time.nowMs(), ballot -> disk = ballot);
           if (answer.refusal() == null) {
             holders.put(Voters.witness(answer.witness()), node);
           }

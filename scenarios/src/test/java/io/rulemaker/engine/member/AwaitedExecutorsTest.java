@@ -213,7 +213,7 @@ class AwaitedExecutorsTest {
       cluster.run(1);
       assertTrue(cluster.placesOf("db").size() < 2, cluster.describe());
     }
-    assertEquals("clean: its resources are gone", x.left);
+    assertEquals("clean: its resources have stopped", x.left);
     cluster.settle();
     assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
     assertEquals(List.of(), cluster.fenced);

@@ -60,7 +60,7 @@ class CibValidatorTest {
   /** This leader and every later one would fail to build an action from such a name. */
   @Test
   void rejectsNamesThatCannotBeUsedInActions() {
-    isRefused("id of a resource", "primitive", "id", " ");
+    isRefused("resource id", "primitive", "id", " ");
     isRefused("longer than [500]", "primitive", "id", "x".repeat(1_020));
     isRefused("name of <op>", "op", "name", "moni\ntor");
   }

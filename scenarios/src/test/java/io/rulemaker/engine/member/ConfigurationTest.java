@@ -240,8 +240,8 @@ class ConfigurationTest {
   void appliesBothConcurrentAttributeIncrements() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     Event increment = new Event.AttributeChanged("b", "hits", "value++");
-    cluster.machine("b").step(new MemberInput.Happened(increment));
-    cluster.machine("c").step(new MemberInput.Happened(increment));
+    cluster.machine("b").step(new MemberInput.LocalEvent(increment));
+    cluster.machine("c").step(new MemberInput.LocalEvent(increment));
     cluster.settle();
     String status = ScriptedCluster.text(cluster.machine("a").state().cib().child("status"));
     assertTrue(status.contains("name=\"hits\" value=\"2\""), status);

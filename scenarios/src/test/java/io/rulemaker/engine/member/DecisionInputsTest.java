@@ -8,7 +8,7 @@ import io.rulemaker.engine.ClusterSnapshot;
 import io.rulemaker.engine.Scheduler;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.MemberOutput.KeepInput;
+import io.rulemaker.engine.member.MemberOutput.SaveInput;
 import io.rulemaker.rules.PolicySet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class DecisionInputsTest {
     return cluster;
   }
 
-  private static KeepInput last(ScriptedCluster cluster) {
+  private static SaveInput last(ScriptedCluster cluster) {
     return cluster.kept.get(cluster.kept.size() - 1);
   }
 
@@ -87,7 +87,7 @@ class DecisionInputsTest {
     ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();
-    for (KeepInput input : cluster.kept) {
+    for (SaveInput input : cluster.kept) {
       long now = Long.parseLong(input.cib().get("execution-date"));
       assertTrue(Math.abs(cluster.nowMs() / 1000 - now) < 60);
       assertFalse(
@@ -98,6 +98,6 @@ class DecisionInputsTest {
               .isEmpty());
     }
     assertEquals(
-        cluster.kept.stream().map(KeepInput::decision).distinct().count(), cluster.kept.size());
+        cluster.kept.stream().map(SaveInput::decision).distinct().count(), cluster.kept.size());
   }
 }

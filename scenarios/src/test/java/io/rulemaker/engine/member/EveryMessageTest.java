@@ -31,7 +31,7 @@ class EveryMessageTest {
   private static void send(ScriptedCluster cluster, String sender, Message message) {
     for (String to : List.of("a", "b", "x")) {
       if (!to.equals(sender)) {
-        cluster.machine(to).step(new MemberInput.Heard(sender, message));
+        cluster.machine(to).step(new MemberInput.MessageReceived(sender, message));
       }
     }
   }
@@ -50,7 +50,8 @@ class EveryMessageTest {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     long epoch = cluster.machine("b").state().epoch();
     if (kind
-        != MemberMessage.Forward.class) { // commands from executors are authorized by ACLs instead
+        != MemberMessage.ForwardRequest
+            .class) { // commands from executors are authorized by ACLs instead
       send(cluster, "y", sample(kind, cluster, "c"));
     }
     send(cluster, "stranger", sample(kind, cluster, "c"));

@@ -222,7 +222,7 @@ class ExecutorNodeTest {
     Reply reply = host.answer(new Command.Happen(new Event.ShutdownRequested(host.name)));
     assertInstanceOf(Reply.Done.class, reply);
     cluster.until(() -> host.left != null);
-    assertEquals("clean: its resources are gone", host.left);
+    assertEquals("clean: its resources have stopped", host.left);
     cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
     cluster.run(5_000);
     assertEquals(List.of(), cluster.fenced);
@@ -244,7 +244,7 @@ class ExecutorNodeTest {
     assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
     assertInstanceOf(Reply.Done.class, host.answer(leave));
     cluster.until(() -> host.left != null);
-    assertTrue(host.left.startsWith("clean: no quorate leader is in touch"), host.left);
+    assertTrue(host.left.startsWith("clean: no quorate leader is connected"), host.left);
   }
 
   /** Only the first of the resources started by the previous executor process has been probed. */
@@ -324,7 +324,7 @@ class ExecutorNodeTest {
     assertEquals(1, cluster.placesOf("db").size());
     long epoch = cluster.machine("b").state().epoch();
     PerformOperation last = cluster.performed.get(cluster.performed.size() - 1);
-    assertEquals(epoch, last.epoch());
+    assertEquals(epoch, last.term());
   }
 
   private static String leader(Machine executor) {

@@ -65,7 +65,7 @@ class FailedStepTest {
   @Test
   void keepsFollowingLeaderAfterInternalError() {
     cluster.toleratesFailures = true;
-    cluster.machine("b").step(new MemberInput.Viewed((ClusterView) null));
+    cluster.machine("b").step(new MemberInput.ViewChanged((ClusterView) null));
     assertEquals(1, cluster.failures.size());
     assertEquals("a", cluster.machine("b").state().leader());
   }

@@ -63,7 +63,7 @@ class FencedExecutorTest {
     Reply.Refused refused =
         assertInstanceOf(Reply.Refused.class, cluster.machine("b").answer(word));
     assertEquals(
-        "[" + host.name + "] is in touch, so it is not down; stop it first", refused.text());
+        "[" + host.name + "] is connected, so it is not down; stop it first", refused.text());
     assertEquals(Set.of(host.name), cluster.placesOf("db"));
     cluster.virtual.fencer().setConfirmDelay(4_000);
     host.powerOff();

@@ -117,8 +117,8 @@ class HealthyQuorumTest {
     cluster.pass(100);
 
     assertEquals(
-        DocumentOrder.of(cluster.machine("n1").disk().durable()),
-        DocumentOrder.of(cluster.machine("n2").disk().durable()));
+        ConfigurationVersion.of(cluster.machine("n1").disk().durable()),
+        ConfigurationVersion.of(cluster.machine("n2").disk().durable()));
   }
 
   @Test
@@ -186,7 +186,7 @@ class HealthyQuorumTest {
     follower.service().ask(new Command.Happen(new Event.HistoryCleared(null, null, true)), r -> {});
     cluster.pass(100);
     Message response =
-        cluster.network().lastMessageOfType(MemberMessage.Answered.class).orElseThrow();
+        cluster.network().lastMessageOfType(MemberMessage.ForwardResponse.class).orElseThrow();
     follower.kill();
     follower.start();
     cluster.pass(10_000);
@@ -205,7 +205,7 @@ class HealthyQuorumTest {
     cluster.machine("n2").service().ask(new Command.FenceNow("n3", "reboot"), reply -> {});
     cluster.pass(100);
     Message command =
-        cluster.network().lastMessageOfType(MemberMessage.Forward.class).orElseThrow();
+        cluster.network().lastMessageOfType(MemberMessage.ForwardRequest.class).orElseThrow();
     cluster.pass(60_000);
     assertEquals(Set.of("n3"), cluster.fencer().drainFencedNodes());
 

@@ -2,8 +2,8 @@ package io.rulemaker.engine.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.Heartbeat;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.scenarios.virtual.Watcher;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 class LateGrantTest implements Watcher {
   private final ScriptedCluster cluster = ScriptedCluster.three(false);
   private final List<Heartbeat> quorateHeartbeats = new ArrayList<>();
-  private Grant delayed;
+  private VoteResponse delayed;
 
   @Override
   public void wanted(String node, MemberOutput output) {
-    if (output instanceof MemberOutput.Send send && send.message() instanceof Grant grant) {
+    if (output instanceof MemberOutput.Send send && send.message() instanceof VoteResponse grant) {
       delayed = grant;
       cluster.machine("a").blind(true);
       cluster.cut("b", "a");
@@ -43,9 +43,9 @@ class LateGrantTest implements Watcher {
     cluster.until(() -> delayed != null);
     cluster.machine("b").powerOff();
     cluster.run(5 * ScriptedCluster.LEASE_MS);
-    assertEquals(leader.state().epoch(), delayed.epoch());
+    assertEquals(leader.state().epoch(), delayed.term());
 
-    leader.step(new MemberInput.Heard("b", delayed));
+    leader.step(new MemberInput.MessageReceived("b", delayed));
     cluster.run(ScriptedCluster.LEASE_MS / 4);
 
     assertEquals(List.of(), quorateHeartbeats);

@@ -202,7 +202,7 @@ class LeaderLossTest {
     cluster.machine("a").pause(false);
     cluster.run(50);
     assertTrue(
-        cluster.performed.stream().allMatch(order -> order.epoch() >= epoch),
+        cluster.performed.stream().allMatch(order -> order.term() >= epoch),
         "an old leader's orders");
     cluster.settle();
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
@@ -326,13 +326,13 @@ class LeaderLossTest {
     cluster.statuses.clear();
     cluster.machine(other).start();
     cluster.settle();
-    MemberMessage.StatusFull first =
+    MemberMessage.FullStatus first =
         cluster.statuses.stream()
             .filter(status -> status.getKey().equals(other))
             .findFirst()
             .orElseThrow()
             .getValue();
-    for (MemberMessage.NodeCopy node : first.status().nodes()) {
+    for (MemberMessage.NodeSnapshot node : first.status().nodes()) {
       boolean begun =
           node.histories().stream()
               .allMatch(history -> ScriptedCluster.text(history).contains("op-status=\"-1\""));

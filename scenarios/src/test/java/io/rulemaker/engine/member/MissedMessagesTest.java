@@ -53,7 +53,7 @@ class MissedMessagesTest {
     ScriptedCluster.Machine other = cluster.machine("c");
     long epoch = leader.state().epoch();
     drop(cluster, leader, other);
-    leader.step(new MemberInput.Happened(new Event.AttributeChanged("a", "rack", "5")));
+    leader.step(new MemberInput.LocalEvent(new Event.AttributeChanged("a", "rack", "5")));
     cluster.run(20);
     assertTrue(knowsRack(leader));
     assertFalse(knowsRack(other));
@@ -69,11 +69,11 @@ class MissedMessagesTest {
    */
   private static void drop(
       ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
-    DocumentOrder order = DocumentOrder.of(leader.disk());
+    ConfigurationVersion order = ConfigurationVersion.of(leader.disk());
     long epoch = leader.state().epoch();
     List<String> rest = List.of("a", "b");
     other.step(
-        new MemberInput.Heard(
+        new MemberInput.MessageReceived(
             "a",
             new MemberMessage.Heartbeat(
                 epoch, cluster.nowMs(), rest, true, true, order, 0, List.of(), 1_000, false)));
@@ -86,7 +86,7 @@ class MissedMessagesTest {
     ScriptedCluster.Machine leader = cluster.machine("a");
     ScriptedCluster.Machine other = cluster.machine("c");
     drop(cluster, leader, other);
-    leader.step(new MemberInput.Happened(new Event.HistoryCleared("db", "c", false)));
+    leader.step(new MemberInput.LocalEvent(new Event.HistoryCleared("db", "c", false)));
     cluster.run(20);
     assertFalse(leader.state().settled(), "a probe is under way");
     cluster.run(4 * ScriptedCluster.LEASE_MS);

@@ -42,7 +42,7 @@ class RepeatedFencingTest {
     assertEquals(Map.of(), fencings(), "what did not help is not repeated");
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(
-        cluster.machine("a").state().notes().toString().contains("was fenced several times"),
+        cluster.machine("a").state().notes().toString().contains("recurred after repeated fencing"),
         cluster.machine("a").state().notes().toString());
 
     assertInstanceOf(

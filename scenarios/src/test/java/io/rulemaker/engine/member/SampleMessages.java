@@ -115,7 +115,7 @@ final class SampleMessages {
     } else if (name.equals("leaseMs")) {
       return ScriptedCluster.LEASE_MS;
     } else if (kind == long.class) {
-      return name.toLowerCase(Locale.ROOT).contains("epoch") ? epoch : 1L;
+      return name.toLowerCase(Locale.ROOT).matches(".*(epoch|term).*") ? epoch : 1L;
     } else if (kind == int.class) {
       return 1;
     } else if (kind == boolean.class || kind == Boolean.class) {

@@ -63,10 +63,10 @@ final class ScriptedCluster implements Watcher {
   final List<Effect.FenceNode> fenced = new ArrayList<>();
 
   /** The full status messages received, each with the name of its receiver. */
-  final List<Map.Entry<String, MemberMessage.StatusFull>> statuses = new ArrayList<>();
+  final List<Map.Entry<String, MemberMessage.FullStatus>> statuses = new ArrayList<>();
 
   /** The decision inputs to be saved, in decision order. */
-  final List<MemberOutput.KeepInput> kept = new ArrayList<>();
+  final List<MemberOutput.SaveInput> kept = new ArrayList<>();
 
   /** The node and policy set of each decision. */
   final List<String> decidedWith = new ArrayList<>();
@@ -391,8 +391,8 @@ final class ScriptedCluster implements Watcher {
 
   @Override
   public void stepped(String node, MemberInput input) {
-    if (input instanceof MemberInput.Heard heard
-        && heard.message() instanceof MemberMessage.StatusFull full) {
+    if (input instanceof MemberInput.MessageReceived heard
+        && heard.message() instanceof MemberMessage.FullStatus full) {
       statuses.add(Map.entry(node, full));
     }
   }
@@ -401,14 +401,14 @@ final class ScriptedCluster implements Watcher {
   public void wanted(String node, MemberOutput output) {
     if (output instanceof MemberOutput.Alert alert) {
       machine(node).alerts.add(alert.event());
-    } else if (output instanceof MemberOutput.KeepInput input) {
+    } else if (output instanceof MemberOutput.SaveInput input) {
       kept.add(input);
     } else if (output instanceof MemberOutput.Decide wish) {
       decidedWith.add(node + " with " + wish.policies());
     } else if (output instanceof MemberOutput.Perform perform) {
-      performed.add(perform.order());
+      performed.add(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {
-      fenced.add(fence.order());
+      fenced.add(fence.action());
     }
   }
 
@@ -422,6 +422,6 @@ final class ScriptedCluster implements Watcher {
 
   @Override
   public void left(String node, MemberOutput.Leave leave) {
-    machine(node).left = (leave.clean() ? "clean: " : "at once: ") + leave.why();
+    machine(node).left = (leave.clean() ? "clean: " : "at once: ") + leave.reason();
   }
 }

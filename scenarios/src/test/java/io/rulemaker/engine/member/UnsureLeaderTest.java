@@ -75,10 +75,11 @@ class UnsureLeaderTest {
     cluster.machine("c").stall(true); // prolongs the election
     cluster.performed.clear();
     leader.step(
-        new MemberInput.Heard(
-            "b", new MemberMessage.Alive(epoch, cluster.nowMs(), "b#2", 0, null, false)));
+        new MemberInput.MessageReceived(
+            "b",
+            new MemberMessage.HeartbeatResponse(epoch, cluster.nowMs(), "b#2", 0, null, false)));
     leader.step(
-        new MemberInput.Happened(
+        new MemberInput.LocalEvent(
             new Event.AttributeChanged("a", "standby", "on"))); // would move db
     cluster.run(100);
     assertEquals(epoch, leader.state().epoch());

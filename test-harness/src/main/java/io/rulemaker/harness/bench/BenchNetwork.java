@@ -130,7 +130,7 @@ final class BenchNetwork implements AutoCloseable {
     station.thread.execute(
         () -> {
           station.questions.put(++station.asked, answer);
-          station.step(new MemberInput.Asked(station.asked, command));
+          station.step(new MemberInput.ClientRequest(station.asked, command));
         });
   }
 
@@ -207,7 +207,7 @@ final class BenchNetwork implements AutoCloseable {
           new LocalExecutor(
               agents,
               later(),
-              report -> thread.execute(() -> step(new MemberInput.Happened(report))));
+              report -> thread.execute(() -> step(new MemberInput.LocalEvent(report))));
     }
 
     Object openChannel() throws LinkException {
@@ -262,14 +262,14 @@ final class BenchNetwork implements AutoCloseable {
           () -> {
             seen = view.members();
             connections.see(seen);
-            step(new MemberInput.Viewed(view));
+            step(new MemberInput.ViewChanged(view));
           });
     }
 
     void handleIncoming(String from, byte[] body) {
       try {
         Message message = wire.read(body).orElseThrow().message();
-        step(new MemberInput.Heard(from, message));
+        step(new MemberInput.MessageReceived(from, message));
       } catch (WireException e) {
         throw new IllegalStateException(e);
       }
@@ -296,20 +296,20 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.Broadcast cast) {
         transmit(null, wire.write(new Envelope(name, 0, cast.message())));
       } else if (output instanceof MemberOutput.Store store) {
-        thread.execute(() -> step(new MemberInput.Stored(store.ticket())));
+        thread.execute(() -> step(new MemberInput.Stored(store.writeId())));
       } else if (output instanceof MemberOutput.Decide wish) {
         thread.execute(
             () ->
-                step(new MemberInput.Decided(wish.question(), scheduler.decide(wish.snapshot()))));
-      } else if (output instanceof MemberOutput.Obey promise) {
-        executor.obey(promise.epoch());
+                step(new MemberInput.Decided(wish.requestId(), scheduler.decide(wish.snapshot()))));
+      } else if (output instanceof MemberOutput.AdvanceTerm promise) {
+        executor.obey(promise.term());
       } else if (output instanceof MemberOutput.Perform perform) {
         if (leads) {
-          channel.confirm(() -> executor.perform(perform.order()));
+          channel.confirm(() -> executor.perform(perform.action()));
         } else {
-          executor.perform(perform.order());
+          executor.perform(perform.action());
         }
-      } else if (output instanceof MemberOutput.Answer answer) {
+      } else if (output instanceof MemberOutput.ClientResponse answer) {
         questions.remove(answer.request()).accept(answer.reply());
       } else if (output instanceof MemberOutput.SetTimer timer) {
         cancel(timer.timer());
@@ -323,10 +323,10 @@ final class BenchNetwork implements AutoCloseable {
                 }));
       } else if (output instanceof MemberOutput.CancelTimer timer) {
         cancel(timer.timer());
-      } else if (output instanceof MemberOutput.Tell tell
+      } else if (output instanceof MemberOutput.Publish tell
           && tell.effect() instanceof Effect.Decided) {
         decisions.incrementAndGet();
-      } else if (output instanceof MemberOutput.Tell tell
+      } else if (output instanceof MemberOutput.Publish tell
           && tell.effect() instanceof Effect.Note note) {
         keep(name + ": " + note.text());
       }

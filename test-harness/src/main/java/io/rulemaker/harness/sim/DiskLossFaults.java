@@ -1,7 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
@@ -92,7 +92,8 @@ final class DiskLossFaults {
   private boolean hasVictimsChanges(SimulatedMachine other) {
     MemberDocument own = victim.disk().durable();
     return own == null
-        || DocumentOrder.of(other.disk().durable()).compareTo(DocumentOrder.of(own)) >= 0;
+        || ConfigurationVersion.of(other.disk().durable()).compareTo(ConfigurationVersion.of(own))
+            >= 0;
   }
 
   private long highestPromiseOfOthers() {

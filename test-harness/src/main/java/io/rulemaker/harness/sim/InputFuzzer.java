@@ -291,7 +291,7 @@ public final class InputFuzzer {
    */
   private static boolean removesMember(Message message) {
     return message instanceof MemberMessage.FencedInstance
-        || message instanceof MemberMessage.Dismissed
+        || message instanceof MemberMessage.LeaveResponse
         || message instanceof Effect.LetLeave
         || message instanceof Effect.FenceNode;
   }
@@ -304,7 +304,7 @@ public final class InputFuzzer {
     return order instanceof Effect.PerformOperation one
         && damaged instanceof Effect.PerformOperation other
         && !(one.key().controller().equals(other.key().controller())
-            && one.epoch() == other.epoch()
+            && one.term() == other.term()
             && one.request().key().equals(other.request().key())
             && one.request().agent().equals(other.request().agent()));
   }

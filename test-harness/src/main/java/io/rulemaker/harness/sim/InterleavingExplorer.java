@@ -171,7 +171,7 @@ public final class InterleavingExplorer {
     }
 
     private static int kind(MemberInput input) {
-      return input instanceof MemberInput.Heard heard
+      return input instanceof MemberInput.MessageReceived heard
           ? (heard.sender() + heard.message().getClass().getName()).hashCode()
           : input.getClass().getName().hashCode();
     }

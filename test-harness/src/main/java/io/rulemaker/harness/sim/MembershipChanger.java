@@ -5,7 +5,7 @@ import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.control.Voters;
 import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
@@ -80,7 +80,7 @@ final class MembershipChanger {
     return cluster.machines().stream()
         .map(machine -> machine.disk().durable())
         .filter(document -> document != null && document.cib() != null)
-        .max(Comparator.comparing(DocumentOrder::of))
+        .max(Comparator.comparing(ConfigurationVersion::of))
         .map(
             document -> {
               Element cib = document.cib();
@@ -142,7 +142,7 @@ final class MembershipChanger {
   }
 
   private static boolean isAtLeastAsRecent(MemberDocument copy, MemberDocument other) {
-    return DocumentOrder.of(copy).compareTo(DocumentOrder.of(other)) >= 0;
+    return ConfigurationVersion.of(copy).compareTo(ConfigurationVersion.of(other)) >= 0;
   }
 
   /** A member that missed all later additions could not find the cluster without this machine. */
@@ -231,7 +231,7 @@ final class MembershipChanger {
    */
   private static boolean isDone(Command command, Reply reply) {
     return command instanceof Command.RemoveMember
-        ? reply instanceof Reply.Refused no && no.text().contains("is none of the members")
+        ? reply instanceof Reply.Refused no && no.text().contains("is not one of the members")
         : reply instanceof Reply.Done;
   }
 }

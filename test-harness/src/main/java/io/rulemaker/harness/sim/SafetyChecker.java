@@ -175,10 +175,10 @@ class SafetyChecker implements Watcher {
   @Override
   public void ordered(String instance, Effect.PerformOperation order) {
     if (!isOwn(instance, order)) {
-      checkSingleLeader(order.epoch(), order.key());
+      checkSingleLeader(order.term(), order.key());
     }
     OperationRequest request = order.request();
-    epochs.put(request, order.epoch());
+    epochs.put(request, order.term());
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
@@ -203,7 +203,7 @@ class SafetyChecker implements Watcher {
   /** Checks that a fencing action received by a member comes from the only leader of its epoch. */
   @Override
   public void fencing(SimulatedService service, Effect.FenceNode order) {
-    checkSingleLeader(order.epoch(), order.key());
+    checkSingleLeader(order.term(), order.key());
   }
 
   private void checkSingleLeader(long epoch, TransitionKey key) {

@@ -1,7 +1,7 @@
 package io.rulemaker.transport.witness;
 
-import io.rulemaker.engine.member.WitnessMessage.AskVote;
-import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.engine.port.PeerLink;
 import io.rulemaker.transport.ClusterKey;
@@ -34,7 +34,7 @@ public final class WitnessLink implements AutoCloseable {
   private final Path keyFile;
   private final String node;
   private volatile long silenceMs;
-  private final Consumer<VoteAnswer> answers;
+  private final Consumer<WitnessVoteResponse> answers;
   private final WireFormat wire = new WireFormat();
   private final BlockingQueue<Wish> pendingRequests = new ArrayBlockingQueue<>(WAITING);
   private DaemonThread writer;
@@ -45,7 +45,7 @@ public final class WitnessLink implements AutoCloseable {
   private volatile boolean closing;
 
   /** A queued vote request; {@code question} is null for a keepalive. */
-  private record Wish(String address, AskVote question) {}
+  private record Wish(String address, WitnessVoteRequest question) {}
 
   /** A single connection, which is closed on the first error. */
   private final class Connection {
@@ -70,7 +70,7 @@ public final class WitnessLink implements AutoCloseable {
     }
 
     /** Sends a vote request, or a keepalive if {@code question} is null. */
-    void ask(AskVote question) throws IOException {
+    void ask(WitnessVoteRequest question) throws IOException {
       if (oldestPendingRequestMs == 0) {
         oldestPendingRequestMs = nowMs();
       }
@@ -92,9 +92,9 @@ public final class WitnessLink implements AutoCloseable {
 
     private void read() {
       try {
-        for (VoteAnswer answer = lines.next(VoteAnswer.class);
+        for (WitnessVoteResponse answer = lines.next(WitnessVoteResponse.class);
             answer != null;
-            answer = lines.next(VoteAnswer.class)) {
+            answer = lines.next(WitnessVoteResponse.class)) {
           oldestPendingRequestMs = 0;
           answers.accept(answer);
         }
@@ -117,7 +117,8 @@ public final class WitnessLink implements AutoCloseable {
    * @param silenceMs how long to wait for a response before reconnecting, in ms
    * @param answers receives the witness's responses
    */
-  public WitnessLink(Path keyFile, String node, long silenceMs, Consumer<VoteAnswer> answers) {
+  public WitnessLink(
+      Path keyFile, String node, long silenceMs, Consumer<WitnessVoteResponse> answers) {
     this.keyFile = keyFile;
     this.node = node;
     this.silenceMs = silenceMs;
@@ -129,7 +130,7 @@ public final class WitnessLink implements AutoCloseable {
    *
    * @param address in the format of {@link WitnessAddress}
    */
-  public void ask(String address, AskVote question) {
+  public void ask(String address, WitnessVoteRequest question) {
     wish(new Wish(address, question));
   }
 

@@ -1,7 +1,7 @@
 package io.rulemaker.transport.witness;
 
-import io.rulemaker.engine.member.WitnessMessage.AskVote;
-import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.engine.member.voter.Witness;
 import io.rulemaker.engine.port.ClusterLink.LinkException;
 import io.rulemaker.transport.AcceptLoop;
@@ -118,7 +118,9 @@ public final class WitnessServer implements AutoCloseable {
       socket.setSoTimeout(IDLE_TIMEOUT_MS);
       String cluster = WitnessAddress.fingerprint(WitnessAddress.peerCertificate(socket));
       MessageLines lines = new MessageLines(wire, "witness", socket, MessageLines::sign);
-      for (AskVote ask = lines.next(AskVote.class); ask != null; ask = lines.next(AskVote.class)) {
+      for (WitnessVoteRequest ask = lines.next(WitnessVoteRequest.class);
+          ask != null;
+          ask = lines.next(WitnessVoteRequest.class)) {
         lines.send(answer(cluster, ask));
       }
     } catch (IOException | UncheckedIOException e) {
@@ -133,7 +135,8 @@ public final class WitnessServer implements AutoCloseable {
    * Handles a vote request. Serializing all requests is acceptable because disk writes, the slowest
    * part, are rare.
    */
-  private synchronized VoteAnswer answer(String cluster, AskVote ask) throws IOException {
+  private synchronized WitnessVoteResponse answer(String cluster, WitnessVoteRequest ask)
+      throws IOException {
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     Witness witness = witnesses.get(cluster);
     if (witness == null) {
@@ -147,7 +150,7 @@ public final class WitnessServer implements AutoCloseable {
     }
     String before = witness.ballot().holder();
     try {
-      return witness.answer(ask, nowMs, ballot -> files.write(cluster, ballot));
+      return witness.response(ask, nowMs, ballot -> files.write(cluster, ballot));
     } catch (UncheckedIOException e) {
       LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getCause().getMessage());
       throw e;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.member.DocumentOrder;
-import io.rulemaker.engine.member.WitnessMessage.AskVote;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.WitnessMessage.Refusal;
-import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.transport.ClusterKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,7 +67,7 @@ class WitnessServerTest {
 
   /** A member that requests votes with its cluster's key. */
   private final class Asker implements AutoCloseable {
-    private final BlockingQueue<VoteAnswer> answers = new LinkedBlockingQueue<>();
+    private final BlockingQueue<WitnessVoteResponse> answers = new LinkedBlockingQueue<>();
     private final String node;
     private final WitnessLink link;
 
@@ -76,12 +76,12 @@ class WitnessServerTest {
       this.link = new WitnessLink(keys.resolve(cluster), node, 2_000, answers::add);
     }
 
-    VoteAnswer ask(long epoch) throws InterruptedException {
-      DocumentOrder order = new DocumentOrder(0, 0, 1, 0);
-      VoteAnswer answer = null;
+    WitnessVoteResponse ask(long epoch) throws InterruptedException {
+      ConfigurationVersion order = new ConfigurationVersion(0, 0, 1, 0);
+      WitnessVoteResponse answer = null;
       while (answer
           == null) { // Retry, because a request that cannot be sent immediately is dropped.
-        link.ask(address, new AskVote(node, epoch, LEASE_MS, order, null, epoch));
+        link.ask(address, new WitnessVoteRequest(node, epoch, LEASE_MS, order, null, epoch));
         answer = answers.poll(700, TimeUnit.MILLISECONDS);
       }
       return answer;
@@ -104,17 +104,17 @@ class WitnessServerTest {
     try (Asker a = new Asker("one", "a");
         Asker b = new Asker("one", "b");
         Asker other = new Asker("two", "b")) {
-      VoteAnswer given = a.ask(64);
+      WitnessVoteResponse given = a.ask(64);
       assertNull(given.refusal());
       assertEquals(Refusal.HELD, b.ask(65).refusal());
-      VoteAnswer elsewhere = other.ask(65);
+      WitnessVoteResponse elsewhere = other.ask(65);
       assertNull(elsewhere.refusal(), "another cluster");
       assertNotEquals(given.witness(), elsewhere.witness());
 
       int port = server.port();
       server.close();
       start("own", port);
-      VoteAnswer after = b.ask(129);
+      WitnessVoteResponse after = b.ask(129);
       assertEquals(Refusal.HELD, after.refusal(), "a may count on it still");
       assertEquals(given.witness(), after.witness());
       assertTrue(a.link.state().up());
@@ -127,8 +127,8 @@ class WitnessServerTest {
       assertNull(a.ask(64).refusal());
       Path files = folder.resolve("b");
       Files.move(files, folder.resolve("gone"));
-      DocumentOrder order = new DocumentOrder(0, 0, 1, 0);
-      a.link.ask(address, new AskVote("a", 128, LEASE_MS, order, null, 128));
+      ConfigurationVersion order = new ConfigurationVersion(0, 0, 1, 0);
+      a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, order, null, 128));
       assertNull(a.answers.poll(1, TimeUnit.SECONDS));
     }
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * from the CIB being changed, because they may have changed since the command was sent.
  */
 public final class Access {
-  private static final String WHERE = "; see the section acls of the configuration";
+  private static final String WHERE = "; see the acls section of the configuration";
 
   private final String user;
   private final Element cib;
@@ -47,7 +47,7 @@ public final class Access {
       SchemaUpgrade.upgrade(upgraded, notice -> {});
     } catch (CibException e) {
       throw new CommandDeniedException(
-          "what [" + asked.user() + "] may do cannot be read: " + e.getMessage());
+          "cannot read the permissions of user [" + asked.user() + "]: " + e.getMessage());
     }
     boolean on = AccessControl.enabled(new ClusterSnapshot(upgraded, Math.floorDiv(nowMs, 1000L)));
     return new Access(
@@ -73,7 +73,8 @@ public final class Access {
   /** Checks permission for a command that does not change the configuration. */
   public void check(Command command) throws CommandDeniedException {
     if (lists != null && touched(command).filter(part -> lists.mayWrite(cib, part)).isEmpty()) {
-      throw new CommandDeniedException("user [" + user + "] may not do that" + WHERE);
+      throw new CommandDeniedException(
+          "user [" + user + "] is not permitted to run this command" + WHERE);
     }
   }
 

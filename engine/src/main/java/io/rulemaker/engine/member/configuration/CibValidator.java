@@ -37,14 +37,14 @@ public final class CibValidator {
    */
   public static Optional<String> problem(Element cib) {
     if (!cib.is("cib") || cib.child("configuration") == null) {
-      return Optional.of("the document has no configuration");
+      return Optional.of("the CIB has no configuration section");
     }
     Element trial = cib.copy();
     try {
       SchemaUpgrade.upgrade(trial, notice -> {});
       Cluster cluster = new Cluster(trial, 0, PolicySet.builtIn());
       ConfigurationReader.read(cluster);
-      cluster.nodes.forEach(node -> Require.name(node.name, "name of a node"));
+      cluster.nodes.forEach(node -> Require.name(node.name, "node name"));
       cluster.resources.forEach(resource -> checkId(resource.id));
       trial.walk(CibValidator::checkOperation);
     } catch (Require.InvalidFieldException e) {
@@ -59,7 +59,7 @@ public final class CibValidator {
   }
 
   private static void checkId(String id) {
-    Require.name(id, "id of a resource");
+    Require.name(id, "resource id");
     if (id.length() > MAX_ID_LENGTH) {
       throw new Require.InvalidFieldException(
           "id of resource ["
@@ -92,11 +92,11 @@ public final class CibValidator {
             found[0] =
                 "<"
                     + element.name()
-                    + "> stands in <"
+                    + "> is misplaced or duplicated in <"
                     + in.name()
                     + "> ["
                     + in.get("id", "")
-                    + "]; it may stand once, where it belongs";
+                    + "]; each section must appear at most once, directly in <configuration>";
           }
         });
     return Optional.ofNullable(found[0]);
@@ -115,7 +115,7 @@ public final class CibValidator {
           return Optional.of("<node> [" + node.get("id", "") + "] has no " + field);
         }
         if (!known.add(field + "=" + value)) {
-          return Optional.of("two elements <node> have the " + field + " [" + value + "]");
+          return Optional.of("two <node> elements have the same " + field + " [" + value + "]");
         }
       }
     }
@@ -145,7 +145,7 @@ public final class CibValidator {
                     + element.id()
                     + "] have more than ["
                     + MAX_RESOURCE_BYTES
-                    + "] characters, which no agent can be given: put them into a file";
+                    + "] characters, the limit for an agent; store them in a file instead";
           }
         });
     return Optional.ofNullable(found[0]);
@@ -162,6 +162,6 @@ public final class CibValidator {
         + element.get("id", "")
         + "] is longer than ["
         + Require.MAX_PROCESS_STRING_BYTES
-        + "] bytes, which no agent can be given: put it into a file";
+        + "] bytes, the limit for an agent; store it in a file instead";
   }
 }

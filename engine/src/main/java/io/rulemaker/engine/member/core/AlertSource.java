@@ -30,7 +30,7 @@ public final class AlertSource {
   private final Set<Reply.Fencing> fencings = new HashSet<>();
   private List<String> present = List.of();
   private boolean knowsStatus;
-  private long epoch;
+  private long term;
   private long number;
 
   public AlertSource(LocalNode self, Outbox out, MemberView view, StatusReplica replica) {
@@ -46,7 +46,7 @@ public final class AlertSource {
    */
   public void operation(Event event) {
     if (event instanceof OperationFinished end && shouldReportResult(end)) {
-      tell(AlertEvents.resource(end, idOf(end.request().node()), self.wallMs()));
+      emit(AlertEvents.resource(end, idOf(end.request().node()), self.wallMs()));
     }
   }
 
@@ -57,12 +57,12 @@ public final class AlertSource {
   }
 
   /** Detects changes in the view and the status at the end of a step. */
-  public void look() {
+  public void detectChanges() {
     if (!view.isIsolated()) {
       nodes();
     }
-    if (replica.epoch() != epoch || replica.number() != number) {
-      epoch = replica.epoch();
+    if (replica.term() != term || replica.number() != number) {
+      term = replica.term();
       number = replica.number();
       fencings();
       attributes();
@@ -83,7 +83,7 @@ public final class AlertSource {
   }
 
   private void node(String node, boolean member) {
-    tell(AlertEvents.node(node, idOf(node), member, self.wallMs()));
+    emit(AlertEvents.node(node, idOf(node), member, self.wallMs()));
   }
 
   private void fencings() {
@@ -91,7 +91,7 @@ public final class AlertSource {
         replica.fencings().stream().filter(each -> !each.outcome().equals("pending")).toList();
     for (Reply.Fencing fencing : ended) {
       if (!fencings.contains(fencing) && knowsStatus) {
-        tell(AlertEvents.fencing(fencing, idOf(fencing.target()), self.wallMs()));
+        emit(AlertEvents.fencing(fencing, idOf(fencing.target()), self.wallMs()));
       }
     }
     fencings.clear();
@@ -121,7 +121,7 @@ public final class AlertSource {
   }
 
   private void attribute(String node, String name, String value) {
-    tell(AlertEvents.attribute(node, idOf(node), name, value, self.wallMs()));
+    emit(AlertEvents.attribute(node, idOf(node), name, value, self.wallMs()));
   }
 
   private static Map<String, String> values(Element attributes) {
@@ -139,7 +139,7 @@ public final class AlertSource {
     return known == null || known.head() == null ? null : known.head().id();
   }
 
-  private void tell(AlertEvent event) {
+  private void emit(AlertEvent event) {
     out.add(new MemberOutput.Alert(event));
   }
 }

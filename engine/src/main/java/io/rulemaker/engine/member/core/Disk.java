@@ -1,7 +1,7 @@
 package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.ArrayList;
@@ -14,17 +14,17 @@ import java.util.List;
 public final class Disk {
   private final Outbox out;
   private MemberDocument durable;
-  private MemberDocument wanted;
-  private MemberDocument underWay;
-  private List<Waiting> waiting = new ArrayList<>();
-  private List<Waiting> writing = new ArrayList<>();
-  private long tickets;
+  private MemberDocument latest;
+  private MemberDocument inProgress;
+  private List<Callback> waiting = new ArrayList<>();
+  private List<Callback> writing = new ArrayList<>();
+  private long writeCount;
 
   /** Whether the highest promise is a vote, which is withdrawn if it cannot be written. */
   private boolean voting;
 
   /** A callback for the result of a write. */
-  public interface Waiting {
+  public interface Callback {
     /**
      * Called when the write has completed or failed.
      *
@@ -36,12 +36,12 @@ public final class Disk {
   public Disk(Outbox out, MemberDocument document) {
     this.out = out;
     this.durable = document;
-    this.wanted = document;
+    this.latest = document;
   }
 
   /** Returns the most recently submitted state, whether or not it has been persisted. */
-  public MemberDocument wanted() {
-    return wanted;
+  public MemberDocument latest() {
+    return latest;
   }
 
   /** Returns the persisted state. */
@@ -49,14 +49,14 @@ public final class Disk {
     return durable;
   }
 
-  /** Returns the highest promised epoch. It is binding immediately, even before it is persisted. */
+  /** Returns the highest promised term. It is binding immediately, even before it is persisted. */
   public long promised() {
-    return wanted.promised();
+    return latest.promised();
   }
 
   /** Returns the version of the persisted CIB. */
-  public DocumentOrder version() {
-    return DocumentOrder.of(durable);
+  public ConfigurationVersion version() {
+    return ConfigurationVersion.of(durable);
   }
 
   /** Returns whether this member has no vote because its disk was empty or restored. */
@@ -66,49 +66,51 @@ public final class Disk {
 
   /** Returns whether a write is in progress. */
   public boolean isBusy() {
-    return underWay != null;
+    return inProgress != null;
   }
 
-  /** Promises to reject all epochs lower than the given one, and persists the promise. */
-  public void promise(long epoch, Waiting whenDone) {
-    Invariant.holds(epoch >= wanted.promised(), "no epoch is promised after a higher one");
-    out.add(new MemberOutput.Obey(epoch));
-    keep(wanted.withPromise(epoch), whenDone);
+  /** Promises to reject all terms lower than the given one, and persists the promise. */
+  public void promise(long term, Callback callback) {
+    Invariant.check(
+        term >= latest.promised(), "a member never votes in a lower term after a higher one");
+    out.add(new MemberOutput.AdvanceTerm(term));
+    store(latest.withPromise(term), callback);
   }
 
   /**
-   * Persists a vote in an epoch. Unlike a {@link #promise}, it is withdrawn if the write fails: no
+   * Persists a vote in a term. Unlike a {@link #promise}, it is withdrawn if the write fails: no
    * other node relies on it yet, and it would make this member reject the current leader.
    */
-  public void vote(long epoch, Waiting whenDone) {
-    Invariant.holds(epoch >= wanted.promised(), "no epoch is promised after a higher one");
+  public void vote(long term, Callback callback) {
+    Invariant.check(
+        term >= latest.promised(), "a member never votes in a lower term after a higher one");
     voting = true;
-    keep(wanted.withPromise(epoch), whenDone);
+    store(latest.withPromise(term), callback);
   }
 
   /** Persists a configuration; the caller must not modify it afterwards. */
-  public void keep(long writtenIn, Element cib, Waiting whenDone) {
-    keep(new MemberDocument(wanted.promised(), writtenIn, cib, wanted.recovering()), whenDone);
+  public void store(long writtenIn, Element cib, Callback callback) {
+    store(new MemberDocument(latest.promised(), writtenIn, cib, latest.recovering()), callback);
   }
 
   /** Persists that this member has caught up, so that its vote counts again. */
-  public void endRecovery(Waiting whenDone) {
-    keep(new MemberDocument(wanted.promised(), wanted.writtenIn(), wanted.cib()), whenDone);
+  public void endRecovery(Callback callback) {
+    store(new MemberDocument(latest.promised(), latest.writtenIn(), latest.cib()), callback);
   }
 
-  private void keep(MemberDocument document, Waiting whenDone) {
-    wanted = document;
-    waiting.add(whenDone);
-    if (underWay == null) {
+  private void store(MemberDocument document, Callback callback) {
+    latest = document;
+    waiting.add(callback);
+    if (inProgress == null) {
       write();
     }
   }
 
   private void write() {
-    underWay = wanted;
+    inProgress = latest;
     writing = waiting;
     waiting = new ArrayList<>();
-    out.add(new MemberOutput.Store(++tickets, underWay));
+    out.add(new MemberOutput.Store(++writeCount, inProgress));
   }
 
   /**
@@ -116,23 +118,23 @@ public final class Disk {
    *
    * @return the callbacks of the changes in that write, which the caller must run in order
    */
-  public List<Waiting> complete(long ticket, String problem) {
-    if (ticket != tickets || underWay == null) {
+  public List<Callback> complete(long writeId, String problem) {
+    if (writeId != writeCount || inProgress == null) {
       return List.of();
     }
-    List<Waiting> told = writing;
+    List<Callback> callbacks = writing;
     if (problem == null) {
-      if (voting && underWay.promised() > durable.promised()) {
-        out.add(new MemberOutput.Obey(underWay.promised()));
+      if (voting && inProgress.promised() > durable.promised()) {
+        out.add(new MemberOutput.AdvanceTerm(inProgress.promised()));
       }
-      durable = underWay;
+      durable = inProgress;
     } else if (voting && waiting.isEmpty()) {
-      wanted = wanted.withPromise(durable.promised());
+      latest = latest.withPromise(durable.promised());
     }
-    underWay = null;
+    inProgress = null;
     if (!waiting.isEmpty()) {
       write();
     }
-    return told;
+    return callbacks;
   }
 }

@@ -14,11 +14,11 @@ public final class DuplicateFilter {
 
   /** Records an action, and returns whether it is new. */
   public boolean isNew(Effect.PerformOperation action) {
-    return add(action.epoch() + " " + action.key() + " " + action.request().key());
+    return add(action.term() + " " + action.key() + " " + action.request().key());
   }
 
   /** Records a command, and returns whether it is new or one that a node repeats on purpose. */
-  public boolean isNew(String sender, MemberMessage.Forward command) {
+  public boolean isNew(String sender, MemberMessage.ForwardRequest command) {
     return command.id() < 0 || add(sender + " " + command.id());
   }
 

@@ -12,9 +12,9 @@ public final class Invariant {
    *
    * @param rule the condition as a sentence
    */
-  public static void holds(boolean is, String rule) {
-    if (!is) {
-      throw new IllegalStateException("broken invariant: " + rule);
+  public static void check(boolean condition, String rule) {
+    if (!condition) {
+      throw new IllegalStateException("invariant violated: " + rule);
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.control.Members;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage;
 
 /**
@@ -12,7 +12,7 @@ import io.rulemaker.engine.member.MemberMessage;
  */
 public final class KnownMembers {
   private Members members;
-  private DocumentOrder order = new DocumentOrder(0, 0, 0, 0);
+  private ConfigurationVersion version = new ConfigurationVersion(0, 0, 0, 0);
 
   public KnownMembers(Members members) {
     this.members = members;
@@ -23,8 +23,8 @@ public final class KnownMembers {
   }
 
   /** Returns the version of the CIB that this member list came from. */
-  DocumentOrder order() {
-    return order;
+  ConfigurationVersion version() {
+    return version;
   }
 
   public boolean has(String name) {
@@ -36,11 +36,11 @@ public final class KnownMembers {
    *
    * @return whether member names or addresses changed
    */
-  public boolean learn(Members others, DocumentOrder in) {
-    if (in.compareTo(order) < 0) {
+  public boolean learn(Members others, ConfigurationVersion listedIn) {
+    if (listedIn.compareTo(version) < 0) {
       return false;
     }
-    order = in;
+    version = listedIn;
     boolean changed = !others.addresses().equals(members.addresses());
     members = others;
     return changed;
@@ -51,10 +51,10 @@ public final class KnownMembers {
    * differ, if it has none and each member uses its own file.
    */
   public boolean learn(MemberMessage.Hello hello) {
-    return hello.document() != null
-        && hello.document().compareTo(order) > 0
+    return hello.version() != null
+        && hello.version().compareTo(version) > 0
         && Members.parse(hello.members())
-            .map(others -> learn(others, hello.document()))
+            .map(others -> learn(others, hello.version()))
             .orElse(false);
   }
 }

@@ -72,6 +72,6 @@ public final class LocalActions {
 
   /** Returns whether no leader can have started anything on this node, as after startup. */
   public boolean runsNothing() {
-    return replica.epoch() == 0 && pendingKeys.isEmpty();
+    return replica.term() == 0 && pendingKeys.isEmpty();
   }
 }

@@ -38,7 +38,7 @@ public final class LocalPolicies {
   }
 
   public void handleChecked(MemberInput.PoliciesChecked result) {
-    Consumer<String> callback = pendingChecks.remove(result.question());
+    Consumer<String> callback = pendingChecks.remove(result.requestId());
     if (callback != null) {
       callback.accept(result.problem());
     }

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.control.Members;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberOutput;
 import java.util.Collection;
@@ -96,17 +96,17 @@ public final class MemberView {
   /** Adopts the sender's member list if it is newer, and sends ours if it is older. */
   public void handleHello(String sender, MemberMessage.Hello hello) {
     recordInstance(sender, hello.instance());
-    observeTerm(hello.promised());
+    observeTerm(hello.votedTerm());
     if (known.learn(hello)) {
       announceMembers();
     }
-    if (hello.document() != null && hello.document().compareTo(known.order()) < 0) {
+    if (hello.version() != null && hello.version().compareTo(known.version()) < 0) {
       sendHello(List.of(sender));
     }
   }
 
   /** Adopts the member list of a CIB, unless a newer one is known. */
-  void adopt(Members listed, DocumentOrder version) {
+  void adopt(Members listed, ConfigurationVersion version) {
     if (known.learn(listed, version)) {
       announceMembers();
     }
@@ -114,7 +114,7 @@ public final class MemberView {
 
   private void announceMembers() {
     update(connected);
-    out.add(new MemberOutput.KnowMembers(known.members()));
+    out.add(new MemberOutput.UpdateMembers(known.members()));
     broadcastHello(); // also notifies members that were removed
   }
 
@@ -128,6 +128,6 @@ public final class MemberView {
 
   private MemberMessage.Hello hello() {
     return new MemberMessage.Hello(
-        self.instance(), disk.promised(), known.order(), known.members().text());
+        self.instance(), disk.promised(), known.version(), known.members().text());
   }
 }

@@ -33,7 +33,7 @@ public final class Outbox {
 
   /** Writes a message for the operator to the log. */
   public void note(String text) {
-    add(new MemberOutput.Tell(new Effect.Note(text)));
+    add(new MemberOutput.Publish(new Effect.Note(text)));
   }
 
   /** Returns a new number for a request to the node service. */
@@ -60,9 +60,7 @@ public final class Outbox {
     add(new MemberOutput.Failed(id, input.getClass().getSimpleName(), cause));
     return new Reply.Refused(
         Reply.Kind.INVALID,
-        "internal error, nothing was changed ["
-            + id
-            + "]; the log of this node says more under that number");
+        "internal error, nothing was changed [" + id + "]; search this node's log for that id");
   }
 
   public List<MemberOutput> take() {

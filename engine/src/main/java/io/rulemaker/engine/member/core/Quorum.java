@@ -4,7 +4,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.QuorumCounter;
 import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
@@ -31,7 +31,7 @@ public final class Quorum {
     Members members = membersOf(document.cib());
     counter.expect(members, votersOf(document.cib()));
     wasMember |= includesSelf();
-    view.adopt(members, DocumentOrder.of(document));
+    view.adopt(members, ConfigurationVersion.of(document));
   }
 
   /** Returns the member list of a CIB, or that of this node's own file if the CIB has none. */

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.MemberMessage.Report;
-import io.rulemaker.engine.member.MemberMessage.Taken;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.List;
 public final class Reports {
   private final String node;
   private final String instance;
-  private final Deque<Report> open = new ArrayDeque<>();
+  private final Deque<Report> unacknowledged = new ArrayDeque<>();
   private long number;
   private long sentMs;
 
@@ -28,21 +28,22 @@ public final class Reports {
    *
    * @param nowMs monotonic time, in ms
    */
-  public Report add(Event event, String about, long nowMs) {
-    if (open.isEmpty()) {
+  public Report add(Event event, String targetInstance, long nowMs) {
+    if (unacknowledged.isEmpty()) {
       sentMs = nowMs;
     }
-    Report report = new Report(instance, ++number, event, about);
-    open.add(report);
+    Report report = new Report(instance, ++number, event, targetInstance);
+    unacknowledged.add(report);
     return report;
   }
 
   /** Removes the reports that a leader has acknowledged and replicated to other members. */
-  public void taken(List<Taken> all) {
-    for (Taken taken : all) {
-      if (taken.node().equals(node) && taken.instance().equals(instance)) {
-        while (!open.isEmpty() && open.peek().number() <= taken.number()) {
-          open.remove();
+  public void acknowledged(List<ReportAck> all) {
+    for (ReportAck acknowledged : all) {
+      if (acknowledged.node().equals(node) && acknowledged.instance().equals(instance)) {
+        while (!unacknowledged.isEmpty()
+            && unacknowledged.peek().number() <= acknowledged.number()) {
+          unacknowledged.remove();
         }
       }
     }
@@ -50,16 +51,16 @@ public final class Reports {
 
   /** Returns the reports to resend because their acknowledgement is overdue, oldest first. */
   public List<Report> dueForResend(long nowMs, long afterMs) {
-    if (open.isEmpty() || nowMs - sentMs < afterMs) {
+    if (unacknowledged.isEmpty() || nowMs - sentMs < afterMs) {
       return List.of();
     }
     sentMs = nowMs;
-    return open();
+    return unacknowledged();
   }
 
   /** Returns the number of the last durably acknowledged report. */
-  public long taken() {
-    return number - open.size();
+  public long acknowledged() {
+    return number - unacknowledged.size();
   }
 
   /** Returns the number of the last report. */
@@ -68,7 +69,7 @@ public final class Reports {
   }
 
   /** Returns the unacknowledged reports, oldest first. */
-  public List<Report> open() {
-    return List.copyOf(open);
+  public List<Report> unacknowledged() {
+    return List.copyOf(unacknowledged);
   }
 }

@@ -17,7 +17,7 @@ public final class Watchdogs {
   private final Disk disk;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private Element asked;
+  private Element cachedCib;
   private boolean isReliedUpon;
   private long deviceMs;
   private boolean released;
@@ -73,9 +73,9 @@ public final class Watchdogs {
   /** Returns whether the cluster is configured to rely on watchdogs. */
   public boolean isReliedUpon() {
     Element cib = disk.durable().cib();
-    if (cib != asked) {
+    if (cib != cachedCib) {
       ClusterProperties options = self.options(cib);
-      asked = cib;
+      cachedCib = cib;
       isReliedUpon = new WatchdogOptions(options::value).isActive();
     }
     return isReliedUpon;

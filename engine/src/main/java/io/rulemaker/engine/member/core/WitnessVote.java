@@ -2,12 +2,12 @@ package io.rulemaker.engine.member.core;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Voting.WitnessVerdict;
-import io.rulemaker.engine.member.WitnessMessage.AskVote;
 import io.rulemaker.engine.member.WitnessMessage.Refusal;
-import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Objects;
@@ -26,21 +26,21 @@ public final class WitnessVote {
   private final Disk disk;
   private final MemberView view;
   private final Quorum quorum;
-  private Element asked;
-  private String named;
+  private Element cachedCib;
+  private String configuredAddress;
   private String address;
 
   /** The witness's last response to a vote request, whether granted or refused. */
-  private VoteAnswer last;
+  private WitnessVoteResponse last;
 
   /** The last response to a vote request or a poll; null if there is none. */
-  private VoteAnswer observed;
+  private WitnessVoteResponse observed;
 
   /** The monotonic time at which the witness may next be polled, in ms. */
   private long nextPollMs;
 
-  /** The epoch in which this member holds the vote; 0 if it does not. */
-  private long epoch;
+  /** The term in which this member holds the vote; 0 if it does not. */
+  private long term;
 
   /** The monotonic send time of the last granted request, in ms. */
   private long grantedAtMs;
@@ -57,7 +57,7 @@ public final class WitnessVote {
    */
   private long waitingSinceMs = -1;
 
-  private DocumentOrder keep;
+  private ConfigurationVersion minVersion;
 
   public WitnessVote(LocalNode self, Outbox out, Disk disk, MemberView view, Quorum quorum) {
     this.self = self;
@@ -74,15 +74,16 @@ public final class WitnessVote {
    */
   public String address() {
     Element cib = disk.durable().cib();
-    if (cib != asked) {
-      asked = cib;
-      named = self.options(cib).text(OPTION).filter(text -> !text.isBlank()).orElse(null);
+    if (cib != cachedCib) {
+      cachedCib = cib;
+      configuredAddress =
+          self.options(cib).text(OPTION).filter(text -> !text.isBlank()).orElse(null);
     }
-    if (!Objects.equals(named, address) && (address == null || !isNeeded())) {
-      address = named;
+    if (!Objects.equals(configuredAddress, address) && (address == null || !isNeeded())) {
+      address = configuredAddress;
       last = null; // that response came from the previous witness
       observed = null;
-      epoch = 0;
+      term = 0;
     }
     return address;
   }
@@ -97,16 +98,17 @@ public final class WitnessVote {
     return self.lease().timeout().witnessLeaseMs();
   }
 
-  /** Requests or renews the vote in an epoch. */
-  public void ask(long inEpoch) {
-    ask(inEpoch, leaseMs());
+  /** Requests or renews the vote in a term. */
+  public void requestVote(long inTerm) {
+    requestVote(inTerm, leaseMs());
   }
 
-  private void ask(long inEpoch, long forMs) {
+  private void requestVote(long inTerm, long forMs) {
     if (address() != null) {
-      DocumentOrder document = disk.version();
-      AskVote question = new AskVote(self.name(), inEpoch, forMs, document, keep, self.nowMs());
-      out.add(new MemberOutput.AskWitness(address(), question));
+      ConfigurationVersion version = disk.version();
+      WitnessVoteRequest request =
+          new WitnessVoteRequest(self.name(), inTerm, forMs, version, minVersion, self.nowMs());
+      out.add(new MemberOutput.SendToWitness(address(), request));
     }
   }
 
@@ -114,7 +116,7 @@ public final class WitnessVote {
   public void poll() {
     if (self.nowMs() >= nextPollMs && address() != null) {
       nextPollMs = self.nowMs() + leaseMs();
-      ask(AskVote.POLL, 0);
+      requestVote(WitnessVoteRequest.POLL, 0);
     }
   }
 
@@ -135,7 +137,7 @@ public final class WitnessVote {
     if (!quorum.voters().members().contains(Voters.witness(observed.witness()))) {
       return WitnessVerdict.NOT_A_VOTER;
     }
-    boolean outdated = disk.version().compareTo(observed.kept()) < 0;
+    boolean outdated = disk.version().compareTo(observed.minVersion()) < 0;
     return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
   }
 
@@ -150,11 +152,11 @@ public final class WitnessVote {
   }
 
   /** Releases the vote, so that the next leader need not wait for the lease to expire. */
-  public void relinquish(long inEpoch) {
-    keep = null;
-    if (epoch == inEpoch) {
-      epoch = 0;
-      ask(inEpoch, 0);
+  public void relinquish(long inTerm) {
+    minVersion = null;
+    if (term == inTerm) {
+      term = 0;
+      requestVote(inTerm, 0);
     }
   }
 
@@ -162,11 +164,11 @@ public final class WitnessVote {
    * Releases a vote that an earlier process of this member still holds. A follower must do so, or
    * its leader would lose quorum if the follower failed again.
    */
-  public void releaseAbandonedVote(VoteAnswer answer) {
-    if (self.name().equals(answer.holder())
-        && answer.heldMs() > 0
-        && answer.asked() == AskVote.POLL) {
-      ask(answer.promised(), 0);
+  public void releaseAbandonedVote(WitnessVoteResponse response) {
+    if (self.name().equals(response.holder())
+        && response.heldMs() > 0
+        && response.term() == WitnessVoteRequest.POLL) {
+      requestVote(response.votedTerm(), 0);
     }
   }
 
@@ -174,57 +176,59 @@ public final class WitnessVote {
    * Processes a response from the witness. Returns true if it answers a vote request rather than a
    * poll.
    */
-  public boolean answered(VoteAnswer answer) {
-    view.observeTerm(answer.promised());
-    if (observed == null || answer.sentMs() >= observed.sentMs()) {
-      observed = answer;
+  public boolean handleResponse(WitnessVoteResponse response) {
+    view.observeTerm(response.votedTerm());
+    if (observed == null || response.sentMs() >= observed.sentMs()) {
+      observed = response;
     }
-    if (answer.asked() == AskVote.POLL) {
+    if (response.term() == WitnessVoteRequest.POLL) {
       return false;
     }
-    if (last != null && isOlder(answer, last)) {
+    if (last != null && isOlder(response, last)) {
       return true;
     }
-    last = answer;
-    if (answer.refusal() == null) {
-      epoch = answer.asked();
-      grantedAtMs = answer.sentMs();
-      grantedLeaseMs = answer.heldMs();
-    } else if (answer.asked() >= epoch) {
-      epoch = 0;
+    last = response;
+    if (response.refusal() == null) {
+      term = response.term();
+      grantedAtMs = response.sentMs();
+      grantedLeaseMs = response.heldMs();
+    } else if (response.term() >= term) {
+      term = 0;
     }
     return true;
   }
 
   /**
-   * Orders responses by send time, then by epoch: a re-elected leader releases the old vote and
+   * Orders responses by send time, then by term: a re-elected leader releases the old vote and
    * requests the new one at the same instant.
    */
-  private static boolean isOlder(VoteAnswer answer, VoteAnswer other) {
-    return answer.sentMs() == other.sentMs()
-        ? answer.asked() < other.asked()
-        : answer.sentMs() < other.sentMs();
+  private static boolean isOlder(WitnessVoteResponse response, WitnessVoteResponse other) {
+    return response.sentMs() == other.sentMs()
+        ? response.term() < other.term()
+        : response.sentMs() < other.sentMs();
   }
 
   /** Requires a fresh confirmation of the vote: only requests sent from now on count. */
-  public void prove() {
+  public void requireReconfirmation() {
     sinceMs = self.nowMs();
   }
 
-  /** Returns whether this member holds an unexpired vote in an epoch. */
-  private boolean counts(long inEpoch) {
-    return epoch == inEpoch && self.nowMs() - grantedAtMs <= grantedLeaseMs;
+  /** Returns whether this member holds an unexpired vote in a term. */
+  private boolean holdsVote(long inTerm) {
+    return term == inTerm && self.nowMs() - grantedAtMs <= grantedLeaseMs;
   }
 
-  /** Returns whether the vote has been granted since the last call to {@code prove}. */
+  /**
+   * Returns whether the vote has been granted since the last call to {@code requireReconfirmation}.
+   */
   public boolean isReconfirmed() {
     return grantedAtMs >= sinceMs;
   }
 
-  /** Returns the given members, plus the witness if this member holds its vote in the epoch. */
-  public Set<String> with(Collection<String> members, long inEpoch) {
+  /** Returns the given members, plus the witness if this member holds its vote in the term. */
+  public Set<String> with(Collection<String> members, long inTerm) {
     Set<String> all = new HashSet<>(members);
-    if (counts(inEpoch)) {
+    if (holdsVote(inTerm)) {
       all.add(Voters.witness(last.witness()));
     }
     return all;
@@ -242,35 +246,35 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns whether the witness has granted its vote in this epoch and persisted this configuration
+   * Returns whether the witness has granted its vote in this term and persisted this configuration
    * version as the minimum for future votes. The first call for a version sends the request.
    */
-  public boolean keeps(DocumentOrder order, long inEpoch) {
-    if (!order.equals(keep)) {
-      keep = order;
-      ask(inEpoch);
+  public boolean hasStoredVersion(ConfigurationVersion version, long inTerm) {
+    if (!version.equals(minVersion)) {
+      minVersion = version;
+      requestVote(inTerm);
     }
-    return counts(inEpoch) && last.kept().compareTo(order) >= 0;
+    return holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;
   }
 
-  /** Returns whether the witness refused because it has already voted in a higher epoch. */
-  public boolean hasVotedInHigherEpoch(long inEpoch) {
-    return hasResponded(inEpoch) && last.refusal() == Refusal.OUTBID;
+  /** Returns whether the witness refused because it has already voted in a higher term. */
+  public boolean hasVotedInHigherTerm(long inTerm) {
+    return hasResponded(inTerm) && last.refusal() == Refusal.STALE_TERM;
   }
 
   /**
    * Returns whether the witness refused because it has recorded a CIB version that no write in this
-   * epoch can supersede.
+   * term can supersede.
    */
-  public boolean hasNewerCibVersion(long inEpoch) {
-    return hasResponded(inEpoch)
+  public boolean hasNewerCibVersion(long inTerm) {
+    return hasResponded(inTerm)
         && last.refusal() == Refusal.OUTDATED
-        && last.kept().writtenIn() >= inEpoch;
+        && last.minVersion().writtenIn() >= inTerm;
   }
 
-  /** Returns whether the witness has responded to a request in this epoch. */
-  public boolean hasResponded(long inEpoch) {
-    return last != null && last.asked() == inEpoch;
+  /** Returns whether the witness has responded to a request in this term. */
+  public boolean hasResponded(long inTerm) {
+    return last != null && last.term() == inTerm;
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.member.election;
 
-import io.rulemaker.engine.member.MemberMessage.Grant;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.MemberView;
@@ -45,7 +45,7 @@ public final class CampaignRules {
    * further members are connected, admitting them one by one would stop the resources of the first,
    * and fence the last. Returns true only once until {@link #allowRegrouping} is called.
    */
-  public boolean tryRegroup(Term term, String voter, Grant grant) {
+  public boolean tryRegroup(Term term, String voter, VoteResponse vote) {
     boolean moreConnected =
         view.others().stream()
             .anyMatch(other -> !other.equals(voter) && !term.followers().has(other));
@@ -54,7 +54,7 @@ public final class CampaignRules {
             && !regrouped
             && (moreConnected || term.guard().isLeaseInDoubt())
             && quorum.isConnected()
-            && grant.epoch() == term.epoch();
+            && vote.term() == term.number();
     regrouped |= regroup;
     return regroup;
   }

@@ -79,7 +79,7 @@ public final class Candidacy {
 
   /** Records how long the write of this member's own vote took, even in an abandoned election. */
   public void recordPersistTime(Election election) {
-    persistMs = self.nowMs() - election.beganMs();
+    persistMs = self.nowMs() - election.startedMs();
   }
 
   /**
@@ -115,7 +115,9 @@ public final class Candidacy {
 
   /** Evaluates an election after a response or a view change. */
   public Outcome evaluate(Election election) {
-    return !election.complete() || mayMissMembers(election) ? new Outcome.Wait() : decide(election);
+    return !election.isComplete() || mayMissMembers(election)
+        ? new Outcome.Wait()
+        : decide(election);
   }
 
   /** Handles the timeout of a round. Members that have not responded do not become followers. */
@@ -138,7 +140,7 @@ public final class Candidacy {
     boolean promising =
         election.hasPendingVotes()
             || election.hasLateVoteRequest()
-            || (!election.enough() && quorum.isConnected());
+            || (!election.hasQuorum() && quorum.isConnected());
     return election.rounds() < (promising ? 2 * usual : usual)
         || election.areFollowersDefecting()
         || (election.needsPendingVotes()
@@ -151,19 +153,19 @@ public final class Candidacy {
    */
   private boolean mayMissMembers(Election election) {
     return viewGrewMs > self.nowMs() - self.leaseMs()
-        && !election.grants().isEmpty()
-        && !election.enough();
+        && !election.votes().isEmpty()
+        && !election.hasQuorum();
   }
 
   private Outcome decide(Election election) {
-    boolean contested = election.isHigherEpochPromised() || election.otherLeader() != null;
-    boolean won = election.enough() && !election.canRivalHaveQuorum();
+    boolean contested = election.hasHigherVote() || election.otherLeader() != null;
+    boolean won = election.hasQuorum() && !election.canRivalHaveQuorum();
     long waitMs = contested || won || !election.needsWitness() ? 0 : witness.waitMs();
     if (waitMs > 0) {
       return new Outcome.Retry(waitMs);
     }
     // A winner retries once for a rival with a higher term, which it would otherwise fence.
-    boolean rival = election.isHigherEpochPromised() && !election.defendsQuorum() && retries == 0;
+    boolean rival = election.hasHigherVote() && !election.defendsQuorum() && retries == 0;
     if (contested && (!won || rival) && retries < MAX_RETRIES) {
       retries++;
       // A competing candidate needs about as long as this one to persist its vote.

@@ -1,10 +1,10 @@
 package io.rulemaker.engine.member.election;
 
-import io.rulemaker.engine.member.DocumentOrder;
-import io.rulemaker.engine.member.MemberMessage.Claim;
-import io.rulemaker.engine.member.MemberMessage.Deny;
-import io.rulemaker.engine.member.MemberMessage.Grant;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage.VotePending;
+import io.rulemaker.engine.member.MemberMessage.VoteRejection;
+import io.rulemaker.engine.member.MemberMessage.VoteRequest;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.MemberView;
@@ -30,11 +30,11 @@ public final class Election {
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private final long epoch;
-  private final long beganMs;
-  private final Claim claim;
-  private final Map<String, Grant> grants = new LinkedHashMap<>();
-  private final Map<String, Deny> denials = new LinkedHashMap<>();
+  private final long term;
+  private final long startedMs;
+  private final VoteRequest request;
+  private final Map<String, VoteResponse> votes = new LinkedHashMap<>();
+  private final Map<String, VoteRejection> rejections = new LinkedHashMap<>();
 
   /** The members that have reported in this round that they are persisting their vote. */
   private final Set<String> pending = new HashSet<>();
@@ -46,10 +46,10 @@ public final class Election {
   private final Set<String> asked = new HashSet<>();
 
   /** The members that denied their vote for a leader that this member has lost. */
-  private final Set<String> loyal = new HashSet<>();
+  private final Set<String> loyalMembers = new HashSet<>();
 
   /** Whether one of them has voted in this round. */
-  private boolean converted;
+  private boolean memberDefected;
 
   private boolean requested;
   private long requestedMs;
@@ -58,7 +58,7 @@ public final class Election {
   /** Whether a member became connected during this round. */
   private boolean hasLateVoteRequest;
 
-  /** Chooses the epoch; nothing is sent before {@link #requestVotes}. */
+  /** Chooses the term; nothing is sent before {@link #requestVotes}. */
   Election(
       LocalNode self,
       Outbox out,
@@ -75,10 +75,10 @@ public final class Election {
     this.quorum = quorum;
     this.witness = witness;
     this.incumbents = incumbents;
-    this.epoch = quorum.nextTerm();
-    this.beganMs = self.nowMs();
+    this.term = quorum.nextTerm();
+    this.startedMs = self.nowMs();
 
-    claim = new Claim(epoch, disk.version(), replica.epoch(), replica.number());
+    request = new VoteRequest(term, disk.version(), replica.term(), replica.number());
   }
 
   /**
@@ -91,12 +91,12 @@ public final class Election {
     requested = true;
     rounds++;
     hasLateVoteRequest = false;
-    converted = false;
+    memberDefected = false;
     pending.clear();
     asked.clear();
     asked.addAll(view.others());
-    out.sendAll(view.others(), claim);
-    witness.ask(epoch);
+    out.sendAll(view.others(), request);
+    witness.requestVote(term);
   }
 
   int rounds() {
@@ -116,30 +116,31 @@ public final class Election {
   /** Returns the newest configuration among this member and the members that voted for it. */
   public MemberDocument newestDocument() {
     MemberDocument newest = disk.durable();
-    for (Grant grant : grants.values()) {
-      if (grant.newer() != null && grant.document().compareTo(DocumentOrder.of(newest)) > 0) {
-        newest = new MemberDocument(0, grant.writtenIn(), grant.newer());
+    for (VoteResponse vote : votes.values()) {
+      if (vote.newerCib() != null
+          && vote.version().compareTo(ConfigurationVersion.of(newest)) > 0) {
+        newest = new MemberDocument(0, vote.cibTerm(), vote.newerCib());
       }
     }
     return newest;
   }
 
-  public long epoch() {
-    return epoch;
+  public long term() {
+    return term;
   }
 
   /** Returns when this election began, in ms. No vote in it can be older. */
-  public long beganMs() {
-    return beganMs;
+  public long startedMs() {
+    return startedMs;
   }
 
-  public Map<String, Grant> grants() {
-    return grants;
+  public Map<String, VoteResponse> votes() {
+    return votes;
   }
 
   /** Returns the members that voted for this candidate, including itself. */
   Set<String> followers() {
-    Set<String> followers = new HashSet<>(grants.keySet());
+    Set<String> followers = new HashSet<>(votes.keySet());
     followers.add(self.name());
     return followers;
   }
@@ -147,16 +148,16 @@ public final class Election {
   /**
    * Returns whether the votes form a quorum according to the newest configuration among the voters.
    */
-  boolean enough() {
-    return enough(witness.with(followers(), epoch));
+  boolean hasQuorum() {
+    return hasQuorum(witness.with(followers(), term));
   }
 
   /** Returns whether the votes form a quorum only with the witness's vote. */
   boolean needsWitness() {
-    return !enough(followers()) && enough(witness.withKnownWitness(followers()));
+    return !hasQuorum(followers()) && hasQuorum(witness.withKnownWitness(followers()));
   }
 
-  private boolean enough(Set<String> votes) {
+  private boolean hasQuorum(Set<String> votes) {
     MemberDocument newest = newestDocument();
     return !view.isIsolated() && quorum.counter().enough(votes, quorum.votersOf(newest.cib()));
   }
@@ -179,7 +180,7 @@ public final class Election {
 
   /** Returns whether this is a re-election in which the whole previous quorum has voted. */
   boolean retainsQuorum() {
-    return defendsQuorum() && followers().containsAll(incumbents) && enough();
+    return defendsQuorum() && followers().containsAll(incumbents) && hasQuorum();
   }
 
   /** Returns whether a member had less than a whole round to respond. */
@@ -191,7 +192,7 @@ public final class Election {
    * Returns whether some, but not all, followers of a lost leader have just noticed its failure.
    */
   boolean areFollowersDefecting() {
-    return converted && !loyal.isEmpty();
+    return memberDefected && !loyalMembers.isEmpty();
   }
 
   /** Returns whether the vote request has been sent. */
@@ -206,23 +207,23 @@ public final class Election {
 
   /** Returns whether the votes that are still being persisted would complete a quorum. */
   boolean needsPendingVotes() {
-    Set<String> votes = witness.with(followers(), epoch);
+    Set<String> votes = witness.with(followers(), term);
     votes.addAll(pending);
-    return !enough() && enough(votes);
+    return !hasQuorum() && hasQuorum(votes);
   }
 
-  public void take(String sender, VotePending notice) {
-    if (notice.epoch() == epoch && view.members().contains(sender) && !grants.containsKey(sender)) {
+  public void handle(String sender, VotePending notice) {
+    if (notice.term() == term && view.members().contains(sender) && !votes.containsKey(sender)) {
       pending.add(sender);
     }
   }
 
-  public void take(String sender, Grant grant) {
-    if (grant.epoch() == epoch && view.members().contains(sender)) {
-      denials.remove(sender);
+  public void handle(String sender, VoteResponse vote) {
+    if (vote.term() == term && view.members().contains(sender)) {
+      rejections.remove(sender);
       pending.remove(sender);
-      grants.put(sender, grant);
-      converted |= loyal.remove(sender);
+      votes.put(sender, vote);
+      memberDefected |= loyalMembers.remove(sender);
     }
   }
 
@@ -231,21 +232,21 @@ public final class Election {
    * lost: the sender will soon detect the failure and send {@code Hello}, and the request is then
    * repeated.
    */
-  public void take(String sender, Deny denial) {
-    if (denial.epoch() == epoch && view.members().contains(sender)) {
-      view.observeTerm(denial.promised());
-      grants.remove(sender);
+  public void handle(String sender, VoteRejection rejection) {
+    if (rejection.term() == term && view.members().contains(sender)) {
+      view.observeTerm(rejection.votedTerm());
+      votes.remove(sender);
       pending.remove(sender);
-      if (denial.promised() > epoch || !followsLostLeader(denial)) {
-        denials.put(sender, denial);
+      if (rejection.votedTerm() > term || !followsLostLeader(rejection)) {
+        rejections.put(sender, rejection);
       } else {
-        loyal.add(sender);
+        loyalMembers.add(sender);
       }
     }
   }
 
-  private boolean followsLostLeader(Deny denial) {
-    String leader = denial.leader();
+  private boolean followsLostLeader(VoteRejection rejection) {
+    String leader = rejection.leader();
     return leader != null && !leader.equals(self.name()) && !view.members().contains(leader);
   }
 
@@ -253,23 +254,23 @@ public final class Election {
    * Resends the vote request to a member that sent {@code Hello} and has not voted. It may have
    * ignored the request because it did not see this member yet, or may have lost its leader since.
    */
-  public void sees(String member) {
-    if (requested && view.members().contains(member) && !grants.containsKey(member)) {
-      out.send(member, claim);
+  public void handleHello(String member) {
+    if (requested && view.members().contains(member) && !votes.containsKey(member)) {
+      out.send(member, request);
     }
   }
 
   /** Drops the responses of disconnected members, and asks newly connected ones. */
-  public void viewed() {
-    grants.keySet().retainAll(view.members());
-    denials.keySet().retainAll(view.members());
+  public void handleViewChange() {
+    votes.keySet().retainAll(view.members());
+    rejections.keySet().retainAll(view.members());
     pending.retainAll(view.members());
     asked.retainAll(view.members());
-    loyal.retainAll(view.members());
+    loyalMembers.retainAll(view.members());
     for (String member : view.others()) {
       if (requested && asked.add(member)) {
         hasLateVoteRequest = true;
-        out.send(member, claim);
+        out.send(member, request);
       }
     }
   }
@@ -278,14 +279,12 @@ public final class Election {
    * Returns whether all connected members have responded, as well as the witness if its vote
    * matters.
    */
-  boolean complete() {
+  boolean isComplete() {
     Set<String> open = new HashSet<>(view.members());
     open.remove(self.name());
-    open.removeAll(grants.keySet());
+    open.removeAll(votes.keySet());
     open.removeIf(this::hasFinallyDenied);
-    return requested
-        && open.isEmpty()
-        && (witness.hasResponded(epoch) || isDecidedWithoutWitness());
+    return requested && open.isEmpty() && (witness.hasResponded(term) || isDecidedWithoutWitness());
   }
 
   /**
@@ -293,13 +292,14 @@ public final class Election {
    * sender may not have detected the leader's failure yet, and would otherwise be fenced.
    */
   private boolean hasFinallyDenied(String member) {
-    Deny denial = denials.get(member);
-    return denial != null && (denial.leader() == null || denials.containsKey(denial.leader()));
+    VoteRejection rejection = rejections.get(member);
+    return rejection != null
+        && (rejection.leader() == null || rejections.containsKey(rejection.leader()));
   }
 
   /** Returns whether the witness's vote cannot affect the result. */
   private boolean isDecidedWithoutWitness() {
-    return witness.address() == null || enough(followers());
+    return witness.address() == null || hasQuorum(followers());
   }
 
   /**
@@ -307,8 +307,8 @@ public final class Election {
    * null.
    */
   String otherLeader() {
-    for (Deny denial : denials.values()) {
-      String leader = denial.leader();
+    for (VoteRejection rejection : rejections.values()) {
+      String leader = rejection.leader();
       if (leader != null && !leader.equals(self.name()) && view.members().contains(leader)) {
         return leader;
       }
@@ -316,9 +316,9 @@ public final class Election {
     return null;
   }
 
-  /** Returns whether a member or the witness has promised a higher epoch. */
-  boolean isHigherEpochPromised() {
-    return witness.hasVotedInHigherEpoch(epoch)
-        || denials.values().stream().anyMatch(denial -> denial.promised() > epoch);
+  /** Returns whether a member or the witness has promised a higher term. */
+  boolean hasHigherVote() {
+    return witness.hasVotedInHigherTerm(term)
+        || rejections.values().stream().anyMatch(rejection -> rejection.votedTerm() > term);
   }
 }

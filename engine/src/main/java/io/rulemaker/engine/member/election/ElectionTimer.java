@@ -34,7 +34,6 @@ public final class ElectionTimer {
     this.localPolicies = localPolicies;
   }
 
-  /** Records that a leader has been found. */
   public void recordLeaderFound() {
     hasSeenLeader = true;
     lost = null;

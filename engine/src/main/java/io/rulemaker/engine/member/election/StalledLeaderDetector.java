@@ -35,16 +35,16 @@ public final class StalledLeaderDetector {
   }
 
   /** Processes a heartbeat of the leader, and returns whether this member should campaign now. */
-  public boolean shouldCampaign(String leader, Heartbeat beat) {
-    if (!canReplaceLeader(leader, beat)) {
-      attempts = beat.quorate() ? 0 : attempts;
+  public boolean shouldCampaign(String leader, Heartbeat heartbeat) {
+    if (!canReplaceLeader(leader, heartbeat)) {
+      attempts = heartbeat.quorate() ? 0 : attempts;
       stalledAt = null;
       return false;
     }
     if (stalledAt == null
-        || stalledAt.epoch() != beat.epoch()
-        || !stalledAt.document().equals(beat.document())) {
-      stalledAt = beat;
+        || stalledAt.term() != heartbeat.term()
+        || !stalledAt.version().equals(heartbeat.version())) {
+      stalledAt = heartbeat;
       sinceMs = self.nowMs();
     }
     long waitMs = (WAIT_LEASES * self.leaseMs()) << Math.min(attempts, MAX_DOUBLINGS);
@@ -55,16 +55,16 @@ public final class StalledLeaderDetector {
     return true;
   }
 
-  private boolean canReplaceLeader(String leader, Heartbeat beat) {
-    if (beat.followers().containsAll(view.members())
+  private boolean canReplaceLeader(String leader, Heartbeat heartbeat) {
+    if (heartbeat.followers().containsAll(view.members())
         || disk.isRecovering()
         || !quorum.includesSelf()) {
       return false;
     }
-    if (!beat.quorate()) {
-      return !quorum.isQuorum(beat.followers()) && quorum.isConnected();
+    if (!heartbeat.quorate()) {
+      return !quorum.isQuorum(heartbeat.followers()) && quorum.isConnected();
     }
-    boolean uncommitted = disk.version().compareTo(beat.document()) > 0;
+    boolean uncommitted = disk.version().compareTo(heartbeat.version()) > 0;
     List<String> rest = view.members().stream().filter(member -> !member.equals(leader)).toList();
     return uncommitted && quorum.isQuorum(rest);
   }

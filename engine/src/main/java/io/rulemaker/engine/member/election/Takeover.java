@@ -5,11 +5,11 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.PossiblyActiveNodes;
 import io.rulemaker.engine.control.TicketRecord;
-import io.rulemaker.engine.member.MemberMessage.Grant;
-import io.rulemaker.engine.member.MemberMessage.NodeCopy;
+import io.rulemaker.engine.member.MemberMessage.NodeSnapshot;
 import io.rulemaker.engine.member.MemberMessage.Report;
-import io.rulemaker.engine.member.MemberMessage.StatusCopy;
-import io.rulemaker.engine.member.MemberMessage.Taken;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
+import io.rulemaker.engine.member.MemberMessage.StatusSnapshot;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalActions;
 import io.rulemaker.engine.member.core.LocalNode;
@@ -42,19 +42,19 @@ public final class Takeover {
   private final MemberView view;
   private final Quorum quorum;
   private final Reports localReports;
-  private final Map<String, Grant> grants;
-  private final List<StatusCopy> sources = new ArrayList<>();
-  private final Map<String, NodeCopy> absent = new LinkedHashMap<>();
+  private final Map<String, VoteResponse> votes;
+  private final List<StatusSnapshot> sources = new ArrayList<>();
+  private final Map<String, NodeSnapshot> absent = new LinkedHashMap<>();
   private final List<Element> histories = new ArrayList<>();
-  private final List<Taken> taken = new ArrayList<>();
+  private final List<ReportAck> acknowledgedReports = new ArrayList<>();
   private final List<String> lost = new ArrayList<>();
   private final List<String> left = new ArrayList<>();
   private final List<String> registeredExecutors = new ArrayList<>();
   private final List<String> lostExecutors = new ArrayList<>();
   private final Set<String> forgotten = new HashSet<>();
   private final List<String> assumedDown = new ArrayList<>();
-  private StatusCopy newest;
-  private StatusCopy executorStatusCopy;
+  private StatusSnapshot newest;
+  private StatusSnapshot executorStatusCopy;
   private final MemberDocument document;
   private final boolean startupFencing;
 
@@ -67,44 +67,44 @@ public final class Takeover {
       Reports localReports,
       LocalActions localActions,
       MemberDocument document,
-      Map<String, Grant> grants) {
+      Map<String, VoteResponse> votes) {
     this.self = self;
     this.disk = disk;
     this.view = view;
     this.quorum = quorum;
     this.localReports = localReports;
-    this.grants = grants;
+    this.votes = votes;
     this.document = document;
     this.startupFencing = self.options(document.cib()).flag("startup-fencing", true);
     this.newest = replica.copy();
     sources.add(newest);
-    for (Grant grant : grants.values()) {
-      take(grant);
+    for (VoteResponse vote : votes.values()) {
+      addSource(vote);
     }
     this.executorStatusCopy = newestOfQuorum();
-    follower(
+    mergeFollower(
         self.name(),
         self.instance(),
-        replica.epoch(),
+        replica.term(),
         localActions.pendingKeys(),
-        localReports.open());
-    grants.forEach(
-        (node, grant) ->
-            follower(
-                node, grant.instance(), grant.statusEpoch(), grant.underWay(), grant.reports()));
+        localReports.unacknowledged());
+    votes.forEach(
+        (node, vote) ->
+            mergeFollower(
+                node, vote.instance(), vote.statusTerm(), vote.pendingActions(), vote.reports()));
     findAbsentMembers();
   }
 
   /** Returns the votes of the followers, by node name. */
-  public Map<String, Grant> grants() {
-    return grants;
+  public Map<String, VoteResponse> votes() {
+    return votes;
   }
 
-  private void take(Grant grant) {
-    if (grant.status() != null) {
-      sources.add(grant.status());
-      if (isNewer(grant.status(), newest)) {
-        newest = grant.status();
+  private void addSource(VoteResponse vote) {
+    if (vote.status() != null) {
+      sources.add(vote.status());
+      if (isNewer(vote.status(), newest)) {
+        newest = vote.status();
       }
     }
   }
@@ -114,9 +114,9 @@ public final class Takeover {
    * executors, which accept only such leaders; a later leader without quorum has less information
    * on them.
    */
-  private StatusCopy newestOfQuorum() {
-    StatusCopy best = null;
-    for (StatusCopy source : sources) {
+  private StatusSnapshot newestOfQuorum() {
+    StatusSnapshot best = null;
+    for (StatusSnapshot source : sources) {
       if (isQuorate(source) && (best == null || isNewer(source, best))) {
         best = source;
       }
@@ -124,7 +124,7 @@ public final class Takeover {
     return best == null ? newest : best;
   }
 
-  private static boolean isQuorate(StatusCopy status) {
+  private static boolean isQuorate(StatusSnapshot status) {
     return Booleans.isTrue(status.root().get("have-quorum"));
   }
 
@@ -133,28 +133,27 @@ public final class Takeover {
    * has started nothing unless the newest configuration names it, so one that has rebooted into a
    * minority need not be fenced again.
    */
-  public static boolean isIrrelevant(Quorum quorum, Element cib, StatusCopy source, String member) {
+  public static boolean isIrrelevant(
+      Quorum quorum, Element cib, StatusSnapshot source, String member) {
     return !isQuorate(source)
         && !PossiblyActiveNodes.of(cib).contains(member)
         && !quorum.isIgnoredBy(cib);
   }
 
-  private static boolean isNewer(StatusCopy one, StatusCopy other) {
-    return one.epoch() != other.epoch()
-        ? one.epoch() > other.epoch()
-        : one.number() > other.number();
+  private static boolean isNewer(StatusSnapshot one, StatusSnapshot other) {
+    return one.term() != other.term() ? one.term() > other.term() : one.number() > other.number();
   }
 
-  private void follower(
+  private void mergeFollower(
       String node,
       String instance,
-      long statusEpoch,
+      long statusTerm,
       Collection<String> underWay,
       List<Report> reports) {
-    StatusCopy best = null;
-    for (StatusCopy source : sources) {
-      if (statusEpoch > 0
-          && source.epoch() == statusEpoch
+    StatusSnapshot best = null;
+    for (StatusSnapshot source : sources) {
+      if (statusTerm > 0
+          && source.term() == statusTerm
           && (best == null || isNewer(source, best))) {
         best = source;
       }
@@ -168,14 +167,14 @@ public final class Takeover {
             copy ->
                 histories.add(
                     UndeliveredActions.without(copy, UndeliveredActions.known(underWay, reports))));
-    best.taken().stream()
+    best.acknowledgements().stream()
         .filter(report -> report.node().equals(node) && report.instance().equals(instance))
-        .forEach(taken::add);
+        .forEach(acknowledgedReports::add);
   }
 
   private void findAbsentMembers() {
-    for (StatusCopy source : sources) {
-      for (NodeCopy copy : source.nodes()) {
+    for (StatusSnapshot source : sources) {
+      for (NodeSnapshot copy : source.nodes()) {
         boolean counts =
             source == executorStatusCopy
                 || (view.isMember(copy.name())
@@ -201,7 +200,7 @@ public final class Takeover {
    * yet; startup-fencing then determines whether it counts as lost.
    */
   private void findRegisteredNodes() {
-    boolean feared = remembered() || startupFencing;
+    boolean assumeLost = hasStatus() || startupFencing;
     for (String name : PossiblyActiveNodes.of(document.cib())) {
       if (!view.isMember(name)) {
         registeredExecutors.add(name);
@@ -216,7 +215,7 @@ public final class Takeover {
       }
       if (view.isMember(name) && !follows(name)) {
         left.remove(name);
-        List<String> where = feared ? lost : assumedDown;
+        List<String> where = assumeLost ? lost : assumedDown;
         if (!where.contains(name)) {
           where.add(name);
         }
@@ -224,8 +223,8 @@ public final class Takeover {
     }
   }
 
-  private boolean remembered() {
-    return sources.stream().anyMatch(source -> source.epoch() > 0);
+  private boolean hasStatus() {
+    return sources.stream().anyMatch(source -> source.term() > 0);
   }
 
   /** Returns the unreachable members that may be running resources. */
@@ -253,8 +252,8 @@ public final class Takeover {
    * cluster was restarted. Executors may take as long to start as members, so they are then given
    * the remainder of {@code dc-deadtime}.
    */
-  public long patienceMs() {
-    return remembered()
+  public long timeoutMs() {
+    return hasStatus()
         ? self.leaseMs()
         : Math.max(self.leaseMs(), self.remainingDeadtimeMs(disk.durable().cib()));
   }
@@ -267,26 +266,26 @@ public final class Takeover {
     return assumedDown;
   }
 
-  private static NodeCopy moreReliableCopy(NodeCopy one, NodeCopy other) {
-    if (one.stampEpoch() != other.stampEpoch()) {
-      return one.stampEpoch() > other.stampEpoch() ? one : other;
+  private static NodeSnapshot moreReliableCopy(NodeSnapshot one, NodeSnapshot other) {
+    if (one.confirmedTerm() != other.confirmedTerm()) {
+      return one.confirmedTerm() > other.confirmedTerm() ? one : other;
     }
-    return one.stampNumber() >= other.stampNumber() ? one : other;
+    return one.confirmedNumber() >= other.confirmedNumber() ? one : other;
   }
 
   private boolean follows(String node) {
-    return node.equals(self.name()) || grants.containsKey(node);
+    return node.equals(self.name()) || votes.containsKey(node);
   }
 
-  /** Returns the newest configuration, with the epoch in which it was written. */
+  /** Returns the newest configuration, with the term in which it was written. */
   public MemberDocument document() {
     return document;
   }
 
   /** Returns the last known status, with entries for the nodes that are not followers. */
-  public StatusCopy before() {
-    return new StatusCopy(
-        newest.epoch(),
+  public StatusSnapshot before() {
+    return new StatusSnapshot(
+        newest.term(),
         newest.number(),
         newest.root(),
         List.copyOf(absent.values()),
@@ -326,7 +325,7 @@ public final class Takeover {
   /** Returns the committed tickets. Grants expire if all their holders were restarted or lost. */
   public TicketRecord tickets() {
     Set<String> instances = new HashSet<>(Set.of(self.instance()));
-    grants.values().forEach(grant -> instances.add(grant.instance()));
+    votes.values().forEach(vote -> instances.add(vote.instance()));
     return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
   }
 
@@ -340,22 +339,24 @@ public final class Takeover {
   /**
    * Returns, for each executor, the number of its last report acknowledged by an earlier leader.
    */
-  public List<Taken> acknowledgedExecutorReports() {
-    return executorStatusCopy.taken().stream().filter(each -> !view.isMember(each.node())).toList();
+  public List<ReportAck> acknowledgedExecutorReports() {
+    return executorStatusCopy.acknowledgements().stream()
+        .filter(each -> !view.isMember(each.node()))
+        .toList();
   }
 
   /**
    * Returns, for each follower, the number of its last report acknowledged by an earlier leader.
    */
-  public List<Taken> taken() {
-    return taken;
+  public List<ReportAck> acknowledgedReports() {
+    return acknowledgedReports;
   }
 
   /** Returns the reports that no leader has acknowledged yet, by follower, oldest first. */
   public Map<String, List<Report>> reports() {
     Map<String, List<Report>> reports = new LinkedHashMap<>();
-    reports.put(self.name(), localReports.open());
-    grants.forEach((node, grant) -> reports.put(node, grant.reports()));
+    reports.put(self.name(), localReports.unacknowledged());
+    votes.forEach((node, vote) -> reports.put(node, vote.reports()));
     return reports;
   }
 }

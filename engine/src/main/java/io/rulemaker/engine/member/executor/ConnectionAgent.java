@@ -25,15 +25,15 @@ public final class ConnectionAgent implements Executor {
    * How long a start waits for its executor, in ms. Failing immediately would cause a tight retry
    * loop if failures do not prevent the connection from being restarted.
    */
-  static final long PATIENCE_MS = 2_000;
+  static final long TIMEOUT_MS = 2_000;
 
   private final TaskTimer timers;
   private final Set<String> started = new HashSet<>();
   private final List<Attempt> attempts = new ArrayList<>();
-  private Set<String> inTouch = Set.of();
+  private Set<String> connected = Set.of();
 
   /** A start that waits for its executor. */
-  private record Attempt(OperationRequest request, Consumer<OperationResult> whenDone) {}
+  private record Attempt(OperationRequest request, Consumer<OperationResult> callback) {}
 
   /** Creates an agent with no connected executors. */
   public ConnectionAgent(TaskTimer timers) {
@@ -60,34 +60,34 @@ public final class ConnectionAgent implements Executor {
   public void see(Collection<String> names) {
     List<Attempt> successful = new ArrayList<>();
     synchronized (this) {
-      inTouch = Set.copyOf(names);
+      connected = Set.copyOf(names);
       attempts.stream()
-          .filter(attempt -> inTouch.contains(attempt.request().resource()))
+          .filter(attempt -> connected.contains(attempt.request().resource()))
           .forEach(successful::add);
       attempts.removeAll(successful);
       successful.forEach(attempt -> started.add(attempt.request().resource()));
     }
-    successful.forEach(attempt -> attempt.whenDone().accept(OperationResult.done(ExitCode.OK)));
+    successful.forEach(attempt -> attempt.callback().accept(OperationResult.done(ExitCode.OK)));
   }
 
   @Override
-  public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
-    OperationResult result = starts(request) ? start(request, whenDone) : result(request);
+  public void perform(OperationRequest request, Consumer<OperationResult> callback) {
+    OperationResult result = starts(request) ? start(request, callback) : result(request);
     if (result != null) {
-      whenDone.accept(result);
+      callback.accept(result);
     }
   }
 
   /** Starts a connection; returns null if the start waits for the executor. */
   private synchronized OperationResult start(
-      OperationRequest request, Consumer<OperationResult> whenDone) {
-    if (inTouch.contains(request.resource())) {
+      OperationRequest request, Consumer<OperationResult> callback) {
+    if (connected.contains(request.resource())) {
       started.add(request.resource());
       return OperationResult.done(ExitCode.OK);
     }
-    Attempt attempt = new Attempt(request, whenDone);
+    Attempt attempt = new Attempt(request, callback);
     attempts.add(attempt);
-    timers.after(Math.min(PATIENCE_MS, request.timeoutMs()), () -> giveUp(attempt));
+    timers.after(Math.min(TIMEOUT_MS, request.timeoutMs()), () -> giveUp(attempt));
     return null;
   }
 
@@ -97,7 +97,7 @@ public final class ConnectionAgent implements Executor {
       waits = attempts.remove(attempt);
     }
     if (waits) {
-      attempt.whenDone().accept(lost(attempt.request().resource()));
+      attempt.callback().accept(lost(attempt.request().resource()));
     }
   }
 
@@ -109,7 +109,7 @@ public final class ConnectionAgent implements Executor {
         if (!started.contains(executor)) {
           return OperationResult.done(ExitCode.NOT_RUNNING);
         }
-        if (!inTouch.contains(executor)) {
+        if (!connected.contains(executor)) {
           return lost(executor);
         }
       }
@@ -120,6 +120,6 @@ public final class ConnectionAgent implements Executor {
 
   private static OperationResult lost(String executor) {
     return OperationResult.failed(
-        ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + executor + " is not in touch");
+        ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + executor + " is not connected");
   }
 }

@@ -14,12 +14,12 @@ import io.rulemaker.engine.member.MemberSettings;
 import io.rulemaker.engine.member.Participant;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Disk;
-import io.rulemaker.engine.member.core.EpochFilter;
 import io.rulemaker.engine.member.core.ForwardIds;
 import io.rulemaker.engine.member.core.KnownMembers;
 import io.rulemaker.engine.member.core.Lease;
 import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.member.core.Reports;
+import io.rulemaker.engine.member.core.TermFilter;
 import io.rulemaker.engine.member.executor.LocalResources.Ending;
 import io.rulemaker.engine.port.MemberDocument;
 import io.rulemaker.engine.port.Message;
@@ -27,7 +27,7 @@ import java.util.List;
 
 /**
  * A non-voting node (L-38) that runs agents for a leader with quorum and reports the results. It
- * makes no decisions and stores no configuration. It persists the highest epoch that it has
+ * makes no decisions and stores no configuration. It persists the highest term that it has
  * accepted, so that it rejects earlier leaders even after a restart.
  *
  * <p>Without a leader, its resources keep running. After a timeout it applies the {@code
@@ -41,9 +41,10 @@ public final class ExecutorNode implements Participant {
 
   private static final String ALONE = "alone";
 
-  private static final String ISOLATION_REASON = "no quorate leader is in touch, ";
-  private static final String SURE = "and it runs no resources";
-  private static final String UNSURE = "and it may run resources that were not probed yet";
+  private static final String ISOLATION_REASON = "no quorate leader is connected, ";
+  private static final String NO_RESOURCES = "and no resources are running";
+  private static final String UNPROBED_RESOURCES =
+      "and resources that were not probed may be running";
 
   /** The request number for this node's own requests to the leader; never used by clients. */
   private static final long INTERNAL_REQUEST_ID = -1;
@@ -52,31 +53,31 @@ public final class ExecutorNode implements Participant {
    * How long this node waits without a leader that has quorum before it applies the no-quorum
    * policy, in ms.
    */
-  private final long patienceMs;
+  private final long timeoutMs;
 
   private final MemberSettings settings;
   private final KnownMembers members;
   private final Outbox out = new Outbox();
-  private final EpochFilter epochs = new EpochFilter(out);
+  private final TermFilter terms = new TermFilter(out);
   private final Disk disk;
   private final Lease lease;
-  private final LocalResources here;
+  private final LocalResources resources;
 
   private final ForwardedCommands commands;
   private Reports reports;
   private String instance;
   private List<String> view = List.of();
   private String leader;
-  private boolean attended;
+  private boolean registered;
   private boolean promiseFailed;
   private boolean dismissed;
   private String noQuorumPolicy = "stop";
   private long nowMs;
   private int runs;
-  private boolean gone;
+  private boolean stopped;
 
   /** When a leader with quorum was last heard from; initially, the time of the first step. */
-  private Long heardMs;
+  private Long lastHeartbeatMs;
 
   /** Whether this node has accepted a shutdown request. */
   private boolean leaving;
@@ -90,21 +91,22 @@ public final class ExecutorNode implements Participant {
    * Creates an executor.
    *
    * @param settings the settings of a node that is not a member
-   * @param patienceMs how long to wait without a leader before applying the no-quorum policy, in ms
+   * @param timeoutMs how long to wait without a leader before applying the no-quorum policy, in ms
    * @param document the last persisted state; null on the first start
    */
-  public ExecutorNode(MemberSettings settings, long patienceMs, MemberDocument document) {
+  public ExecutorNode(MemberSettings settings, long timeoutMs, MemberDocument document) {
     this.settings = settings;
     this.members = new KnownMembers(settings.members());
     this.commands =
         new ForwardedCommands(settings.node(), new ForwardIds(settings.instance()), out);
-    this.patienceMs = patienceMs;
+    this.timeoutMs = timeoutMs;
     this.lease = new Lease(out, new FailureTimeout(settings.leaseMs()));
-    long promised = document == null ? 0 : document.promised();
+    long handlePromiseStored = document == null ? 0 : document.promised();
     this.disk =
-        new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
-    this.here = new LocalResources(settings.node(), disk, out);
-    beginAnew();
+        new Disk(
+            out, new MemberDocument(handlePromiseStored, 0, stored(usesStorageFencing(document))));
+    this.resources = new LocalResources(settings.node(), disk, out);
+    beginNewInstance();
   }
 
   /**
@@ -123,12 +125,12 @@ public final class ExecutorNode implements Participant {
   }
 
   /** Switches to a new instance name, so that the leader probes this node. */
-  private void beginAnew() {
+  private void beginNewInstance() {
     instance = settings.instance() + (runs++ == 0 ? "" : "~" + runs);
     reports = new Reports(settings.node(), instance);
     reports.add(new Event.RemoteJoined(settings.node()), null, nowMs);
-    here.beginAnew(instance);
-    attended = false;
+    resources.beginNewInstance(instance);
+    registered = false;
   }
 
   /** Returns the instance name by which leaders currently identify this node. */
@@ -148,46 +150,48 @@ public final class ExecutorNode implements Participant {
 
   @Override
   public List<MemberOutput> step(MemberInput input, long now) {
-    if (gone) {
+    if (stopped) {
       return List.of();
     }
     nowMs = now;
-    heardMs = heardMs == null ? now : heardMs;
+    lastHeartbeatMs = lastHeartbeatMs == null ? now : lastHeartbeatMs;
     try {
-      take(input);
+      handleInput(input);
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       Reply answer = out.failed(instance, input, e);
-      if (input instanceof MemberInput.Asked asked) {
-        commands.replyLocally(asked.request(), answer);
+      if (input instanceof MemberInput.ClientRequest handleClientRequest) {
+        commands.replyLocally(handleClientRequest.request(), answer);
       }
     }
     return out.take();
   }
 
-  private void take(MemberInput input) {
-    if (input instanceof MemberInput.Viewed news) {
-      viewed(news.view().members());
-    } else if (input instanceof MemberInput.Heard heard) {
-      if (!heard.sender().equals(settings.node())
-          && epochs.accepts(
-              heard.sender(), heard.message(), EpochFilter.voterLimit(disk.promised()))) {
-        heard(heard.sender(), heard.message());
+  private void handleInput(MemberInput input) {
+    if (input instanceof MemberInput.ViewChanged change) {
+      handleViewChange(change.view().members());
+    } else if (input instanceof MemberInput.MessageReceived handleMessage) {
+      if (!handleMessage.sender().equals(settings.node())
+          && terms.accepts(
+              handleMessage.sender(),
+              handleMessage.message(),
+              TermFilter.voterLimit(disk.promised()))) {
+        handleMessage(handleMessage.sender(), handleMessage.message());
       }
     } else if (input instanceof MemberInput.Stored stored) {
-      disk.complete(stored.ticket(), null).forEach(callback -> callback.done(null));
-    } else if (input instanceof MemberInput.NotStored refused) {
-      disk.complete(refused.ticket(), refused.why())
-          .forEach(callback -> callback.done(refused.why()));
-    } else if (input instanceof MemberInput.Happened happened) {
-      happened(happened.event());
-    } else if (input instanceof MemberInput.Asked asked) {
-      asked(asked.request(), asked.command());
+      disk.complete(stored.writeId(), null).forEach(callback -> callback.done(null));
+    } else if (input instanceof MemberInput.StoreFailed refused) {
+      disk.complete(refused.writeId(), refused.reason())
+          .forEach(callback -> callback.done(refused.reason()));
+    } else if (input instanceof MemberInput.LocalEvent handleLocalEvent) {
+      handleLocalEvent(handleLocalEvent.event());
+    } else if (input instanceof MemberInput.ClientRequest handleClientRequest) {
+      handleClientRequest(handleClientRequest.request(), handleClientRequest.command());
     } else if (input instanceof MemberInput.TimerFired fired && fired.timer().equals(ALONE)) {
       applyNoQuorumPolicy();
     }
   }
 
-  private void viewed(List<String> members) {
+  private void handleViewChange(List<String> members) {
     view = members;
     if (leader != null && !members.contains(leader)) {
       handleLeaderLoss();
@@ -196,11 +200,11 @@ public final class ExecutorNode implements Participant {
 
   private void handleLeaderLoss() {
     leader = null;
-    attended = false;
+    registered = false;
     commands.leaderLost();
   }
 
-  private void heard(String sender, Message message) {
+  private void handleMessage(String sender, Message message) {
     if (!members.has(sender)) {
       if (message instanceof MemberMessage.Heartbeat) {
         requestMemberList();
@@ -208,32 +212,33 @@ public final class ExecutorNode implements Participant {
       return; // ignore messages from other executors
     }
     if (message instanceof MemberMessage.Hello hello && members.learn(hello)) {
-      out.add(new MemberOutput.KnowMembers(members.members()));
+      out.add(new MemberOutput.UpdateMembers(members.members()));
     }
-    if (message instanceof MemberMessage.Heartbeat beat) {
-      heartbeat(sender, beat);
+    if (message instanceof MemberMessage.Heartbeat heartbeat) {
+      handleHeartbeat(sender, heartbeat);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(instance)) {
-        leave(false, "this node was fenced, or confirmed to be down, and must not go on");
+        leave(false, "this node was fenced or confirmed to be down, and must stop");
       }
     } else if (!sender.equals(leader)) {
       return; // accept actions and responses only from the leader
-    } else if (message instanceof MemberMessage.Attended word) {
-      handleRegistrationResponse(word);
-    } else if (message instanceof MemberMessage.Probed word) {
-      if (word.epoch() == disk.promised() && word.instance().equals(instance)) {
-        here.probed();
+    } else if (message instanceof MemberMessage.RegisterExecutorResponse response) {
+      handleRegistrationResponse(response);
+    } else if (message instanceof MemberMessage.ExecutorProbed response) {
+      if (response.term() == disk.promised() && response.instance().equals(instance)) {
+        resources.probed();
       }
-    } else if (message instanceof PerformOperation order) {
-      ordered(order);
-    } else if (message instanceof MemberMessage.Answered answered) {
+    } else if (message instanceof PerformOperation action) {
+      handleAction(action);
+    } else if (message instanceof MemberMessage.ForwardResponse answered) {
       leaving |= commands.answer(answered.id(), answered.reply());
     } else if (message instanceof MemberMessage.Resign) {
       handleLeaderLoss();
-    } else if (message instanceof Effect.LetLeave order && order.epoch() == disk.promised()) {
+    } else if (message instanceof Effect.LetLeave permission
+        && permission.term() == disk.promised()) {
       if (!dismissed) {
         dismissed = true;
-        here.end(Ending.ALL); // resources the leader did not track or could not stop
+        resources.end(Ending.ALL); // resources the leader did not track or could not stop
       }
       leaveWhenEmpty();
     }
@@ -243,12 +248,15 @@ public final class ExecutorNode implements Participant {
     if (!dismissed && !leavingWithoutLeader) {
       return;
     }
-    if (!here.stuck().isEmpty()) {
-      leave(false, here.stuck() + " cannot be stopped");
-    } else if (here.empty()) {
-      boolean clean = dismissed || here.isConfirmedEmpty();
+    if (!resources.stuck().isEmpty()) {
+      leave(false, resources.stuck() + " cannot be stopped");
+    } else if (resources.empty()) {
+      boolean clean = dismissed || resources.isConfirmedEmpty();
       leave(
-          clean, dismissed ? "its resources are gone" : ISOLATION_REASON + (clean ? SURE : UNSURE));
+          clean,
+          dismissed
+              ? "its resources have stopped"
+              : ISOLATION_REASON + (clean ? NO_RESOURCES : UNPROBED_RESOURCES));
     }
   }
 
@@ -257,7 +265,7 @@ public final class ExecutorNode implements Participant {
    * have changed while this node was disconnected.
    */
   private void requestMemberList() {
-    MemberMessage.Attend question = attendance(disk.durable().promised());
+    MemberMessage.RegisterExecutor question = registration(disk.durable().promised());
     view.stream().filter(members::has).forEach(member -> out.send(member, question));
   }
 
@@ -265,110 +273,115 @@ public final class ExecutorNode implements Participant {
    * Handles a heartbeat. Only a leader with quorum is accepted; at most one connected leader has
    * it.
    */
-  private void heartbeat(String sender, MemberMessage.Heartbeat beat) {
-    if (!beat.quorate() || beat.epoch() < disk.promised()) {
-      if (beat.quorate() && nowMs - heardMs > patienceMs) {
-        // This node has promised an epoch that has no leader.
-        out.send(sender, attendance(disk.promised()));
+  private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
+    if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
+      if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
+        // This node has promised a term that has no leader.
+        out.send(sender, registration(disk.promised()));
       }
       return;
     }
-    if (!sender.equals(leader) || beat.epoch() > disk.promised()) {
+    if (!sender.equals(leader) || heartbeat.term() > disk.promised()) {
       handleLeaderLoss();
       leader = sender;
       dismissed = false; // the permission to leave came from the previous leader
     }
-    lease.use(new FailureTimeout(beat.leaseMs()), nowMs);
-    heardMs = nowMs;
+    lease.use(new FailureTimeout(heartbeat.leaseMs()), nowMs);
+    lastHeartbeatMs = nowMs;
     leavingWithoutLeader = false;
     if (!dismissed) {
-      here.resumeControl();
+      resources.resumeControl();
     }
-    out.timer(ALONE, patienceMs);
-    if (beat.epoch() > disk.promised()) {
-      disk.promise(beat.epoch(), this::promised);
-    } else if (!acceptsLeaderEpoch(beat.epoch())) {
+    out.timer(ALONE, timeoutMs);
+    if (heartbeat.term() > disk.promised()) {
+      disk.promise(heartbeat.term(), this::handlePromiseStored);
+    } else if (!acceptsLeaderTerm(heartbeat.term())) {
       if (!disk.isBusy()) {
-        disk.promise(beat.epoch(), this::promised); // retry: disk space may be available again
+        disk.promise(
+            heartbeat.term(),
+            this::handlePromiseStored); // retry: disk space may be available again
       }
-    } else if (!attended) {
+    } else if (!registered) {
       registerExecutor();
     } else {
-      reports.dueForResend(nowMs, beat.leaseMs() / 2).forEach(each -> out.send(sender, each));
+      reports.dueForResend(nowMs, heartbeat.leaseMs() / 2).forEach(each -> out.send(sender, each));
     }
   }
 
-  private boolean acceptsLeaderEpoch(long epoch) {
-    return disk.durable().promised() == epoch && disk.promised() == epoch;
+  private boolean acceptsLeaderTerm(long term) {
+    return disk.durable().promised() == term && disk.promised() == term;
   }
 
-  private void promised(String problem) {
+  private void handlePromiseStored(String problem) {
     if (problem != null) { // retried on the next heartbeat
       if (!promiseFailed) {
         String what =
-            "this executor cannot obey a leader, because it could not store the promise: "
-                + problem;
+            "Cannot persist the leader's term, so this executor cannot accept actions: " + problem;
         out.note(what);
       }
       promiseFailed = true;
       return;
     }
     promiseFailed = false;
-    if (leader != null && acceptsLeaderEpoch(disk.promised())) {
+    if (leader != null && acceptsLeaderTerm(disk.promised())) {
       registerExecutor();
     }
   }
 
   private void registerExecutor() {
-    if (here.hasLocalChanges()) {
-      beginAnew();
+    if (resources.hasLocalChanges()) {
+      beginNewInstance();
       out.add(
-          new MemberOutput.LookForStarted(
+          new MemberOutput.ProbeStarted(
               instance)); // regular probes miss resources deleted since then
     }
-    out.send(leader, attendance(disk.promised()));
+    out.send(leader, registration(disk.promised()));
   }
 
-  private MemberMessage.Attend attendance(long epoch) {
-    return new MemberMessage.Attend(epoch, instance, reports.taken(), reports.last(), here.busy());
+  private MemberMessage.RegisterExecutor registration(long term) {
+    return new MemberMessage.RegisterExecutor(
+        term, instance, reports.acknowledged(), reports.last(), resources.busy());
   }
 
-  private void handleRegistrationResponse(MemberMessage.Attended word) {
-    if (word.epoch() != disk.promised() || !word.instance().equals(instance)) {
+  private void handleRegistrationResponse(MemberMessage.RegisterExecutorResponse response) {
+    if (response.term() != disk.promised() || !response.instance().equals(instance)) {
       return;
     }
-    noQuorumPolicy = word.noQuorumPolicy() == null ? noQuorumPolicy : word.noQuorumPolicy();
-    if (word.storageFencing() != null
-        && word.storageFencing() != usesStorageFencing(disk.durable())) {
-      disk.keep(0, stored(word.storageFencing()), problem -> {});
+    noQuorumPolicy = response.noQuorumPolicy() == null ? noQuorumPolicy : response.noQuorumPolicy();
+    if (response.storageFencing() != null
+        && response.storageFencing() != usesStorageFencing(disk.durable())) {
+      disk.store(0, stored(response.storageFencing()), problem -> {});
     }
-    reports.taken(List.of(new MemberMessage.Taken(settings.node(), instance, word.taken())));
-    if (word.missed()) { // regular probes miss resources deleted since then
-      out.add(new MemberOutput.LookForStarted(instance));
+    reports.acknowledged(
+        List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
+    if (response.reportsLost()) { // regular probes miss resources deleted since then
+      out.add(new MemberOutput.ProbeStarted(instance));
     }
-    if (!attended) {
-      attended = true;
-      reports.open().forEach(each -> out.send(leader, each));
+    if (!registered) {
+      registered = true;
+      reports.unacknowledged().forEach(each -> out.send(leader, each));
       if (leaving && !dismissed) { // an earlier leader may not have replicated the request
-        Event wish = new Event.ShutdownRequested(settings.node());
-        out.send(leader, new MemberMessage.Forward(INTERNAL_REQUEST_ID, new Command.Happen(wish)));
+        Event request = new Event.ShutdownRequested(settings.node());
+        out.send(
+            leader,
+            new MemberMessage.ForwardRequest(INTERNAL_REQUEST_ID, new Command.Happen(request)));
       }
     }
   }
 
-  private void ordered(PerformOperation order) {
-    // Ignore actions from another epoch or for another node; no leader is waiting for them.
-    if (acceptsLeaderEpoch(order.epoch()) && order.request().node().equals(settings.node())) {
-      here.perform(order);
+  private void handleAction(PerformOperation action) {
+    // Ignore actions from another term or for another node; no leader is waiting for them.
+    if (acceptsLeaderTerm(action.term()) && action.request().node().equals(settings.node())) {
+      resources.perform(action);
     }
   }
 
-  private void happened(Event event) {
+  private void handleLocalEvent(Event event) {
     if (event instanceof OperationFinished done) {
-      here.ended(done);
+      resources.handleResult(done);
     }
     MemberMessage.Report report = reports.add(event, null, nowMs);
-    if (leader != null && attended) {
+    if (leader != null && registered) {
       out.send(leader, report);
     }
     leaveWhenEmpty();
@@ -377,30 +390,33 @@ public final class ExecutorNode implements Participant {
   /** Applies {@code no-quorum-policy} after the timeout without a leader has expired (08). */
   private void applyNoQuorumPolicy() {
     out.note(
-        "no quorate leader was in touch for ["
-            + patienceMs / 1000
-            + " s]: this executor follows no-quorum-policy ["
+        "No quorate leader has been connected for ["
+            + timeoutMs / 1000
+            + " s]; applying no-quorum-policy ["
             + noQuorumPolicy
             + "]");
     switch (noQuorumPolicy) {
-      case "stop" -> here.stopAllLocalResources();
-      case "demote" -> here.end(Ending.PROMOTED);
-      case "suicide", "fence" -> leave(false, "no leader was heard for too long");
+      case "stop" -> resources.stopAllLocalResources();
+      case "demote" -> resources.end(Ending.PROMOTED);
+      case "suicide", "fence" ->
+          leave(
+              false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
       default -> {} // ignore and freeze: resources keep running
     }
   }
 
-  private void asked(long request, Command command) {
+  private void handleClientRequest(long request, Command command) {
     String executor = "executor [" + settings.node() + "] ";
-    if (leader != null && attended) {
+    if (leader != null && registered) {
       commands.forward(request, command, leader);
-    } else if (command.requestsShutdownOf(settings.node()) && nowMs - heardMs >= patienceMs) {
-      String what = executor + "stops its resources and leaves, without a leader";
+    } else if (command.requestsShutdownOf(settings.node())
+        && nowMs - lastHeartbeatMs >= timeoutMs) {
+      String what = executor + "has no leader; stopping its resources and shutting down";
       commands.replyLocally(request, new Reply.Done(what));
       leaveAlone();
     } else {
-      String why = executor + "is in touch with no quorate leader, only with " + view;
-      commands.replyLocally(request, new Reply.Refused(Reply.Kind.NO_LEADER, why));
+      String reason = executor + "is not connected to a quorate leader; connected nodes: " + view;
+      commands.replyLocally(request, new Reply.Refused(Reply.Kind.NO_LEADER, reason));
     }
   }
 
@@ -408,13 +424,13 @@ public final class ExecutorNode implements Participant {
     leaving = true;
     if (!leavingWithoutLeader) {
       leavingWithoutLeader = true;
-      here.stopAllLocalResources();
+      resources.stopAllLocalResources();
       leaveWhenEmpty();
     }
   }
 
-  private void leave(boolean clean, String why) {
-    gone = true;
-    out.add(new MemberOutput.Leave(clean, why));
+  private void leave(boolean clean, String reason) {
+    stopped = true;
+    out.add(new MemberOutput.Leave(clean, reason));
   }
 }

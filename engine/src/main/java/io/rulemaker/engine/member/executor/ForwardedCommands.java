@@ -26,7 +26,7 @@ final class ForwardedCommands {
   /** Forwards a command to the leader, because this node has no status of its own. */
   void forward(long request, Command command, String leader) {
     open.put(request, command);
-    out.send(leader, new MemberMessage.Forward(ids.idOf(request), command));
+    out.send(leader, new MemberMessage.ForwardRequest(ids.idOf(request), command));
   }
 
   /**
@@ -47,7 +47,7 @@ final class ForwardedCommands {
   /** Replies to a client locally. */
   void replyLocally(long request, Reply reply) {
     open.remove(request);
-    out.add(new MemberOutput.Answer(request, reply));
+    out.add(new MemberOutput.ClientResponse(request, reply));
   }
 
   /** Rejects all pending commands because the leader was lost. */

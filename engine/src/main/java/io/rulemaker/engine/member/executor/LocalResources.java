@@ -56,14 +56,13 @@ final class LocalResources {
 
   private final Set<String> promoted = new HashSet<>();
 
-  /** The inconclusive probes, by resource. */
   private final Map<String, OperationRequest> inconclusiveProbes = new LinkedHashMap<>();
 
   /** The resources whose last stop failed. */
   private final Set<String> stuck = new HashSet<>();
 
   /** The pending actions, by key. */
-  private final Map<String, PerformOperation> underWay = new LinkedHashMap<>();
+  private final Map<String, PerformOperation> pending = new LinkedHashMap<>();
 
   private final DuplicateFilter received = new DuplicateFilter();
   private Ending ending = Ending.NOTHING;
@@ -81,7 +80,7 @@ final class LocalResources {
   }
 
   /** Sets the instance name used for locally initiated operations from now on. */
-  void beginAnew(String as) {
+  void beginNewInstance(String as) {
     instance = as;
     hasLocalChanges = false;
   }
@@ -92,15 +91,15 @@ final class LocalResources {
   }
 
   /** Passes an action to the agents; ignores a duplicate, which would never be answered. */
-  void perform(PerformOperation order) {
-    if (received.isNew(order)) {
-      underWay.put(order.key().toString(), order);
-      out.add(new MemberOutput.Perform(order));
+  void perform(PerformOperation action) {
+    if (received.isNew(action)) {
+      pending.put(action.key().toString(), action);
+      out.add(new MemberOutput.Perform(action));
     }
   }
 
   /** Performs locally initiated operations. */
-  private void undo(List<OperationRequest> requests) {
+  private void performLocally(List<OperationRequest> requests) {
     for (OperationRequest request : requests) {
       hasLocalChanges = true;
       TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
@@ -110,7 +109,7 @@ final class LocalResources {
 
   /** Returns the resources that have pending actions. */
   List<String> busy() {
-    return underWay.values().stream().map(each -> each.request().resource()).distinct().toList();
+    return pending.values().stream().map(each -> each.request().resource()).distinct().toList();
   }
 
   /** Records that a leader has probed all resources, so untracked resources are not running. */
@@ -120,7 +119,7 @@ final class LocalResources {
 
   /** Returns whether no operation is pending and no resource is known to be running. */
   boolean empty() {
-    return underWay.isEmpty() && running.isEmpty();
+    return pending.isEmpty() && running.isEmpty();
   }
 
   /**
@@ -132,7 +131,7 @@ final class LocalResources {
 
   /** Returns the resources that cannot be stopped; empty while other operations are pending. */
   Set<String> stuck() {
-    return underWay.isEmpty() && stuck.containsAll(running.keySet()) ? running.keySet() : Set.of();
+    return pending.isEmpty() && stuck.containsAll(running.keySet()) ? running.keySet() : Set.of();
   }
 
   /** Ends automatic stopping and demoting, because a leader is in control again. */
@@ -146,25 +145,26 @@ final class LocalResources {
    */
   void end(Ending what) {
     ending = what;
-    undo(endings(running.values()));
+    performLocally(endings(running.values()));
   }
 
   /** Stops all resources, including those with inconclusive probes. */
   void stopAllLocalResources() {
     end(Ending.ALL);
-    undo(endings(inconclusiveProbes.values()));
+    performLocally(endings(inconclusiveProbes.values()));
   }
 
   private List<OperationRequest> endings(Collection<OperationRequest> begun) {
     return switch (ending) {
-      case ALL -> undone(begun, "stop");
+      case ALL -> inReverseOrder(begun, "stop");
       case PROMOTED ->
-          undone(begun.stream().filter(r -> promoted.contains(r.resource())).toList(), "demote");
+          inReverseOrder(
+              begun.stream().filter(r -> promoted.contains(r.resource())).toList(), "demote");
       case NOTHING -> List.of();
     };
   }
 
-  private List<OperationRequest> undone(Collection<OperationRequest> begun, String task) {
+  private List<OperationRequest> inReverseOrder(Collection<OperationRequest> begun, String task) {
     List<OperationRequest> lastFirst = new ArrayList<>(begun);
     Collections.reverse(lastFirst);
     lastFirst.removeIf(each -> hasPendingLocalAction(each.resource(), task));
@@ -175,8 +175,8 @@ final class LocalResources {
    * Returns whether a locally initiated operation for this resource and task is already pending.
    */
   private boolean hasPendingLocalAction(String resource, String task) {
-    return underWay.values().stream()
-        .filter(order -> order.key().action() == LOCAL_ACTION_ID)
+    return pending.values().stream()
+        .filter(action -> action.key().action() == LOCAL_ACTION_ID)
         .map(PerformOperation::request)
         .anyMatch(each -> each.resource().equals(resource) && each.task().equals(task));
   }
@@ -185,8 +185,8 @@ final class LocalResources {
    * Handles the result of an operation. A resource that became active after {@link #end} was called
    * is stopped or demoted now.
    */
-  void ended(OperationFinished done) {
-    underWay.remove(done.key().toString());
+  void handleResult(OperationFinished done) {
+    pending.remove(done.key().toString());
     OperationRequest request = done.request();
     OperationResult result = done.result();
     if (result.status() == ExecutionStatus.INVALID) {
@@ -198,29 +198,29 @@ final class LocalResources {
       case START, MIGRATE_FROM -> {
         running.put(resource, request);
         stuck.remove(resource);
-        undo(endings(List.of(request)));
+        performLocally(endings(List.of(request)));
       }
       case MONITOR -> {
         if (handleMonitorResult(request, result)) {
-          undo(endings(List.of(request)));
+          performLocally(endings(List.of(request)));
         }
       }
       case PROMOTE -> {
         running.putIfAbsent(resource, request);
         promoted.add(resource);
-        undo(endings(List.of(request)));
+        performLocally(endings(List.of(request)));
       }
       case DEMOTE -> {
         if (ok) {
           promoted.remove(resource);
         }
       }
-      case STOP, MIGRATE_TO -> gone(resource, ok);
+      case STOP, MIGRATE_TO -> handleStopResult(resource, ok);
       default -> {}
     }
   }
 
-  private void gone(String resource, boolean ok) {
+  private void handleStopResult(String resource, boolean ok) {
     if (ok) {
       running.remove(resource);
       promoted.remove(resource);
@@ -242,9 +242,9 @@ final class LocalResources {
     int code = result.exitCode();
     if (result.status() == ExecutionStatus.DONE && ACTIVE.contains(code)) {
       inconclusiveProbes.remove(resource);
-      boolean news = running.putIfAbsent(resource, request) == null;
+      boolean discovered = running.putIfAbsent(resource, request) == null;
       boolean asPromoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
-      return (asPromoted && promoted.add(resource)) || news;
+      return (asPromoted && promoted.add(resource)) || discovered;
     }
     if (request.recurring()) {
       return false;

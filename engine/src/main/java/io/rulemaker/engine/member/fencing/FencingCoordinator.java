@@ -63,26 +63,26 @@ public final class FencingCoordinator {
    * @param client receives the result if a client requested the fencing; otherwise null
    */
   public void begin(
-      FenceNode order,
+      FenceNode action,
       String origin,
       String targetInstance,
-      Collection<String> able,
+      Collection<String> fencers,
       Consumer<FencingResult> client) {
     if (client == null) {
-      for (PendingFencing asked : running) {
-        if (asked.fulfils(order, targetInstance, self.nowMs())) {
-          asked.joined.add(order);
+      for (PendingFencing earlier : running) {
+        if (earlier.satisfies(action, targetInstance, self.nowMs())) {
+          earlier.joined.add(action);
           return;
         }
       }
     }
-    if (!order.request().unfences()) {
-      stopUnfencing(order.request().target());
+    if (!action.request().unfences()) {
+      stopUnfencing(action.request().target());
     }
-    PendingFencing one = new PendingFencing(self, order, origin, targetInstance, client);
-    running.add(one);
+    PendingFencing fencing = new PendingFencing(self, action, origin, targetInstance, client);
+    running.add(fencing);
     history.changed();
-    next(one, able);
+    dispatchToNext(fencing, fencers);
   }
 
   /** Returns the last failed fencing of a node; null if it was fenced or came up since. */
@@ -92,14 +92,14 @@ public final class FencingCoordinator {
 
   /** Retries a failed fencing from this node, using the devices of an uncommitted CIB. */
   public void retry(
-      FenceNode order, Element proposed, String targetInstance, Consumer<FencingResult> client) {
-    PendingFencing one =
-        new PendingFencing(self, order, "a configuration change", targetInstance, client);
-    one.proposed = proposed;
-    running.add(one);
+      FenceNode action, Element proposed, String targetInstance, Consumer<FencingResult> client) {
+    PendingFencing fencing =
+        new PendingFencing(self, action, "a configuration change", targetInstance, client);
+    fencing.proposed = proposed;
+    running.add(fencing);
     history.changed();
-    next(one, List.of(self.name()));
-    one.forOneOnly = true;
+    dispatchToNext(fencing, List.of(self.name()));
+    fencing.noRetry = true;
   }
 
   /**
@@ -107,9 +107,9 @@ public final class FencingCoordinator {
    * later fencing.
    */
   private void stopUnfencing(String target) {
-    for (PendingFencing one : running) {
-      FencingRequest request = one.order.request();
-      one.forOneOnly |= request.unfences() && request.target().equals(target);
+    for (PendingFencing fencing : running) {
+      FencingRequest request = fencing.action.request();
+      fencing.noRetry |= request.unfences() && request.target().equals(target);
     }
   }
 
@@ -117,34 +117,35 @@ public final class FencingCoordinator {
    * Dispatches the fencing to the next candidate: this node first, the target itself last. Returns
    * false if no candidate remains.
    */
-  private boolean next(PendingFencing one, Collection<String> able) {
-    if (one.forOneOnly) {
+  private boolean dispatchToNext(PendingFencing fencing, Collection<String> fencers) {
+    if (fencing.noRetry) {
       return false;
     }
-    String target = one.target();
+    String target = fencing.target();
     List<String> candidates = new ArrayList<>();
-    if (able.contains(self.name())) {
+    if (fencers.contains(self.name())) {
       candidates.add(self.name());
     }
-    able.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
-    boolean unfences = one.order.request().unfences();
+    fencers.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
+    boolean unfences = fencing.action.request().unfences();
     // A node fences itself only as the sole member, or if the agent requires it.
     if (candidates.remove(target)
-        && (candidates.isEmpty() || unfences || !one.remaining.isEmpty())) {
+        && (candidates.isEmpty() || unfences || !fencing.remaining.isEmpty())) {
       candidates.add(target);
     }
-    candidates.removeAll(one.tried);
+    candidates.removeAll(fencing.tried);
     if (candidates.isEmpty()) {
       return false;
     }
-    one.fencer = candidates.get(0);
-    one.tried.add(one.fencer);
-    one.sent = unfences ? one.order.request().limitedTo(one.remaining) : one.order.request();
-    FenceNode order = new FenceNode(one.order.key(), one.order.epoch(), one.sent);
-    if (one.fencer.equals(self.name())) {
-      localActions.fence(order, one.proposed);
+    fencing.fencer = candidates.get(0);
+    fencing.tried.add(fencing.fencer);
+    fencing.sent =
+        unfences ? fencing.action.request().limitedTo(fencing.remaining) : fencing.action.request();
+    FenceNode action = new FenceNode(fencing.action.key(), fencing.action.term(), fencing.sent);
+    if (fencing.fencer.equals(self.name())) {
+      localActions.fence(action, fencing.proposed);
     } else {
-      out.send(one.fencer, order);
+      out.send(fencing.fencer, action);
     }
     return true;
   }
@@ -154,23 +155,23 @@ public final class FencingCoordinator {
    * timeout proves nothing if another instance has started since, or if the target itself reported
    * it.
    */
-  public FencingFinished proven(String fencer, FencingFinished event) {
-    PendingFencing one = find(fencer, event);
+  public FencingFinished validate(String fencer, FencingFinished event) {
+    PendingFencing fencing = find(fencer, event);
     String target = event.request().target();
-    boolean alive = fencer.equals(target) || (one != null && one.outlived);
+    boolean alive = fencer.equals(target) || (fencing != null && fencing.outlived);
     if (!alive || !event.result().byWatchdog() || !event.confirmsTargetDown()) {
       return event;
     }
-    if (one != null) {
-      one.forOneOnly = true; // waiting on another fencer would be futile too
+    if (fencing != null) {
+      fencing.noRetry = true; // waiting on another fencer would be futile too
       quarantine.recordRestart(target, self.nowMs());
     }
-    String why =
-        "[" + target + "] came back, or was up all the time: its watchdog did not reset it";
+    String reason =
+        "[" + target + "] was not reset by its watchdog: it rejoined, or was never down";
     return new FencingFinished(
         event.key(),
         event.request(),
-        new FencingResult(Outcome.FAILED, why, FencingResult.WATCHDOG));
+        new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG));
   }
 
   /**
@@ -178,42 +179,42 @@ public final class FencingCoordinator {
    *
    * @return the completed fencing; null if it is being retried on another fencer or is unknown
    */
-  public PendingFencing finished(String fencer, FencingFinished event, Collection<String> able) {
-    PendingFencing one = find(fencer, event);
-    if (one == null) {
+  public PendingFencing finished(String fencer, FencingFinished event, Collection<String> fencers) {
+    PendingFencing fencing = find(fencer, event);
+    if (fencing == null) {
       return null;
     }
     if (!event.result().succeeded()) {
-      one.failed(event.result());
-      if (next(one, able)) {
+      fencing.failed(event.result());
+      if (dispatchToNext(fencing, fencers)) {
         return null;
       }
     }
-    running.remove(one);
-    FencingResult result = resultOf(one, event);
+    running.remove(fencing);
+    FencingResult result = resultOf(fencing, event);
     history.ended(
-        one.order.request(),
-        one.origin,
+        fencing.action.request(),
+        fencing.origin,
         result,
-        self.nowMs() - one.beganMs,
-        one.proposed,
-        one.targetInstance);
-    FencingRequest request = one.order.request();
-    if (one.confirmsTargetDown(result)) {
+        self.nowMs() - fencing.startedMs,
+        fencing.proposed,
+        fencing.targetInstance);
+    FencingRequest request = fencing.action.request();
+    if (fencing.confirmsTargetDown(result)) {
       lastFailed.remove(request.target());
-    } else if (!request.unfences() && !one.outlived) {
+    } else if (!request.unfences() && !fencing.outlived) {
       lastFailed.put(request.target(), request);
     }
-    if (one.confirmsTargetDown(result) && !view.isMember(one.target())) {
-      isDown(one);
+    if (fencing.confirmsTargetDown(result) && !view.isMember(fencing.target())) {
+      isDown(fencing);
     }
-    return one;
+    return fencing;
   }
 
-  private void isDown(PendingFencing one) {
-    String executor = one.target();
-    fenced.put(executor, one.targetInstance);
-    if (!one.outlived) {
+  private void isDown(PendingFencing fencing) {
+    String executor = fencing.target();
+    fenced.put(executor, fencing.targetInstance);
+    if (!fencing.outlived) {
       down.add(executor);
     }
   }
@@ -221,7 +222,7 @@ public final class FencingCoordinator {
   /** Returns the nodes being fenced, except those on which another instance has started. */
   public List<String> targets() {
     return running.stream()
-        .filter(one -> !one.outlived && !one.order.request().unfences())
+        .filter(fencing -> !fencing.outlived && !fencing.action.request().unfences())
         .map(PendingFencing::target)
         .distinct()
         .toList();
@@ -233,7 +234,9 @@ public final class FencingCoordinator {
   }
 
   private List<PendingFencing> watchdogWaits() {
-    return running.stream().filter(one -> !one.outlived && one.waitsForWatchdog()).toList();
+    return running.stream()
+        .filter(fencing -> !fencing.outlived && fencing.waitsForWatchdog())
+        .toList();
   }
 
   /** Returns whether a node must not join until its watchdog has reset it. */
@@ -245,11 +248,11 @@ public final class FencingCoordinator {
   public void recordInstanceUp(String node, String instance) {
     down.remove(node);
     lastFailed.remove(node);
-    for (PendingFencing one : running) {
-      boolean other = !instance.equals(one.targetInstance);
-      one.outlived |= other && one.target().equals(node);
-      if (other && one.target().equals(node) && one.waitsForWatchdog()) {
-        one.forOneOnly = true;
+    for (PendingFencing fencing : running) {
+      boolean other = !instance.equals(fencing.targetInstance);
+      fencing.outlived |= other && fencing.target().equals(node);
+      if (other && fencing.target().equals(node) && fencing.waitsForWatchdog()) {
+        fencing.noRetry = true;
         quarantine.recordRestart(node, self.nowMs());
         out.add(new MemberOutput.EndWatchdogWait(node));
       }
@@ -273,23 +276,23 @@ public final class FencingCoordinator {
   }
 
   /** Returns whether a report belongs to a fencing in progress. */
-  public boolean knows(String fencer, FencingFinished event) {
+  public boolean isPending(String fencer, FencingFinished event) {
     return find(fencer, event) != null;
   }
 
   /** Returns the overall result of a fencing that several nodes may have attempted. */
-  public static FencingResult resultOf(PendingFencing one, FencingFinished event) {
-    return event.result().succeeded() ? event.result() : one.worst;
+  public static FencingResult resultOf(PendingFencing fencing, FencingFinished event) {
+    return event.result().succeeded() ? event.result() : fencing.worst;
   }
 
   private PendingFencing find(String fencer, FencingFinished event) {
-    for (PendingFencing one : running) {
+    for (PendingFencing fencing : running) {
       boolean same =
-          one.order.key() == null
-              ? event.key() == null && event.request().equals(one.sent)
-              : one.order.key().equals(event.key());
-      if (same && fencer.equals(one.fencer)) {
-        return one;
+          fencing.action.key() == null
+              ? event.key() == null && event.request().equals(fencing.sent)
+              : fencing.action.key().equals(event.key());
+      if (same && fencer.equals(fencing.fencer)) {
+        return fencing;
       }
     }
     return null;
@@ -300,17 +303,19 @@ public final class FencingCoordinator {
    *
    * @return the failure events for fencings that no remaining node can execute
    */
-  public List<Event> abandon(String fencer, Collection<String> able) {
+  public List<Event> abandon(String fencer, Collection<String> fencers) {
     List<Event> failed = new ArrayList<>();
-    for (PendingFencing one : List.copyOf(running)) {
-      if (fencer.equals(one.fencer) && !next(one, able)) {
+    for (PendingFencing fencing : List.copyOf(running)) {
+      if (fencer.equals(fencing.fencer) && !dispatchToNext(fencing, fencers)) {
         FencingResult lost =
-            new FencingResult(Outcome.FAILED, fencer + " was lost while it fenced", null);
-        running.remove(one);
-        history.ended(one.order.request(), one.origin, lost, self.nowMs() - one.beganMs);
-        failed.addAll(one.answers(lost));
-        if (one.client != null) {
-          one.client.accept(lost);
+            new FencingResult(
+                Outcome.FAILED, fencer + " was lost while it performed the fencing", null);
+        running.remove(fencing);
+        history.ended(
+            fencing.action.request(), fencing.origin, lost, self.nowMs() - fencing.startedMs);
+        failed.addAll(fencing.resultEvents(lost));
+        if (fencing.client != null) {
+          fencing.client.accept(lost);
         }
       }
     }
@@ -322,16 +327,18 @@ public final class FencingCoordinator {
    * lost. The next decision determines whether their targets are still fenced.
    */
   public void quorumLost() {
-    running.stream().filter(one -> one.client == null).forEach(one -> one.forOneOnly = true);
+    running.stream()
+        .filter(fencing -> fencing.client == null)
+        .forEach(fencing -> fencing.noRetry = true);
   }
 
   /** Ends all fencings of a node because the operator has confirmed that it is down. */
   public List<PendingFencing> confirmed(String target) {
-    List<PendingFencing> over = new ArrayList<>();
-    for (PendingFencing one : List.copyOf(running)) {
-      if (one.target().equals(target)) {
-        running.remove(one);
-        over.add(one);
+    List<PendingFencing> ended = new ArrayList<>();
+    for (PendingFencing fencing : List.copyOf(running)) {
+      if (fencing.target().equals(target)) {
+        running.remove(fencing);
+        ended.add(fencing);
       }
     }
     if (!view.isMember(target)) {
@@ -339,7 +346,7 @@ public final class FencingCoordinator {
     }
     lastFailed.remove(target);
     history.confirmed(target);
-    return over;
+    return ended;
   }
 
   public FencingHistory history() {
@@ -347,20 +354,20 @@ public final class FencingCoordinator {
   }
 
   /** Returns the recent and pending fencings if any changed since the last call; otherwise null. */
-  public List<Fencing> news() {
+  public List<Fencing> drainChanges() {
     if (!history.checkAndClearChanged()) {
       return null;
     }
     List<Fencing> all = history.all();
-    for (PendingFencing one : running) {
+    for (PendingFencing fencing : running) {
       all.add(
           new Fencing(
-              one.target(),
-              one.order.request().action(),
-              one.origin,
-              one.startWallMs,
+              fencing.target(),
+              fencing.action.request().action(),
+              fencing.origin,
+              fencing.startWallMs,
               "pending",
-              "by " + one.fencer,
+              "by " + fencing.fencer,
               0));
     }
     return all;

@@ -28,7 +28,7 @@ public final class FencingHistory {
   private static final long DUPLICATE_WINDOW_MS = 2_000;
 
   public static final String CLUSTER = "the cluster";
-  private static final String EARLIER_LEADER = "a leader before";
+  private static final String EARLIER_LEADER = "a previous leader";
 
   private final LocalNode self;
   private final Disk disk;
@@ -80,7 +80,7 @@ public final class FencingHistory {
       long tookMs,
       Element proposed,
       String instance) {
-    Element cib = proposed != null ? proposed : disk.wanted().cib();
+    Element cib = proposed != null ? proposed : disk.latest().cib();
     boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
     add(
         new Fencing(
@@ -96,7 +96,7 @@ public final class FencingHistory {
   }
 
   /** Records a fencing that an earlier leader initiated. */
-  public void foreign(FencingFinished event) {
+  public void recordInherited(FencingFinished event) {
     ended(event.request(), EARLIER_LEADER, event.result(), 0);
   }
 
@@ -120,25 +120,26 @@ public final class FencingHistory {
   public boolean isFencingFutile(String target) {
     int rounds = 0;
     Fencing last = null;
-    for (Fencing one : fencings) {
-      if (!one.target().equals(target)
-          || one.outcome().equals("failed")
-          || one.action().equals("on")) {
+    for (Fencing fencing : fencings) {
+      if (!fencing.target().equals(target)
+          || fencing.outcome().equals("failed")
+          || fencing.action().equals("on")) {
         continue;
       }
-      if (!one.origin().equals(CLUSTER) && !one.origin().equals(EARLIER_LEADER)) {
+      if (!fencing.origin().equals(CLUSTER) && !fencing.origin().equals(EARLIER_LEADER)) {
         rounds = 0; // requested by a client or operator
-      } else if (self.wallMs() - one.atMs() < FENCING_ROUNDS_WINDOW_MS && !isSame(last, one)) {
+      } else if (self.wallMs() - fencing.atMs() < FENCING_ROUNDS_WINDOW_MS
+          && !isSame(last, fencing)) {
         rounds++;
       }
-      last = one;
+      last = fencing;
     }
     return rounds >= MAX_FENCING_ROUNDS;
   }
 
-  private static boolean isSame(Fencing before, Fencing one) {
+  private static boolean isSame(Fencing before, Fencing fencing) {
     return before != null
-        && !before.origin().equals(one.origin())
-        && one.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;
+        && !before.origin().equals(fencing.origin())
+        && fencing.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;
   }
 }

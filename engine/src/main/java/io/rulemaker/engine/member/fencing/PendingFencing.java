@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 
 /** A fencing in progress. */
 public final class PendingFencing {
-  public final FenceNode order;
+  public final FenceNode action;
   final String targetInstance;
   final String origin;
   final Consumer<FencingResult> client;
   final Set<String> tried = new HashSet<>();
-  final long beganMs;
+  final long startedMs;
   final long startWallMs;
   String fencer;
   FencingResult worst;
-  boolean forOneOnly;
+  boolean noRetry;
   boolean outlived;
 
   /** The CIB whose devices are used; null for the stored one. */
@@ -42,20 +42,20 @@ public final class PendingFencing {
 
   /** Returns whether this result proves that the target is running nothing. */
   public boolean confirmsTargetDown(FencingResult result) {
-    return new FencingFinished(order.key(), order.request(), result).confirmsTargetDown();
+    return new FencingFinished(action.key(), action.request(), result).confirmsTargetDown();
   }
 
   PendingFencing(
       LocalNode self,
-      FenceNode order,
+      FenceNode action,
       String origin,
       String targetInstance,
       Consumer<FencingResult> client) {
-    this.order = order;
+    this.action = action;
     this.origin = origin;
     this.targetInstance = targetInstance;
     this.client = client;
-    this.beganMs = self.nowMs();
+    this.startedMs = self.nowMs();
     this.startWallMs = self.wallMs();
   }
 
@@ -82,11 +82,11 @@ public final class PendingFencing {
   }
 
   /** Returns the events that report the result to the controller. */
-  public List<Event> answers(FencingResult result) {
-    List<Event> answers = awaitedEvents(result);
-    return answers.isEmpty()
-        ? List.of(new FencingFinished(order.key(), order.request(), result))
-        : answers;
+  public List<Event> resultEvents(FencingResult result) {
+    List<Event> resultEvents = awaitedEvents(result);
+    return resultEvents.isEmpty()
+        ? List.of(new FencingFinished(action.key(), action.request(), result))
+        : resultEvents;
   }
 
   /**
@@ -94,31 +94,32 @@ public final class PendingFencing {
    * fencing.
    */
   public List<Event> awaitedEvents(FencingResult result) {
-    List<Event> answers = new ArrayList<>();
+    List<Event> resultEvents = new ArrayList<>();
     if (client == null) {
-      answers.add(new FencingFinished(order.key(), order.request(), result));
+      resultEvents.add(new FencingFinished(action.key(), action.request(), result));
     }
-    joined.forEach(each -> answers.add(new FencingFinished(each.key(), each.request(), result)));
-    return answers;
+    joined.forEach(
+        each -> resultEvents.add(new FencingFinished(each.key(), each.request(), result)));
+    return resultEvents;
   }
 
   /** Returns whether this is a client-requested fencing that also satisfies the given action. */
-  boolean fulfils(FenceNode other, String instance, long nowMs) {
-    String action = order.request().action();
+  boolean satisfies(FenceNode other, String instance, long nowMs) {
+    String kind = action.request().action();
     return client != null
-        && nowMs - beganMs < order.request().timeoutMs()
-        && order.request().target().equals(other.request().target())
-        && (action.equals(other.request().action())
-            || (action.equals("off") && other.request().action().equals("reboot")))
+        && nowMs - startedMs < action.request().timeoutMs()
+        && action.request().target().equals(other.request().target())
+        && (kind.equals(other.request().action())
+            || (kind.equals("off") && other.request().action().equals("reboot")))
         && instance != null
         && instance.equals(targetInstance);
   }
 
   public String target() {
-    return order.request().target();
+    return action.request().target();
   }
 
   boolean waitsForWatchdog() {
-    return order.request().watchdogMs() > 0 && !order.request().unfences();
+    return action.request().watchdogMs() > 0 && !action.request().unfences();
   }
 }

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * results of actions that are never sent; the controller receives them after its step.
  */
 final class ActionDispatcher {
-  private static final String NOT_REGISTERED = "no quorum has stored that this node is up";
+  private static final String NOT_REGISTERED = "cannot register this node as active without quorum";
 
   private final LocalNode self;
   private final Outbox out;
@@ -75,12 +75,12 @@ final class ActionDispatcher {
 
   /** Dispatches an action now, or once it has passed all barriers. */
   void submit(PerformOperation action) {
-    if (startBarrier.holds(action)) {
+    if (startBarrier.deferIfEarly(action)) {
       return;
     }
     Node target = targetOf(action);
     String node = target != null && target.isRemoteNode() ? action.request().node() : action.node();
-    if (!control.fences() || replication.isNamed(node)) {
+    if (!control.fences() || replication.isRegistered(node)) {
       dispatch(action);
       return;
     }
@@ -92,10 +92,10 @@ final class ActionDispatcher {
   }
 
   private void dispatch(PerformOperation action) {
-    Invariant.holds(
+    Invariant.check(
         term.isActive() && !term.guard().isLeaseInDoubt(),
         "only a leader with a valid lease dispatches actions");
-    if (router.takes(action, targetOf(action))) {
+    if (router.route(action, targetOf(action))) {
       return;
     }
     if (action.node().equals(self.name())) {
@@ -118,7 +118,7 @@ final class ActionDispatcher {
 
   /** Dispatches the actions whose nodes the CIB now lists. */
   void releaseRegistered() {
-    resume(registry.barrier().release(replication::isNamed), this::dispatch);
+    resume(registry.barrier().release(replication::isRegistered), this::dispatch);
   }
 
   /** Resubmits the actions queued for an executor that has just registered. */
@@ -152,16 +152,16 @@ final class ActionDispatcher {
    * there, and then started elsewhere although they may still be running.
    */
   void withdrawDeferred() {
-    List<PerformOperation> actions = router.takeBack();
-    actions.addAll(startBarrier.takeBack());
-    actions.addAll(registry.barrier().takeBack());
+    List<PerformOperation> actions = router.drainAll();
+    actions.addAll(startBarrier.drainAll());
+    actions.addAll(registry.barrier().drainAll());
     Set<String> absent = new TreeSet<>();
     for (PerformOperation action : actions) {
       String node = action.request().node();
-      if (!view.isMember(node) && registered.isAway(node)) {
+      if (!view.isMember(node) && registered.isAbsent(node)) {
         absent.add(node);
       } else {
-        reject(action, "the cluster changed before this was begun");
+        reject(action, "the cluster changed before the action was dispatched");
       }
     }
     absent.forEach(node -> results.add(new Event.RemoteLeft(node)));
@@ -169,7 +169,7 @@ final class ActionDispatcher {
 
   /** Rejects the actions whose nodes could become listed before the controller withdraws them. */
   void handleQuorumLoss() {
-    registry.barrier().takeBack().forEach(action -> reject(action, NOT_REGISTERED));
+    registry.barrier().drainAll().forEach(action -> reject(action, NOT_REGISTERED));
   }
 
   private void reject(PerformOperation action, String reason) {
@@ -186,20 +186,20 @@ final class ActionDispatcher {
       skip(
           action,
           FencingResult.Outcome.DONE,
-          target + " runs nothing of this cluster: it is not fenced");
+          target + " is not fenced, because it runs no resources of this cluster");
     } else if (!unfences && fencings.isDown(target)) {
       skip(
           action,
           FencingResult.Outcome.DONE,
-          target + " was fenced, and did not come up since: it is not fenced again");
+          target + " is not fenced again, because it has not started since it was last fenced");
     } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
       skip(
           action,
           FencingResult.Outcome.HELD,
           target
-              + " was fenced several times, and its failure came back: it is not fenced again, and"
-              + " its other resources go on. Repair the failed resource and clean it up, or fence"
-              + " the node yourself");
+              + " is not fenced again, because the failure recurred after repeated fencing. Its"
+              + " other resources keep running. Repair and clean up the failed resource, or fence"
+              + " the node manually");
     } else {
       fencings.begin(
           action, FencingHistory.CLUSTER, term.instance(target), term.followers().names(), null);

@@ -86,7 +86,7 @@ final class BlockedChangeResolver {
     } else {
       retrying = true;
       fencings.retry(
-          new FenceNode(null, term.epoch(), failed),
+          new FenceNode(null, term.number(), failed),
           change.proposed(),
           term.instance(peer),
           result -> {

@@ -53,7 +53,9 @@ public record CommandHandler(
     }
     String node = nodeOf(command);
     if (node != null && !isKnownClusterNode(node)) {
-      client.accept(invalid("node [" + node + "] is not of this cluster; see the list in status"));
+      client.accept(
+          invalid(
+              "node [" + node + "] is not in this cluster; 'rulemaker status' lists the nodes"));
       return;
     }
     if (command instanceof Command.ChangeConfiguration change) {
@@ -62,20 +64,20 @@ public record CommandHandler(
       replication.confirm(client);
     } else if (command instanceof Command.Happen happen) {
       happen(happen.event(), client);
-    } else if (command instanceof Command.Dampen wish) {
-      dampening.hold(wish.change(), wish.delayMs(), client);
+    } else if (command instanceof Command.Dampen request) {
+      dampening.hold(request.change(), request.delayMs(), client);
     } else if (command instanceof Command.FenceNow request) {
       fence(request, client);
-    } else if (command instanceof Command.ConfirmDown word) {
-      confirm(word.node(), client);
-    } else if (command instanceof Command.AddMembers wish) {
-      memberChanges.add(wish.members(), client);
-    } else if (command instanceof Command.RemoveMember wish) {
-      memberChanges.remove(wish.node(), client);
+    } else if (command instanceof Command.ConfirmDown confirmation) {
+      confirm(confirmation.node(), client);
+    } else if (command instanceof Command.AddMembers request) {
+      memberChanges.add(request.members(), client);
+    } else if (command instanceof Command.RemoveMember request) {
+      memberChanges.remove(request.node(), client);
     } else if (command instanceof Command.Record record) {
       client.accept(control.recorder().page(record.epoch(), record.after(), loop.isSettled()));
     } else {
-      client.accept(invalid("the leader takes no command [" + command + "]"));
+      client.accept(invalid("the leader does not support the command [" + command + "]"));
     }
   }
 
@@ -102,18 +104,18 @@ public record CommandHandler(
     executeCommand(asked.command(), client);
   }
 
-  private static Reply invalid(String why) {
-    return new Reply.Refused(Kind.INVALID, why);
+  private static Reply invalid(String reason) {
+    return new Reply.Refused(Kind.INVALID, reason);
   }
 
   /** Returns the node that a command targets, or null if it targets none or all. */
   private static String nodeOf(Command command) {
-    if (command instanceof Command.Dampen wish) {
-      return wish.change().node();
+    if (command instanceof Command.Dampen request) {
+      return request.change().node();
     } else if (command instanceof Command.FenceNow request) {
       return request.node();
-    } else if (command instanceof Command.ConfirmDown word) {
-      return word.node();
+    } else if (command instanceof Command.ConfirmDown confirmation) {
+      return confirmation.node();
     } else if (command instanceof Command.Happen happen) {
       Event event = happen.event();
       return event instanceof Event.AttributeChanged change
@@ -128,7 +130,8 @@ public record CommandHandler(
   private void happen(Event event, Consumer<Reply> client) {
     if (event instanceof Event.ShutdownRequested request) {
       // Reply first: a node without resources might otherwise exit before the reply reaches it.
-      client.accept(new Reply.Done(request.node() + " leaves when its resources are gone"));
+      client.accept(
+          new Reply.Done(request.node() + " shuts down after its resources have stopped"));
       if (registered.has(request.node())) {
         loop.requestExecutorShutdown(request.node());
       } else {
@@ -149,10 +152,10 @@ public record CommandHandler(
 
   private void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
-    FenceNode order =
+    FenceNode action =
         new FenceNode(
             null,
-            term.epoch(),
+            term.number(),
             new FencingRequest(
                 node,
                 request.action(),
@@ -160,7 +163,7 @@ public record CommandHandler(
                 0,
                 control.controller().watchdogMs(node)));
     fencings.begin(
-        order,
+        action,
         "a client",
         term.instance(node),
         term.followers().names(),
@@ -171,33 +174,33 @@ public record CommandHandler(
   private static Reply answer(String node, String action, FencingResult result) {
     String what = "fencing of " + node + " (" + action + ")";
     return result.succeeded()
-        ? new Reply.Done(what + " is done")
+        ? new Reply.Done(what + " succeeded")
         : invalid(what + " failed: " + result.reason());
   }
 
   private void confirm(String node, Consumer<Reply> client) {
     if (term.followers().has(node)) {
       client.accept(
-          invalid("[" + node + "] is a member and answers, so it is not down; stop it first"));
+          invalid("[" + node + "] is a connected member, so it is not down; stop it first"));
       return;
     }
     if (registered.isExecutorConnected(node)) {
-      client.accept(invalid("[" + node + "] is in touch, so it is not down; stop it first"));
+      client.accept(invalid("[" + node + "] is connected, so it is not down; stop it first"));
       return;
     }
-    FencingResult word = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
+    FencingResult result = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
     List<PendingFencing> over = fencings.confirmed(node);
     if (over.isEmpty()) {
       FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
-      loop.submit(new FencingFinished(null, request, word));
+      loop.submit(new FencingFinished(null, request, result));
     }
-    for (PendingFencing one : over) {
-      loop.submit(one.answers(word));
-      if (one.client() != null) {
-        one.client().accept(word);
+    for (PendingFencing fencing : over) {
+      loop.submit(fencing.resultEvents(result));
+      if (fencing.client() != null) {
+        fencing.client().accept(result);
       }
     }
     partition.confirmedDown();
-    client.accept(new Reply.Done(node + " counts as down"));
+    client.accept(new Reply.Done(node + " is now considered down"));
   }
 }

@@ -107,18 +107,18 @@ public final class ControlLoop {
   }
 
   public void handleDecision(MemberInput.Decided result) {
-    if (control.isAwaitingDecision(result.question())) {
+    if (control.isAwaitingDecision(result.requestId())) {
       control.recordDecisionSuccess();
       term.guard().endDecision(() -> publishAndExecute(control.resumeWith(result.decision())));
       catchUp();
     }
   }
 
-  public void handleFailedDecision(MemberInput.Undecided result) {
-    if (!control.isAwaitingDecision(result.question())) {
+  public void handleFailedDecision(MemberInput.DecisionFailed result) {
+    if (!control.isAwaitingDecision(result.requestId())) {
       return;
     }
-    if (control.retryFailedDecision(result.why())) {
+    if (control.retryFailedDecision(result.reason())) {
       updateRegistry();
     } else {
       term.guard().endDecision(() -> publishAndExecute(control.resumeWithoutDecision()));
@@ -187,11 +187,11 @@ public final class ControlLoop {
     } else if (effect instanceof Effect.Note note) {
       control.note(note.text());
     } else if (effect instanceof Effect.Decided decided) {
-      out.add(new MemberOutput.Tell(decided));
-      control.inputs().keep(decided.transition());
+      out.add(new MemberOutput.Publish(decided));
+      control.inputs().save(decided.transition());
       probed.begun();
     } else if (effect instanceof Effect.TransitionEnded ended) {
-      out.add(new MemberOutput.Tell(ended));
+      out.add(new MemberOutput.Publish(ended));
       probed.ended(ended.outcome());
     }
   }
@@ -230,7 +230,7 @@ public final class ControlLoop {
 
   /** Updates the configuration entries that the leader itself maintains. */
   void requestHousekeeping() {
-    term.whenLeaseValid(replication::settle);
+    term.whenLeaseValid(replication::requestHousekeeping);
   }
 
   /** Records a changed watchdog promise in the status, and have-watchdog in the configuration. */
@@ -274,7 +274,7 @@ public final class ControlLoop {
       replication.writeNodes();
     }
     dispatcher.releaseRegistered();
-    registry.leaveRequests().dismiss(replication.isSoleWriter(), replication.idle());
+    registry.leaveRequests().releaseUnlisted(replication.isSoleWriter(), replication.idle());
   }
 
   void requestExecutorShutdown(String executor) {

@@ -30,9 +30,9 @@ final class Dampening {
   private final Term term;
   private final LeaderController control;
   private final ControlLoop loop;
-  private final Map<String, Map<String, Waiting>> byName = new LinkedHashMap<>();
+  private final Map<String, Map<String, PendingChange>> byName = new LinkedHashMap<>();
 
-  private record Waiting(AttributeChanged change, Consumer<Reply> client) {}
+  private record PendingChange(AttributeChanged change, Consumer<Reply> client) {}
 
   Dampening(Outbox out, Term term, LeaderController control, ControlLoop loop) {
     this.out = out;
@@ -43,12 +43,12 @@ final class Dampening {
 
   /** Delays a change, replacing any pending change of the same attribute on the same node. */
   void hold(AttributeChanged change, long delayMs, Consumer<Reply> client) {
-    Waiting older =
+    PendingChange older =
         byName
             .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
-            .put(change.node(), new Waiting(change, client));
+            .put(change.node(), new PendingChange(change, client));
     if (older != null) {
-      older.client().accept(new Reply.Done("a later change took its place"));
+      older.client().accept(new Reply.Done("superseded by a later change"));
     }
     out.timer(TIMER + change.name(), delayMs);
   }
@@ -58,16 +58,16 @@ final class Dampening {
     if (!timer.startsWith(TIMER)) {
       return;
     }
-    Map<String, Waiting> due = byName.remove(timer.substring(TIMER.length()));
+    Map<String, PendingChange> due = byName.remove(timer.substring(TIMER.length()));
     if (due != null) {
       term.whenLeaseValid(() -> write(due));
     }
   }
 
-  private void write(Map<String, Waiting> due) {
+  private void write(Map<String, PendingChange> due) {
     List<Event> events = new ArrayList<>();
-    for (Waiting one : due.values()) {
-      AttributeChanged change = Attributes.evaluated(one.change(), control.cib());
+    for (PendingChange pending : due.values()) {
+      AttributeChanged change = Attributes.evaluated(pending.change(), control.cib());
       if (!Objects.equals(change.value(), current(change))) {
         events.add(change);
       }
@@ -75,7 +75,7 @@ final class Dampening {
     if (!events.isEmpty()) {
       loop.run(events);
     }
-    due.values().forEach(one -> one.client().accept(new Reply.Done("")));
+    due.values().forEach(pending -> pending.client().accept(new Reply.Done("")));
   }
 
   private String current(AttributeChanged change) {

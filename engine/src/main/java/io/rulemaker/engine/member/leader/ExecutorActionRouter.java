@@ -34,7 +34,7 @@ final class ExecutorActionRouter {
   private final RegistrationBarrier barrier;
 
   /** The actions queued for each executor until it registers. */
-  private final Map<String, List<PerformOperation>> deferredWork = new HashMap<>();
+  private final Map<String, List<PerformOperation>> queued = new HashMap<>();
 
   /** Deferred attempts to connect to awaited executors, which would fail if dispatched now. */
   private final Map<String, List<PerformOperation>> attempts = new HashMap<>();
@@ -48,21 +48,21 @@ final class ExecutorActionRouter {
   }
 
   /** Sends or queues an action if it is for an executor; returns whether it was. */
-  boolean takes(PerformOperation order, Node node) {
-    String connection = order.request().resource();
-    if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(order.request())) {
-      attempts.computeIfAbsent(connection, n -> new ArrayList<>()).add(order);
+  boolean route(PerformOperation action, Node node) {
+    String connection = action.request().resource();
+    if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(action.request())) {
+      attempts.computeIfAbsent(connection, n -> new ArrayList<>()).add(action);
       return true;
     }
     if (node == null || !node.isRemoteNode()) {
       return false;
     }
-    String name = order.request().node();
+    String name = action.request().node();
     if (registered.has(name)) {
-      out.send(name, order);
+      out.send(name, action);
     } else {
-      deferredWork.computeIfAbsent(name, n -> new ArrayList<>()).add(order);
-      if (registered.isAway(name)) {
+      queued.computeIfAbsent(name, n -> new ArrayList<>()).add(action);
+      if (registered.isAbsent(name)) {
         deferResponse(name);
       }
     }
@@ -71,7 +71,7 @@ final class ExecutorActionRouter {
 
   /** Removes and returns the actions queued for an executor. */
   List<PerformOperation> drainQueuedFor(String node) {
-    return Objects.requireNonNullElse(deferredWork.remove(node), List.of());
+    return Objects.requireNonNullElse(queued.remove(node), List.of());
   }
 
   /**
@@ -80,15 +80,15 @@ final class ExecutorActionRouter {
    */
   List<Event> abandon(String node) {
     registered.recordLost(node);
-    deferredWork.remove(node);
+    queued.remove(node);
     OperationResult failed =
         OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + node + " is not in touch");
-    List<Event> news = new ArrayList<>();
-    for (PerformOperation order : drainConnectionAttempts(node)) {
-      news.add(new OperationFinished(order.key(), order.node(), order.request(), failed));
+            ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + node + " is not connected");
+    List<Event> events = new ArrayList<>();
+    for (PerformOperation action : drainConnectionAttempts(node)) {
+      events.add(new OperationFinished(action.key(), action.node(), action.request(), failed));
     }
-    return news;
+    return events;
   }
 
   List<PerformOperation> drainConnectionAttempts(String node) {
@@ -96,22 +96,22 @@ final class ExecutorActionRouter {
   }
 
   /** Removes and returns all queued actions, none of which has been sent to a node. */
-  List<PerformOperation> takeBack() {
-    List<PerformOperation> orders = new ArrayList<>();
-    deferredWork.values().forEach(orders::addAll);
-    attempts.values().forEach(orders::addAll);
-    deferredWork.clear();
+  List<PerformOperation> drainAll() {
+    List<PerformOperation> actions = new ArrayList<>();
+    queued.values().forEach(actions::addAll);
+    attempts.values().forEach(actions::addAll);
+    queued.clear();
     attempts.clear();
-    return orders;
+    return actions;
   }
 
   /**
    * After a view change, schedules the timeout of actions queued for executors that are now absent.
    */
-  void viewed() {
-    Set<String> waitedFor = new TreeSet<>(deferredWork.keySet());
+  void handleViewChange() {
+    Set<String> waitedFor = new TreeSet<>(queued.keySet());
     waitedFor.addAll(barrier.executorsWithDeferredActions());
-    waitedFor.stream().filter(registered::isAway).forEach(this::deferResponse);
+    waitedFor.stream().filter(registered::isAbsent).forEach(this::deferResponse);
   }
 
   /**
@@ -125,10 +125,10 @@ final class ExecutorActionRouter {
   /** Drops the actions for an executor that is still absent, and returns the resulting event. */
   Optional<Event> handleTimer(String name) {
     String node = name.startsWith(TIMER) ? name.substring(TIMER.length()) : null;
-    if (node == null || !registered.isAway(node)) {
+    if (node == null || !registered.isAbsent(node)) {
       return Optional.empty();
     }
-    deferredWork.remove(node);
+    queued.remove(node);
     barrier.forget(node);
     return Optional.of(new Event.RemoteLeft(node));
   }

@@ -5,7 +5,7 @@ import io.rulemaker.engine.control.Event.OperationFinished;
 import io.rulemaker.engine.control.FailCountAttributes;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.MemberMessage.Report;
-import io.rulemaker.engine.member.MemberMessage.Taken;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.MemberView;
 import io.rulemaker.engine.member.core.Outbox;
@@ -50,10 +50,10 @@ public final class Executors {
   private final boolean startupFencing;
 
   /**
-   * The first {@code Attend} of each registered executor, which lists its pending actions at that
-   * time.
+   * The first {@code RegisterExecutor} of each registered executor, which lists its pending actions
+   * at that time.
    */
-  private final Map<String, MemberMessage.Attend> initialRegistrations = new HashMap<>();
+  private final Map<String, MemberMessage.RegisterExecutor> initialRegistrations = new HashMap<>();
 
   public Executors(
       LocalNode self,
@@ -101,13 +101,16 @@ public final class Executors {
     }
   }
 
-  /** Handles an executor's {@code Attend}, which the executor repeats until it gets a response. */
-  void registerExecutor(String node, MemberMessage.Attend message) {
-    if (message.epoch() != term.epoch() || !view.executors().contains(node)) {
+  /**
+   * Handles an executor's {@code RegisterExecutor}, which the executor repeats until it gets a
+   * response.
+   */
+  void registerExecutor(String node, MemberMessage.RegisterExecutor message) {
+    if (message.term() != term.number() || !view.executors().contains(node)) {
       return;
     }
     if (fencings.wasFenced(node, message.instance())) {
-      out.send(node, new MemberMessage.FencedInstance(term.epoch(), node, message.instance()));
+      out.send(node, new MemberMessage.FencedInstance(term.number(), node, message.instance()));
       return;
     }
     fencings.recordInstanceUp(node, message.instance());
@@ -115,26 +118,28 @@ public final class Executors {
     view.recordInstance(node, message.instance());
     registry.recordExecutorRegistered(node);
     if (registered.awaited().remove(node)) {
-      unprobed.attends(node);
-      startBarrier.attends(node, message.reported());
+      unprobed.recordRegistration(node);
+      startBarrier.recordRegistration(node, message.lastReport());
       long known = publisher.lastProcessedReport(node, message.instance());
-      startBarrier.took(node, Math.max(known, message.taken()));
+      startBarrier.recordReport(node, Math.max(known, message.acknowledged()));
     }
     boolean other = before != null && !before.equals(message.instance());
     if (other) {
       loop.submit(new Event.RemoteLost(node, false));
     }
     // Earlier leaders may have acknowledged reports that this leader has not seen.
-    boolean missed = message.taken() > publisher.lastProcessedReport(node, message.instance());
+    boolean missed =
+        message.acknowledged() > publisher.lastProcessedReport(node, message.instance());
     Runnable acknowledge =
-        () -> publisher.took(new Taken(node, message.instance(), message.taken()));
+        () ->
+            publisher.acknowledge(new ReportAck(node, message.instance(), message.acknowledged()));
     if (!missed) {
       acknowledge.run();
     }
     boolean heldLost = before == null && isMarkedLost(node);
-    boolean anew =
+    boolean reprobe =
         (registered.clearLost(node) && !other) || missed || (heldLost && unprobed.isUnknown(node));
-    if (anew) {
+    if (reprobe) {
       loop.submit(new Event.RemoteJoined(node)); // triggers a probe
     } else if (heldLost) {
       loop.submit(
@@ -147,19 +152,21 @@ public final class Executors {
     if (!message.instance().equals(before)) {
       initialRegistrations.put(node, message);
     }
-    if (before == null && !message.busy().isEmpty()) {
+    if (before == null && !message.busyResources().isEmpty()) {
       List<Event> unknown =
           new ArrayList<>(); // actions from earlier leaders: probes wait for them to finish
-      message.busy().forEach(each -> unknown.add(new Event.HistoryCleared(each, node, false)));
+      message
+          .busyResources()
+          .forEach(each -> unknown.add(new Event.HistoryCleared(each, node, false)));
       loop.submit(unknown);
     }
     if (before == null) {
-      shutdowns.attends(node);
+      shutdowns.recordRegistration(node);
       loop.requestHousekeeping(); // it needs a connection resource
       dispatcher.releaseQueuedFor(node);
       loop.submit(List.of());
     }
-    acknowledgements.send(node, anew);
+    acknowledgements.send(node, reprobe);
   }
 
   /**
@@ -170,7 +177,7 @@ public final class Executors {
   void notifyUnregistered() {
     term.whenLeaseValid(dispatcher::releaseStarts);
     for (String node : registered.reconnected()) {
-      out.send(node, new MemberMessage.Resign(term.epoch(), "it was out of sight"));
+      out.send(node, new MemberMessage.Resign(term.number(), "the executor was disconnected"));
     }
   }
 
@@ -187,7 +194,7 @@ public final class Executors {
    * Handles a view change. Executors lost at the same time are reported in a single batch of
    * events.
    */
-  public void viewed() {
+  public void handleViewChange() {
     List<Event> losses = new ArrayList<>();
     for (String node : List.copyOf(registered.names())) {
       if (!view.executors().contains(node)) {
@@ -201,7 +208,7 @@ public final class Executors {
     if (!losses.isEmpty()) {
       loop.submit(losses);
     }
-    router.viewed();
+    router.handleViewChange();
     term.whenLeaseValid(dispatcher::releaseConnectionAttempts);
   }
 
@@ -210,10 +217,10 @@ public final class Executors {
    * unknown.
    */
   private List<Event> eventsForMissingExecutor(String node) {
-    List<Event> news = router.abandon(node);
-    news.add(new Event.RemoteLost(node, startupFencing));
-    news.add(new Event.RemoteLeft(node));
-    return news;
+    List<Event> events = router.abandon(node);
+    events.add(new Event.RemoteLost(node, startupFencing));
+    events.add(new Event.RemoteLeft(node));
+    return events;
   }
 
   /**
@@ -232,10 +239,10 @@ public final class Executors {
         losses.addAll(eventsForMissingExecutor(node));
       } else {
         control.note(
-            "nothing starts before it is known what runs on executor ["
+            "Starts are blocked until the resources are known on executor ["
                 + node
-                + "], which is in touch and does not answer: see whether its disk is full, or"
-                + " switch it off");
+                + "], which is connected but does not respond. Check whether its disk is full, or"
+                + " power it off");
       }
     }
     if (!losses.isEmpty()) {
@@ -254,11 +261,11 @@ public final class Executors {
    * resource. Such a report is stale; a probe determines the actual state.
    */
   boolean isOutdated(String node, Report report) {
-    MemberMessage.Attend first = initialRegistrations.get(node);
+    MemberMessage.RegisterExecutor first = initialRegistrations.get(node);
     return first != null
-        && report.number() <= first.reported()
+        && report.number() <= first.lastReport()
         && report.event() instanceof OperationFinished done
-        && first.busy().contains(done.request().resource());
+        && first.busyResources().contains(done.request().resource());
   }
 
   private Event forget(String node) {
@@ -275,7 +282,7 @@ public final class Executors {
   }
 
   /** Handles a timer; ignores one that is not related to executors. */
-  void timer(String name) {
+  void handleTimer(String name) {
     if (name.equals(AwaitedExecutors.TIMER)) {
       if (registered.awaited().onTimeout()) {
         out.timer(
@@ -283,17 +290,17 @@ public final class Executors {
       } else {
         abandonUnprobed();
       }
-      viewed();
+      handleViewChange();
     }
     router.handleTimer(name).ifPresent(loop::submit);
-    acknowledgements.timer(name);
+    acknowledgements.handleTimer(name);
   }
 
   /**
    * Returns the event of an executor's report, attributed to the leader's node because the leader
    * holds the connection.
    */
-  Event took(Report report) {
+  Event eventOf(Report report) {
     if (!(report.event() instanceof OperationFinished done)) {
       return report.event();
     }

@@ -36,20 +36,21 @@ record FencingHandler(
   /**
    * Handles the result of a fencing.
    *
-   * @param about the instance that ran on the target, according to the fencer; null if unknown
+   * @param targetInstance the instance that ran on the target, according to the fencer; null if
+   *     unknown
    */
-  void take(String fencer, FencingFinished told, String about) {
-    FencingFinished event = fencings.proven(fencer, told);
-    boolean known = fencings.knows(fencer, event);
+  void handle(String fencer, FencingFinished reported, String targetInstance) {
+    FencingFinished event = fencings.validate(fencer, reported);
+    boolean known = fencings.isPending(fencer, event);
     PendingFencing ended = fencings.finished(fencer, event, term.followers().names());
     if (ended != null) {
       ended(ended, FencingCoordinator.resultOf(ended, event));
     } else if (known) {
       loop.publish(); // being retried on another fencer
-    } else if (recordInheritedFencing(event, about)) {
+    } else if (recordInheritedFencing(event, targetInstance)) {
       List<Event> events = new ArrayList<>(List.of(event));
       if (event.confirmsTargetDown()) {
-        events.addAll(gone(event.request().target()));
+        events.addAll(removeFenced(event.request().target()));
       }
       loop.run(events);
     }
@@ -61,8 +62,8 @@ record FencingHandler(
    * is lost. A watchdog reset is never valid here, because later leaders may have kept the target
    * active.
    */
-  boolean recordInheritedFencing(FencingFinished event, String about) {
-    fencings.history().foreign(event);
+  boolean recordInheritedFencing(FencingFinished event, String targetInstance) {
+    fencings.history().recordInherited(event);
     if (!event.confirmsTargetDown()) {
       return true;
     }
@@ -71,49 +72,51 @@ record FencingHandler(
       return false;
     }
     String known = target.equals(self.name()) ? self.instance() : term.instance(target);
-    return known == null ? !term.followers().has(target) : known.equals(about);
+    return known == null ? !term.followers().has(target) : known.equals(targetInstance);
   }
 
-  private void ended(PendingFencing one, FencingResult result) {
-    String target = one.order.request().target();
+  private void ended(PendingFencing fencing, FencingResult result) {
+    String target = fencing.action.request().target();
     List<Event> events = new ArrayList<>();
-    if (!one.confirmsTargetDown(result)) {
-      events.addAll(one.answers(result));
-    } else if (!one.isOutlived()) {
-      events.addAll(one.answers(result));
-      events.addAll(gone(target));
+    if (!fencing.confirmsTargetDown(result)) {
+      events.addAll(fencing.resultEvents(result));
+    } else if (!fencing.isOutlived()) {
+      events.addAll(fencing.resultEvents(result));
+      events.addAll(removeFenced(target));
     } else if (term.followers().has(target)) {
-      events.addAll(one.answers(result));
-      events.add(here(List.of(target))); // triggers a probe
+      events.addAll(fencing.resultEvents(result));
+      events.add(membership(List.of(target))); // triggers a probe
     } else if (registered.has(target)) {
-      events.addAll(one.awaitedEvents(result));
+      events.addAll(fencing.awaitedEvents(result));
       events.add(new Event.RemoteJoined(target)); // triggers a probe
       acknowledgements.send(target, true);
     } else {
-      String why = "[" + target + "] came back before it was confirmed, and was lost again";
-      events.addAll(one.awaitedEvents(new FencingResult(Outcome.FAILED, why, result.device())));
+      String reason =
+          "[" + target + "] rejoined before the fencing was confirmed, and was lost again";
+      events.addAll(
+          fencing.awaitedEvents(new FencingResult(Outcome.FAILED, reason, result.device())));
     }
     loop.run(events);
-    if (one.client() != null) {
-      one.client().accept(result);
+    if (fencing.client() != null) {
+      fencing.client().accept(result);
     }
   }
 
   /** Removes a fenced node that was considered connected; returns the events for the controller. */
-  private List<Event> gone(String target) {
+  private List<Event> removeFenced(String target) {
     boolean follows = term.followers().has(target) && !target.equals(self.name());
     if (!follows && !registered.has(target)) {
       return List.of();
     }
-    out.broadcast(new MemberMessage.FencedInstance(term.epoch(), target, term.instance(target)));
+    out.broadcast(new MemberMessage.FencedInstance(term.number(), target, term.instance(target)));
     if (!follows) {
       return List.of(executors.fenced(target));
     }
-    partition.away(target);
-    return List.of(here(List.of()));
+    partition.removeFenced(target);
+    return List.of(membership(List.of()));
   }
 
-  private MembershipChanged here(List<String> joined) {
+  private MembershipChanged membership(List<String> joined) {
     return new MembershipChanged(self.name(), joined, List.of(), List.of(), term.quorate());
   }
 }

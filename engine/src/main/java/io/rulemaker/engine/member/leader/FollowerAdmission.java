@@ -3,7 +3,7 @@ package io.rulemaker.engine.member.leader;
 import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberMessage.Grant;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.Outbox;
@@ -73,11 +73,11 @@ public final class FollowerAdmission {
   }
 
   /**
-   * Handles a {@code Grant} from a node that was not a follower or had lost contact with this
-   * leader.
+   * Handles a {@code VoteResponse} from a node that was not a follower or had lost contact with
+   * this leader.
    */
-  void joined(String node, Grant grant) {
-    if (grant.instance().equals(term.followers().instance(node))) {
+  void admit(String node, VoteResponse vote) {
+    if (vote.instance().equals(term.followers().instance(node))) {
       sendStatus(node);
       return; // an existing follower that had lost contact with this leader
     }
@@ -86,48 +86,48 @@ public final class FollowerAdmission {
     }
     JoinEvaluation joining =
         new JoinEvaluation(
-            self, disk, quorum, replica, term, committed.version(), assumesNodesDown, node, grant);
+            self, disk, quorum, replica, term, committed.version(), assumesNodesDown, node, vote);
     if (joining.lacksStatus()) {
-      term.heartbeats().invite(node, grant.instance());
+      term.heartbeats().invite(node, vote.instance());
       return;
     }
-    if (joining.needsNewEpoch(fencings.targets())
-        || replication.holdsExpiredGrants(grant.instance())) {
+    if (joining.needsNewTerm(fencings.targets())
+        || replication.holdsExpiredGrants(vote.instance())) {
       partition.campaign().run();
       return;
     }
     if (term.followers().has(node)) {
       fencings.abandon(node, term.followers().names()).forEach(loop::submit);
     }
-    term.followers().add(node, grant.instance(), Followers.LONG_AGO_MS);
-    fencings.recordInstanceUp(node, grant.instance());
+    term.followers().add(node, vote.instance(), Followers.LONG_AGO_MS);
+    fencings.recordInstanceUp(node, vote.instance());
     registry.forget(node);
-    if (grant.sawAll()) {
+    if (vote.allMembersSeen()) {
       quorum.counter().recordAllMembersSeen();
     }
     partition.count();
     term.checkLease(); // a quorum that needs this node waits for its first heartbeat response
-    reports.recordProcessedReports(node, grant);
+    reports.recordProcessedReports(node, vote);
     out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
-    term.whenLeaseValid(() -> begins(node, joining, grant));
+    term.whenLeaseValid(() -> completeAdmission(node, joining, vote));
   }
 
-  private void begins(String node, JoinEvaluation joining, Grant grant) {
-    if (!grant.instance().equals(term.followers().instance(node))) {
+  private void completeAdmission(String node, JoinEvaluation joining, VoteResponse vote) {
+    if (!vote.instance().equals(term.followers().instance(node))) {
       return; // the node was lost while this leader's lease was in doubt
     }
     List<Event> events = new ArrayList<>();
     events.add(joining.membership(term.quorate()));
-    if (grant.leaving()) {
+    if (vote.leaving()) {
       events.add(new Event.ShutdownRequested(node));
     }
-    events.addAll(reports.fresh(node, grant.reports()));
+    events.addAll(reports.unprocessedEvents(node, vote.reports()));
     Effects effects = loop.step(events);
     loop.publish();
     introduce(node);
     loop.execute(effects);
-    replication.copies().sendCibIfStale(node, grant.document());
-    replication.settle();
+    replication.progress().sendCibIfStale(node, vote.version());
+    replication.requestHousekeeping();
   }
 
   /**
@@ -136,7 +136,7 @@ public final class FollowerAdmission {
    * stale data.
    */
   private void introduce(String node) {
-    term.followers().introduce(node);
+    term.followers().markIntroduced(node);
     promises.collectFromNewFollowers();
     sendStatus(node);
   }
@@ -144,7 +144,7 @@ public final class FollowerAdmission {
   /** Sends the full status to a follower. */
   void sendStatus(String node) {
     if (term.followers().isIntroduced(node)) {
-      out.send(node, new MemberMessage.StatusFull(replica.copy()));
+      out.send(node, new MemberMessage.FullStatus(replica.copy()));
     }
   }
 }

@@ -34,34 +34,34 @@ public record FollowerMessageHandler(
     CommandHandler commands) {
   /** Handles a message, unless it is for another term or its sender is unknown. */
   public void handle(String sender, Message message) {
-    if (message instanceof MemberMessage.Alive response) {
-      if (response.epoch() == term.epoch()) {
+    if (message instanceof MemberMessage.HeartbeatResponse response) {
+      if (response.term() == term.number()) {
         handleHeartbeatResponse(sender, response);
       }
     } else if (message instanceof MemberMessage.Report report) {
-      reports.take(sender, report);
-    } else if (message instanceof MemberMessage.Attend registration) {
-      if (registration.epoch() > term.epoch()) {
-        view.observeTerm(registration.epoch()); // it has accepted a term that has no leader
+      reports.handle(sender, report);
+    } else if (message instanceof MemberMessage.RegisterExecutor registration) {
+      if (registration.term() > term.number()) {
+        view.observeTerm(registration.term()); // it has accepted a term that has no leader
         partition.campaign().run();
       } else {
         executors.registerExecutor(sender, registration);
       }
-    } else if (message instanceof MemberMessage.Forward request) {
+    } else if (message instanceof MemberMessage.ForwardRequest request) {
       if ((registered.has(sender) || term.followers().has(sender))
           && forwarded.isNew(sender, request)) {
         commands.handle(
             request.command(),
-            reply -> out.send(sender, new MemberMessage.Answered(request.id(), reply)));
+            reply -> out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply)));
       }
     } else if (term.followers().has(sender)) {
       handleFollowerMessage(sender, message);
     }
   }
 
-  private void handleHeartbeatResponse(String sender, MemberMessage.Alive response) {
-    term.followers().alive(sender, response);
-    readmission.reported(sender, response);
+  private void handleHeartbeatResponse(String sender, MemberMessage.HeartbeatResponse response) {
+    term.followers().recordResponse(sender, response);
+    readmission.handleResponse(sender, response);
     if (term.resumeIfConfirmed()) {
       loop.catchUp();
     }
@@ -70,15 +70,16 @@ public record FollowerMessageHandler(
   }
 
   private void handleFollowerMessage(String sender, Message message) {
-    if (message instanceof MemberMessage.StoredBy response && response.epoch() == term.epoch()) {
-      if (replication.copies().storedBy(sender, response.number(), response.problem())) {
+    if (message instanceof MemberMessage.ReplicateResponse response
+        && response.term() == term.number()) {
+      if (replication.progress().storedBy(sender, response.number(), response.problem())) {
         loop.commitIfStored();
       }
-    } else if (message instanceof MemberMessage.PoliciesChecked response
-        && response.epoch() == term.epoch()) {
-      replication.agreement().answered(sender, response);
-    } else if (message instanceof MemberMessage.Farewell request
-        && request.epoch() == term.epoch()) {
+    } else if (message instanceof MemberMessage.CheckPoliciesResponse response
+        && response.term() == term.number()) {
+      replication.agreement().handleResponse(sender, response);
+    } else if (message instanceof MemberMessage.LeaveRequest request
+        && request.term() == term.number()) {
       loop.handleLeaveRequest(sender, request.instance());
     } else if (message instanceof MemberMessage.Resync) {
       admission.sendStatus(sender);

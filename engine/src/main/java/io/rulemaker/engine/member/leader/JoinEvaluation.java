@@ -2,9 +2,9 @@ package io.rulemaker.engine.member.leader;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.MembershipChanged;
-import io.rulemaker.engine.member.DocumentOrder;
-import io.rulemaker.engine.member.MemberMessage.Grant;
-import io.rulemaker.engine.member.MemberMessage.NodeCopy;
+import io.rulemaker.engine.member.ConfigurationVersion;
+import io.rulemaker.engine.member.MemberMessage.NodeSnapshot;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.Quorum;
@@ -17,8 +17,8 @@ import java.util.List;
 /**
  * Evaluates the state reported by a joining node and determines how much of it the leader adopts.
  *
- * @param order the version of the leader's configuration
- * @param assumes whether the leader assumes that a node no member has seen is down
+ * @param version the version of the leader's configuration
+ * @param assumesNodesDown whether the leader assumes that a node no member has seen is down
  */
 record JoinEvaluation(
     LocalNode self,
@@ -26,31 +26,31 @@ record JoinEvaluation(
     Quorum quorum,
     StatusReplica replica,
     Term term,
-    DocumentOrder order,
-    boolean assumes,
+    ConfigurationVersion version,
+    boolean assumesNodesDown,
     String node,
-    Grant grant) {
+    VoteResponse vote) {
   /**
    * Whether the node knows what the leader should have begun with: a newer configuration, or a
    * surer status of a node that does not follow and is not being fenced anyway.
    */
-  boolean needsNewEpoch(List<String> beingFenced) {
-    if (grant.document().compareTo(order) > 0 && grant.document().writtenIn() != term.epoch()) {
+  boolean needsNewTerm(List<String> beingFenced) {
+    if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
       return true;
     }
-    if (assumes && grant.statusEpoch() > 0) {
-      return grant.statusEpoch() != term.epoch();
+    if (assumesNodesDown && vote.statusTerm() > 0) {
+      return vote.statusTerm() != term.number();
     }
-    if (grant.status() == null || grant.statusEpoch() == term.epoch()) {
+    if (vote.status() == null || vote.statusTerm() == term.number()) {
       return false;
     }
-    for (NodeCopy copy : grant.status().nodes()) {
+    for (NodeSnapshot copy : vote.status().nodes()) {
       boolean absent = !copy.name().equals(node) && !term.followers().has(copy.name());
       boolean irrelevant =
           term.quorate()
               && (beingFenced.contains(copy.name())
                   || Takeover.isIrrelevant(
-                      quorum, disk.durable().cib(), grant.status(), copy.name()));
+                      quorum, disk.durable().cib(), vote.status(), copy.name()));
       if (absent && !irrelevant && moreReliableCopy(copy, replica.node(copy.name()))) {
         return true;
       }
@@ -58,19 +58,19 @@ record JoinEvaluation(
     return false;
   }
 
-  private static boolean moreReliableCopy(NodeCopy copy, StatusReplica.NodeEntry known) {
-    if (known == null || copy.stampEpoch() != known.stampEpoch()) {
-      return known == null || copy.stampEpoch() > known.stampEpoch();
+  private static boolean moreReliableCopy(NodeSnapshot copy, StatusReplica.NodeEntry known) {
+    if (known == null || copy.confirmedTerm() != known.confirmedTerm()) {
+      return known == null || copy.confirmedTerm() > known.confirmedTerm();
     }
-    return copy.stampNumber() > known.stampNumber();
+    return copy.confirmedNumber() > known.confirmedNumber();
   }
 
   /**
-   * Returns whether the node's status is missing because its {@code Grant} responded to an earlier
-   * vote request.
+   * Returns whether the node's status is missing because its {@code VoteResponse} responded to an
+   * earlier vote request.
    */
   boolean lacksStatus() {
-    return grant.statusEpoch() > 0 && grant.statusEpoch() != term.epoch() && grant.status() == null;
+    return vote.statusTerm() > 0 && vote.statusTerm() != term.number() && vote.status() == null;
   }
 
   /** Returns the event that reports the joined node and its status to the controller. */
@@ -86,18 +86,18 @@ record JoinEvaluation(
   }
 
   private Element history() {
-    if (grant.statusEpoch() == 0) {
+    if (vote.statusTerm() == 0) {
       return null;
     }
-    if (grant.statusEpoch() == term.epoch()) {
+    if (vote.statusTerm() == term.number()) {
       // It followed this leader before, so its status is known unless it has since been considered
       // down.
       StatusReplica.NodeEntry known = replica.node(node);
       boolean lost = known != null && "member".equals(known.head().get("expected"));
       return lost ? delivered(known.copy()) : null;
     }
-    if (grant.status() != null) {
-      for (NodeCopy copy : grant.status().nodes()) {
+    if (vote.status() != null) {
+      for (NodeSnapshot copy : vote.status().nodes()) {
         if (node.equals(copy.name())) {
           return delivered(copy);
         }
@@ -106,8 +106,8 @@ record JoinEvaluation(
     return null;
   }
 
-  private Element delivered(NodeCopy copy) {
+  private Element delivered(NodeSnapshot copy) {
     return UndeliveredActions.without(
-        copy, UndeliveredActions.known(grant.underWay(), grant.reports()));
+        copy, UndeliveredActions.known(vote.pendingActions(), vote.reports()));
   }
 }

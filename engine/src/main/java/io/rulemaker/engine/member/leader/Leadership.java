@@ -8,9 +8,9 @@ import io.rulemaker.engine.control.Members;
 import io.rulemaker.engine.control.UnconfirmedChange;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberMessage.Grant;
-import io.rulemaker.engine.member.MemberMessage.StatusCopy;
-import io.rulemaker.engine.member.MemberMessage.Taken;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
+import io.rulemaker.engine.member.MemberMessage.StatusSnapshot;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.AlertSource;
@@ -130,7 +130,7 @@ public final class Leadership {
     this.replica = replica;
     this.localReports = localReports;
     this.localPolicies = localPolicies;
-    long epoch = won.epoch();
+    long termNumber = won.term();
     start =
         new Takeover(
             self,
@@ -141,23 +141,33 @@ public final class Leadership {
             localReports,
             localActions,
             won.newestDocument(),
-            won.grants());
+            won.votes());
     committed = new CommittedCib(start.document());
     fencings =
         new FencingCoordinator(self, out, disk, view, localActions, start.before().fencings());
     Followers followers = new Followers(self);
     followers.add(self.name(), self.instance(), self.nowMs());
-    won.grants().forEach((node, grant) -> followers.add(node, grant.instance(), won.beganMs()));
+    won.votes().forEach((node, vote) -> followers.add(node, vote.instance(), won.startedMs()));
     Heartbeats heartbeats =
         new Heartbeats(
-            self, out, disk, view, quorum, witness, replica, epoch, followers, committed, fencings);
-    term = new Term(self, out, view, quorum, witness, epoch, followers, heartbeats);
+            self,
+            out,
+            disk,
+            view,
+            quorum,
+            witness,
+            replica,
+            termNumber,
+            followers,
+            committed,
+            fencings);
+    term = new Term(self, out, view, quorum, witness, termNumber, followers, heartbeats);
 
     // The controller, and what the leader knows about the nodes.
     policies =
         new PolicySetSelector(
             self, localPolicies, committed.cib(), Set.copyOf(followers.instances().values()));
-    publisher = new StatusPublisher(replica, epoch);
+    publisher = new StatusPublisher(replica, termNumber);
     control =
         new LeaderController(
             self,
@@ -193,8 +203,9 @@ public final class Leadership {
         new DocumentBuilder(self, quorum, term, control, registered, registry, promises, policies);
     WriteQuorum writeQuorum = new WriteQuorum(quorum, witness, term, control, registry);
     ReplicationProgress progress =
-        new ReplicationProgress(self, out, disk, epoch, followers, control);
-    PolicyAgreement agreement = new PolicyAgreement(self, out, localPolicies, epoch, followers);
+        new ReplicationProgress(self, out, disk, termNumber, followers, control);
+    PolicyAgreement agreement =
+        new PolicyAgreement(self, out, localPolicies, termNumber, followers);
     replication =
         new Replication(
             self,
@@ -233,7 +244,8 @@ public final class Leadership {
             fencings);
     ExecutorShutdowns shutdowns =
         new ExecutorShutdowns(out, view, term, control, registry, unprobed);
-    probed = new ProbedExecutors(self, out, epoch, control.controller(), registered, publisher);
+    probed =
+        new ProbedExecutors(self, out, termNumber, control.controller(), registered, publisher);
     DerivedEvents derived = new DerivedEvents(term, registered, router, registry);
     loop =
         new ControlLoop(
@@ -253,7 +265,7 @@ public final class Leadership {
 
     // What feeds the control loop.
     Acknowledgements acknowledgements =
-        new Acknowledgements(self, out, epoch, control, publisher, registered);
+        new Acknowledgements(self, out, termNumber, control, publisher, registered);
     executors =
         new Executors(
             self,
@@ -368,52 +380,52 @@ public final class Leadership {
 
   /** Takes over the state of earlier leaders, and sends the first heartbeat and status. */
   public void begin() {
-    Map<String, Grant> grants = start.grants();
+    Map<String, VoteResponse> votes = start.votes();
     if (start.document() != disk.durable()) {
-      disk.keep(start.document().writtenIn(), start.document().cib(), problem -> {});
+      disk.store(start.document().writtenIn(), start.document().cib(), problem -> {});
     }
-    if (grants.values().stream().anyMatch(Grant::sawAll)) {
+    if (votes.values().stream().anyMatch(VoteResponse::allMembersSeen)) {
       quorum.counter().recordAllMembersSeen();
     }
     quorum.adopt(start.document());
     self.lease().use(self.failureTimeout(start.document().cib()), self.nowMs());
     partition.count();
-    List<Event> events = initialEvents(grants);
+    List<Event> events = initialEvents(votes);
     broadcastHeartbeat();
     control.recorder().begin();
     if (!quorum.counter().usesTwoNodeQuorum()) {
-      replication.settle();
+      replication.requestHousekeeping();
     }
     Effects effects = loop.step(events);
-    registry.begun();
-    executors.await(start.patienceMs());
-    StatusCopy status = control.startPublishing(start.before(), replication.isSettled());
-    term.followers().names().forEach(term.followers()::introduce);
+    registry.recordStarted();
+    executors.await(start.timeoutMs());
+    StatusSnapshot status = control.startPublishing(start.before(), replication.isSettled());
+    term.followers().names().forEach(term.followers()::markIntroduced);
     promises.collectFromNewFollowers();
-    out.sendAll(term.followers().others(), new MemberMessage.StatusFull(status));
-    localReports.taken(replica.taken());
+    out.sendAll(term.followers().others(), new MemberMessage.FullStatus(status));
+    localReports.acknowledged(replica.acknowledgements());
     effects.all().forEach(loop::executeEffect);
     if (replication.idle()) {
-      grants.forEach((node, grant) -> replication.copies().sendCibIfStale(node, grant.document()));
-      replication.settle();
+      votes.forEach((node, vote) -> replication.progress().sendCibIfStale(node, vote.version()));
+      replication.requestHousekeeping();
     }
     loop.updateRegistry();
     loop.publish();
   }
 
   /** Returns the membership, and everything that happened while there was no leader. */
-  private List<Event> initialEvents(Map<String, Grant> grants) {
-    start.taken().forEach(publisher::took);
-    start.acknowledgedExecutorReports().forEach(publisher::took);
-    publisher.took(new Taken(self.name(), self.instance(), localReports.taken()));
-    grants.forEach(reports::recordProcessedReports);
+  private List<Event> initialEvents(Map<String, VoteResponse> votes) {
+    start.acknowledgedReports().forEach(publisher::acknowledge);
+    start.acknowledgedExecutorReports().forEach(publisher::acknowledge);
+    publisher.acknowledge(new ReportAck(self.name(), self.instance(), localReports.acknowledged()));
+    votes.forEach(reports::recordProcessedReports);
     List<Event> events = new ArrayList<>();
     events.add(start.membership(term.quorate()));
     events.addAll(promises.restore());
-    start.reports().forEach((node, open) -> events.addAll(reports.fresh(node, open)));
-    grants.forEach(
-        (node, grant) -> {
-          if (grant.leaving()) {
+    start.reports().forEach((node, open) -> events.addAll(reports.unprocessedEvents(node, open)));
+    votes.forEach(
+        (node, vote) -> {
+          if (vote.leaving()) {
             events.add(new Event.ShutdownRequested(node));
           }
         });
@@ -429,8 +441,8 @@ public final class Leadership {
       runPeriodicTasks();
     } else {
       dampening.timer(name);
-      executors.timer(name);
-      probed.timer(name);
+      executors.handleTimer(name);
+      probed.handleTimer(name);
       control.handleTimer(name).ifPresent(loop::submit);
     }
   }
@@ -440,7 +452,7 @@ public final class Leadership {
     broadcastHeartbeat();
     policies.usableBy(self.name(), localPolicies.loaded().problem());
     policies.retainProblemsOf(term.followers().names());
-    replication.agreement().look();
+    replication.agreement().checkPending();
     blockedChanges.check();
     loop.advanceMembership();
     loop.updateRegistry();
@@ -455,7 +467,7 @@ public final class Leadership {
     for (String member : promises.extendToLease()) {
       promises.extendInStatus(member).ifPresent(loop::submitPromise);
     }
-    replication.copies().repeat();
+    replication.progress().resend();
     out.timer(Timers.HEARTBEAT, self.lease().heartbeatMs(self.nowMs()));
   }
 
@@ -468,26 +480,26 @@ public final class Leadership {
   }
 
   public void handleViewChange() {
-    partition.viewed();
-    executors.viewed();
+    partition.handleViewChange();
+    executors.handleViewChange();
   }
 
   public void handleExecutorViewChange() {
-    executors.viewed();
+    executors.handleViewChange();
   }
 
   /** Handles the completion of a write to the leader's own disk. */
   public void handleLocalWrite() {
-    if (replication.copies().pollLocalAcknowledgement()) {
+    if (replication.progress().pollLocalAcknowledgement()) {
       loop.commitIfStored();
     }
   }
 
   /** Handles a vote that arrives after the election. */
-  public void admit(String node, Grant grant) {
+  public void admit(String node, VoteResponse vote) {
     // Do not admit a member that is about to be removed from the list: it would be lost and fenced.
-    if (grant.epoch() == term.epoch() && term.isActive() && !memberChanges.isOver(node)) {
-      admission.joined(node, grant);
+    if (vote.term() == term.number() && term.isActive() && !memberChanges.isRemovalFinal(node)) {
+      admission.admit(node, vote);
     }
   }
 
@@ -551,7 +563,7 @@ public final class Leadership {
   }
 
   public void announceResignation(String reason) {
-    out.sendAll(term.followers().others(), new MemberMessage.Resign(term.epoch(), reason));
+    out.sendAll(term.followers().others(), new MemberMessage.Resign(term.number(), reason));
   }
 
   /** Ends the leadership, and rejects pending configuration changes with the given reason. */
@@ -560,7 +572,7 @@ public final class Leadership {
     term.end();
     dampening.end();
     out.cancel(Timers.HEARTBEAT);
-    witness.relinquish(term.epoch());
+    witness.relinquish(term.number());
     replication.rejectAllQueued(Reply.Kind.NO_LEADER, reason);
   }
 }

@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * The leader's partition: its followers and whether they form a quorum.
  *
- * @param campaign starts an election in a new epoch, used when a node has promised a higher one
+ * @param campaign starts an election in a new term, used when a node has promised a higher one
  */
 public record Partition(
     LocalNode self,
@@ -42,15 +42,14 @@ public record Partition(
     }
   }
 
-  /** Handles a response from the witness. */
   public void handleWitnessResponse() {
     if (term.resumeIfConfirmed()) {
       loop.catchUp();
     }
-    // After both members were rolled back, the witness accepts only a CIB from a later epoch.
+    // After both members were rolled back, the witness accepts only a CIB from a later term.
     boolean rolledBack =
-        quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.epoch());
-    if (rolledBack || witness.hasVotedInHigherEpoch(term.epoch())) {
+        quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.number());
+    if (rolledBack || witness.hasVotedInHigherTerm(term.number())) {
       campaign.run();
       return;
     }
@@ -96,18 +95,18 @@ public record Partition(
   }
 
   /** Drops the followers that are no longer connected, and sends a heartbeat. */
-  public void viewed() {
-    List<String> gone = new ArrayList<>(term.followers().names());
-    gone.removeAll(view.members());
-    gone.remove(self.name());
-    if (!gone.isEmpty()) {
-      drop(gone);
+  public void handleViewChange() {
+    List<String> disconnected = new ArrayList<>(term.followers().names());
+    disconnected.removeAll(view.members());
+    disconnected.remove(self.name());
+    if (!disconnected.isEmpty()) {
+      drop(disconnected);
     }
     term.broadcastHeartbeat();
   }
 
   /** Removes a fenced node from the followers. */
-  void away(String node) {
+  void removeFenced(String node) {
     term.followers().remove(node);
     registry.forget(node);
     count();
@@ -134,8 +133,7 @@ public record Partition(
     term.guard().enqueueFirst(events);
     if (!term.quorate()) {
       term.resumeIfMinority();
-      replication.rejectAllQueued(
-          Reply.Kind.NO_QUORUM, "the members in touch are not quorate any more");
+      replication.rejectAllQueued(Reply.Kind.NO_QUORUM, "the connected members have lost quorum");
     }
     boolean needsWitness = term.quorate() && !quorum.isQuorum(term.followers().names());
     if (needsWitness || !lost.isEmpty()) {

@@ -11,7 +11,7 @@ import io.rulemaker.engine.member.lease.Term;
  * Restores the votes of followers whose disks were empty or restored from a backup.
  *
  * <p>Such a follower may have lost a change that it helped to commit. The leader's CIB contains
- * every committed change once a quorum of the other members has persisted it in this epoch. A
+ * every committed change once a quorum of the other members has persisted it in this term. A
  * follower that has persisted this CIB can therefore no longer cause a change to be lost.
  */
 record Readmission(
@@ -22,7 +22,7 @@ record Readmission(
     Replication replication,
     Partition partition) {
   /** Processes the state that a follower reports in its heartbeat response. */
-  void reported(String node, MemberMessage.Alive response) {
+  void handleResponse(String node, MemberMessage.HeartbeatResponse response) {
     if (!response.instance().equals(term.followers().instance(node))) {
       return;
     }
@@ -31,13 +31,13 @@ record Readmission(
       partition.handleVoteRestored();
     } else if (isDocumentComplete() && term.hasQuorumRespondedSinceJoin(node)) {
       out.send(
-          node, new MemberMessage.Readmit(term.epoch(), response.instance(), committed.version()));
+          node, new MemberMessage.Readmit(term.number(), response.instance(), committed.version()));
     }
   }
 
   private boolean isDocumentComplete() {
     return term.hasConfirmedQuorum()
         && replication.idle()
-        && committed.version().writtenIn() == term.epoch();
+        && committed.version().writtenIn() == term.number();
   }
 }

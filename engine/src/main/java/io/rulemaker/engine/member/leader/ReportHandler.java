@@ -3,9 +3,9 @@ package io.rulemaker.engine.member.leader;
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.Event.FencingFinished;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.Report;
-import io.rulemaker.engine.member.MemberMessage.Taken;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.core.AlertSource;
 import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.member.leader.control.Attributes;
@@ -40,18 +40,18 @@ public record ReportHandler(
    * Records which of a follower's reports earlier leaders processed, so that they are not processed
    * again.
    */
-  void recordProcessedReports(String node, Grant grant) {
-    publisher.took(new Taken(node, grant.instance(), grant.taken()));
+  void recordProcessedReports(String node, VoteResponse vote) {
+    publisher.acknowledge(new ReportAck(node, vote.instance(), vote.acknowledged()));
   }
 
   /** Returns the events that no leader has processed yet, except invalid fencing results. */
-  List<Event> fresh(String node, List<Report> reports) {
+  List<Event> unprocessedEvents(String node, List<Report> reports) {
     List<Event> events = new ArrayList<>();
     for (Report report : reports) {
       if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
-        publisher.took(new Taken(node, report.instance(), report.number()));
+        publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
         if (report.event() instanceof FencingFinished fencing) {
-          if (!fencingResults.recordInheritedFencing(fencing, report.about())) {
+          if (!fencingResults.recordInheritedFencing(fencing, report.targetInstance())) {
             continue;
           }
         }
@@ -62,7 +62,7 @@ public record ReportHandler(
   }
 
   /** Handles a report from a follower, an executor or this node. */
-  public void take(String node, Report report) {
+  public void handle(String node, Report report) {
     term.whenLeaseValid(() -> process(node, report));
   }
 
@@ -80,22 +80,22 @@ public record ReportHandler(
       if (registered.has(node) && !report.instance().equals(instance)) {
         // Another instance has registered for this node since, so the sender must register
         // again.
-        out.send(node, new MemberMessage.Resign(term.epoch(), "another instance attended"));
+        out.send(node, new MemberMessage.Resign(term.number(), "another instance has registered"));
       }
       return;
     }
-    publisher.took(new Taken(node, report.instance(), report.number()));
+    publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
     if (registered.has(node)) {
-      startBarrier.took(node, report.number());
+      startBarrier.recordReport(node, report.number());
       if (report.isAbout(node)) { // an executor may report only about itself
         alerts.operation(report.event());
         if (!executors.isOutdated(node, report)) {
-          loop.run(List.of(Attributes.evaluated(executors.took(report), control.cib())));
+          loop.run(List.of(Attributes.evaluated(executors.eventOf(report), control.cib())));
         }
       }
       acknowledgements.scheduleAcknowledgement(node);
     } else if (report.event() instanceof FencingFinished fencing) {
-      fencingResults.take(node, fencing, report.about());
+      fencingResults.handle(node, fencing, report.targetInstance());
     } else {
       loop.run(List.of(Attributes.evaluated(report.event(), control.cib())));
       shutdowns.ended(report.event()).ifPresent(loop::submit);

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.lease;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.PossiblyActiveNodes;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.port.MemberDocument;
 import java.util.Set;
 
@@ -27,8 +27,8 @@ public final class CommittedCib {
     return document.cib();
   }
 
-  public DocumentOrder version() {
-    return DocumentOrder.of(document);
+  public ConfigurationVersion version() {
+    return ConfigurationVersion.of(document);
   }
 
   /** Returns the nodes that it lists as possibly running resources. */

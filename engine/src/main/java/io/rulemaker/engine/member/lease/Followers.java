@@ -1,6 +1,6 @@
 package io.rulemaker.engine.member.lease;
 
-import io.rulemaker.engine.member.MemberMessage.Alive;
+import io.rulemaker.engine.member.MemberMessage.HeartbeatResponse;
 import io.rulemaker.engine.member.core.LocalNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +74,7 @@ public final class Followers {
   }
 
   /** Records that the controller has been informed of a follower. */
-  public void introduce(String node) {
+  public void markIntroduced(String node) {
     all.get(node).introduced = true;
   }
 
@@ -96,11 +96,10 @@ public final class Followers {
     return others;
   }
 
-  /** Handles a follower's heartbeat response. */
-  public void alive(String node, Alive message) {
+  public void recordResponse(String node, HeartbeatResponse response) {
     Follower follower = all.get(node);
-    if (follower != null && follower.instance.equals(message.instance())) {
-      follower.answeredMs = Math.max(follower.answeredMs, message.sentMs());
+    if (follower != null && follower.instance.equals(response.instance())) {
+      follower.answeredMs = Math.max(follower.answeredMs, response.sentMs());
     }
   }
 

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.member.lease;
 
-import io.rulemaker.engine.member.MemberMessage.Claim;
 import io.rulemaker.engine.member.MemberMessage.Heartbeat;
+import io.rulemaker.engine.member.MemberMessage.VoteRequest;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
@@ -24,7 +24,7 @@ public final class Heartbeats {
   private final Quorum quorum;
   private final WitnessVote witness;
   private final StatusReplica replica;
-  private final long epoch;
+  private final long term;
   private final Followers followers;
   private final CommittedCib committed;
   private final FencingCoordinator fencings;
@@ -40,7 +40,7 @@ public final class Heartbeats {
       Quorum quorum,
       WitnessVote witness,
       StatusReplica replica,
-      long epoch,
+      long term,
       Followers followers,
       CommittedCib committed,
       FencingCoordinator fencings) {
@@ -51,7 +51,7 @@ public final class Heartbeats {
     this.quorum = quorum;
     this.witness = witness;
     this.replica = replica;
-    this.epoch = epoch;
+    this.term = term;
     this.followers = followers;
     this.committed = committed;
     this.fencings = fencings;
@@ -62,22 +62,22 @@ public final class Heartbeats {
   void broadcast(boolean quorate) {
     lastSentMs = self.nowMs();
     out.broadcast(create(quorate));
-    if (disk.promised() > epoch) {
+    if (disk.promised() > term) {
       return; // votes for this term would be lost to the re-election that is in progress
     }
-    witness.ask(epoch);
+    witness.requestVote(term);
     view.members().stream().filter(node -> !followers.has(node)).forEach(this::requestVote);
   }
 
   public Heartbeat create(boolean quorate) {
     return new Heartbeat(
-        epoch,
+        term,
         self.nowMs(),
         followers.names(),
         quorate,
         quorum.counter().sawAll(),
         committed.version(),
-        replica.epoch() == epoch ? replica.number() : 0,
+        replica.term() == term ? replica.number() : 0,
         fencings.targets(),
         self.leaseMs(),
         watchdogsReleased);
@@ -104,7 +104,7 @@ public final class Heartbeats {
     long lastMs = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
     if (self.nowMs() - lastMs >= self.leaseMs() / 4 || self.nowMs() < lastMs) {
       voteRequestedAtMs.put(node, self.nowMs());
-      out.send(node, new Claim(epoch, committed.version(), replica.epoch(), replica.number()));
+      out.send(node, new VoteRequest(term, committed.version(), replica.term(), replica.number()));
     }
   }
 

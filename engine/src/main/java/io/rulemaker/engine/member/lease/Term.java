@@ -18,7 +18,7 @@ public final class Term {
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private final long epoch;
+  private final long number;
   private final Followers followers;
   private final Heartbeats heartbeats;
   private final LeaseGuard guard = new LeaseGuard();
@@ -35,7 +35,7 @@ public final class Term {
       MemberView view,
       Quorum quorum,
       WitnessVote witness,
-      long epoch,
+      long number,
       Followers followers,
       Heartbeats heartbeats) {
     this.self = self;
@@ -43,13 +43,13 @@ public final class Term {
     this.view = view;
     this.quorum = quorum;
     this.witness = witness;
-    this.epoch = epoch;
+    this.number = number;
     this.followers = followers;
     this.heartbeats = heartbeats;
   }
 
-  public long epoch() {
-    return epoch;
+  public long number() {
+    return number;
   }
 
   public Followers followers() {
@@ -72,7 +72,7 @@ public final class Term {
 
   /** Returns the given members, plus the witness if this leader holds its vote. */
   public Set<String> votesOf(Collection<String> members) {
-    return witness.with(members, epoch);
+    return witness.with(members, number);
   }
 
   /** Recomputes quorum after the followers or voters have changed; returns whether it was lost. */
@@ -113,7 +113,7 @@ public final class Term {
       return other.quorate();
     }
     int lead = other.followers().size() - followers.names().size();
-    return quorate || lead == 0 ? other.epoch() > epoch : lead > 0;
+    return quorate || lead == 0 ? other.term() > number : lead > 0;
   }
 
   public void broadcastHeartbeat() {
@@ -141,7 +141,7 @@ public final class Term {
    */
   public void revalidateLease() {
     revalidatedMs = self.nowMs();
-    witness.prove();
+    witness.requireReconfirmation();
     suspendUnlessConfirmed(self.leaseMs());
   }
 

@@ -3,9 +3,9 @@ package io.rulemaker.engine.member.status;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage.NodeChange;
-import io.rulemaker.engine.member.MemberMessage.StatusCopy;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
+import io.rulemaker.engine.member.MemberMessage.StatusSnapshot;
 import io.rulemaker.engine.member.MemberMessage.StatusUpdate;
-import io.rulemaker.engine.member.MemberMessage.Taken;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.status.StatusReplica.NodeEntry;
 import io.rulemaker.engine.survive.ResilienceSummary;
@@ -23,34 +23,34 @@ public final class StatusPublisher {
   private static final List<String> ROOT =
       List.of("admin_epoch", "epoch", "num_updates", "dc-uuid", "have-quorum", "crm_feature_set");
 
-  private final StatusReplica told;
-  private final long epoch;
-  private final Map<String, Taken> taken = new LinkedHashMap<>();
+  private final StatusReplica replica;
+  private final long term;
+  private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
   private Element root = new Element("root");
   private boolean processedReportsChanged;
   private List<Reply.Fencing> fencings;
   private Reply.Findings findings;
 
-  public StatusPublisher(StatusReplica told, long epoch) {
-    this.told = told;
-    this.epoch = epoch;
+  public StatusPublisher(StatusReplica replica, long term) {
+    this.replica = replica;
+    this.term = term;
   }
 
   /**
    * Records that a report was processed. Its sender may discard it once this has been replicated to
    * the other members.
    */
-  public void took(Taken report) {
+  public void acknowledge(ReportAck report) {
     if (report.number() > lastProcessedReport(report.node(), report.instance())) {
-      taken.put(report.node(), report);
+      acknowledgements.put(report.node(), report);
       processedReportsChanged = true;
     }
   }
 
   /** Returns the number of the last processed report of an instance, or 0 if there is none. */
   public long lastProcessedReport(String node, String instance) {
-    Taken last = taken.get(node);
+    ReportAck last = acknowledgements.get(node);
     return last != null && last.instance().equals(instance) ? last.number() : 0;
   }
 
@@ -74,18 +74,18 @@ public final class StatusPublisher {
   }
 
   private Reply.Findings known() {
-    return findings == null ? told.findings() : findings;
+    return findings == null ? replica.findings() : findings;
   }
 
   /**
-   * Starts a new epoch and returns the full status to send to the followers.
+   * Starts a new term and returns the full status to send to the followers.
    *
    * @param before the previous status, which records when each node's state was last confirmed
    */
-  public StatusCopy begin(Element cib, StatusCopy before, boolean settled) {
-    told.replace(
-        new StatusCopy(
-            epoch,
+  public StatusSnapshot begin(Element cib, StatusSnapshot before, boolean settled) {
+    replica.replace(
+        new StatusSnapshot(
+            term,
             0,
             before.root(),
             before.nodes(),
@@ -96,10 +96,10 @@ public final class StatusPublisher {
             false,
             before.findings()));
     List<Element> states = cib.child("status").children("node_state");
-    List<String> gone = new ArrayList<>(told.nodeNames());
-    states.forEach(state -> gone.remove(state.get("uname")));
-    remember(compare(cib, states, gone, settled));
-    return told.copy();
+    List<String> removed = new ArrayList<>(replica.nodeNames());
+    states.forEach(state -> removed.remove(state.get("uname")));
+    remember(compare(cib, states, removed, settled));
+    return replica.copy();
   }
 
   private void remember(StatusUpdate update) {
@@ -108,27 +108,27 @@ public final class StatusPublisher {
     fencings = null;
     findings = null;
     processedReportsChanged = false;
-    told.apply(update);
+    replica.apply(update);
   }
 
   /**
    * Returns the changes since the last call, or null if there are none.
    *
    * @param touched the node states that may have changed
-   * @param gone the nodes whose state was removed
+   * @param removed the nodes whose state was removed
    */
   public StatusUpdate changes(
-      Element cib, Collection<Element> touched, List<String> gone, boolean settled) {
-    StatusUpdate update = compare(cib, touched, gone, settled);
+      Element cib, Collection<Element> touched, List<String> removed, boolean settled) {
+    StatusUpdate update = compare(cib, touched, removed, settled);
     boolean nothing =
         update.nodes().isEmpty()
-            && update.gone().isEmpty()
+            && update.removedNodes().isEmpty()
             && update.tickets() == null
             && update.notes().isEmpty()
             && update.fencings() == null
             && update.findings() == null
             && !processedReportsChanged
-            && settled == told.settled()
+            && settled == replica.settled()
             && update.root().contentEquals(root);
     if (nothing) {
       return null;
@@ -138,7 +138,7 @@ public final class StatusPublisher {
   }
 
   private StatusUpdate compare(
-      Element cib, Collection<Element> touched, List<String> gone, boolean settled) {
+      Element cib, Collection<Element> touched, List<String> removed, boolean settled) {
     Element rootNow = new Element("root");
     ROOT.forEach(name -> rootNow.set(name, cib.get(name)));
     List<NodeChange> nodes = new ArrayList<>();
@@ -150,15 +150,15 @@ public final class StatusPublisher {
     }
     Element tickets = cib.child("status").child("tickets");
     boolean sameTickets =
-        tickets == null || (told.tickets() != null && told.tickets().contentEquals(tickets));
+        tickets == null || (replica.tickets() != null && replica.tickets().contentEquals(tickets));
     return new StatusUpdate(
-        epoch,
-        told.number() + 1,
+        term,
+        replica.number() + 1,
         rootNow,
         nodes,
-        gone.stream().filter(name -> told.node(name) != null).toList(),
+        removed.stream().filter(name -> replica.node(name) != null).toList(),
         sameTickets ? null : tickets.copy(),
-        List.copyOf(taken.values()),
+        List.copyOf(acknowledgements.values()),
         List.copyOf(notes),
         fencings,
         settled,
@@ -169,7 +169,7 @@ public final class StatusPublisher {
     if (!state.has("uname")) {
       return null;
     }
-    NodeEntry known = told.node(state.get("uname"));
+    NodeEntry known = replica.node(state.get("uname"));
     Element head = state.copyWithoutChildren();
     Element attributes = state.child("transient_attributes");
     Map<String, Element> now = historiesOf(state);
@@ -196,8 +196,8 @@ public final class StatusPublisher {
         attributes == null ? null : attributes.copy(),
         changed,
         forgotten,
-        certain ? epoch : known.stampEpoch,
-        certain ? told.number() + 1 : known.stampNumber);
+        certain ? term : known.confirmedTerm,
+        certain ? replica.number() + 1 : known.confirmedNumber);
   }
 
   /**

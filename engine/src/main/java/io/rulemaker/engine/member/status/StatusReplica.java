@@ -3,10 +3,10 @@ package io.rulemaker.engine.member.status;
 import io.rulemaker.engine.cib.CibVersion;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.MemberMessage.NodeChange;
-import io.rulemaker.engine.member.MemberMessage.NodeCopy;
-import io.rulemaker.engine.member.MemberMessage.StatusCopy;
+import io.rulemaker.engine.member.MemberMessage.NodeSnapshot;
+import io.rulemaker.engine.member.MemberMessage.ReportAck;
+import io.rulemaker.engine.member.MemberMessage.StatusSnapshot;
 import io.rulemaker.engine.member.MemberMessage.StatusUpdate;
-import io.rulemaker.engine.member.MemberMessage.Taken;
 import io.rulemaker.engine.member.Reply;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -24,11 +24,11 @@ public final class StatusReplica {
 
   private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();
   private final Deque<String> notes = new ArrayDeque<>();
-  private long epoch;
+  private long term;
   private long number;
   private Element root = new Element("root");
   private Element tickets;
-  private List<Taken> taken = List.of();
+  private List<ReportAck> acknowledgements = List.of();
   private List<Reply.Fencing> fencings = List.of();
   private boolean settled;
   private Reply.Findings findings = Reply.Findings.NONE;
@@ -38,8 +38,8 @@ public final class StatusReplica {
     final Map<String, Element> histories = new LinkedHashMap<>();
     Element head;
     Element attributes;
-    long stampEpoch;
-    long stampNumber;
+    long confirmedTerm;
+    long confirmedNumber;
 
     /** Returns the node's {@code node_state} without children, or null if there is none. */
     public Element head() {
@@ -51,24 +51,24 @@ public final class StatusReplica {
       return attributes;
     }
 
-    /** Returns the epoch in which the node was last confirmed to be up or down. */
-    public long stampEpoch() {
-      return stampEpoch;
+    /** Returns the term in which the node was last confirmed to be up or down. */
+    public long confirmedTerm() {
+      return confirmedTerm;
     }
 
-    /** Returns the number of the update in that epoch that carried the confirmation. */
-    public long stampNumber() {
-      return stampNumber;
+    /** Returns the number of the update in that term that carried the confirmation. */
+    public long confirmedNumber() {
+      return confirmedNumber;
     }
 
-    public NodeCopy copy() {
-      return new NodeCopy(
-          head, attributes, List.copyOf(histories.values()), stampEpoch, stampNumber);
+    public NodeSnapshot copy() {
+      return new NodeSnapshot(
+          head, attributes, List.copyOf(histories.values()), confirmedTerm, confirmedNumber);
     }
   }
 
-  public long epoch() {
-    return epoch;
+  public long term() {
+    return term;
   }
 
   public long number() {
@@ -92,8 +92,8 @@ public final class StatusReplica {
     return findings;
   }
 
-  public List<Taken> taken() {
-    return taken;
+  public List<ReportAck> acknowledgements() {
+    return acknowledgements;
   }
 
   Element tickets() {
@@ -114,38 +114,38 @@ public final class StatusReplica {
   }
 
   /** Replaces the whole copy. */
-  public void replace(StatusCopy copy) {
+  public void replace(StatusSnapshot copy) {
     nodes.clear();
     notes.clear();
-    epoch = copy.epoch();
+    term = copy.term();
     number = copy.number();
     root = copy.root();
     tickets = copy.tickets();
-    taken = copy.taken();
+    acknowledgements = copy.acknowledgements();
     fencings = copy.fencings();
     settled = copy.settled();
     findings = copy.findings();
     notes.addAll(copy.notes());
-    for (NodeCopy node : copy.nodes()) {
+    for (NodeSnapshot node : copy.nodes()) {
       NodeEntry entry = getOrCreateNode(node.name());
       entry.head = node.head();
       entry.attributes = node.attributes();
-      entry.stampEpoch = node.stampEpoch();
-      entry.stampNumber = node.stampNumber();
+      entry.confirmedTerm = node.confirmedTerm();
+      entry.confirmedNumber = node.confirmedNumber();
       node.histories().forEach(history -> entry.histories.put(history.id(), history));
     }
   }
 
   /** Returns whether an update is the next in sequence and can be applied. */
   public boolean isNext(StatusUpdate update) {
-    return update.epoch() == epoch && update.number() == number + 1;
+    return update.term() == term && update.number() == number + 1;
   }
 
   public void apply(StatusUpdate update) {
-    epoch = update.epoch();
+    term = update.term();
     number = update.number();
     root = update.root();
-    taken = update.taken();
+    acknowledgements = update.acknowledgements();
     settled = update.settled();
     if (update.tickets() != null) {
       tickets = update.tickets();
@@ -162,7 +162,7 @@ public final class StatusReplica {
         notes.remove();
       }
     }
-    update.gone().forEach(nodes::remove);
+    update.removedNodes().forEach(nodes::remove);
     update.nodes().forEach(this::apply);
   }
 
@@ -170,21 +170,21 @@ public final class StatusReplica {
     NodeEntry entry = getOrCreateNode(change.head().get("uname"));
     entry.head = change.head();
     entry.attributes = change.attributes();
-    entry.stampEpoch = change.stampEpoch();
-    entry.stampNumber = change.stampNumber();
-    change.forgotten().forEach(entry.histories::remove);
+    entry.confirmedTerm = change.confirmedTerm();
+    entry.confirmedNumber = change.confirmedNumber();
+    change.removedHistories().forEach(entry.histories::remove);
     change.histories().forEach(history -> entry.histories.put(history.id(), history));
   }
 
   /** Returns a full snapshot of the status for use in a message. */
-  public StatusCopy copy() {
-    return new StatusCopy(
-        epoch,
+  public StatusSnapshot copy() {
+    return new StatusSnapshot(
+        term,
         number,
         root,
         nodes.values().stream().map(NodeEntry::copy).toList(),
         tickets,
-        taken,
+        acknowledgements,
         List.copyOf(notes),
         fencings,
         settled,
@@ -207,7 +207,7 @@ public final class StatusReplica {
   }
 
   /** Builds the complete {@code node_state} element of a node. */
-  public static Element stateOf(NodeCopy node) {
+  public static Element stateOf(NodeSnapshot node) {
     Element state = node.head().copy();
     if (node.attributes() != null) {
       state.add(node.attributes().copy());

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.status;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Event.OperationFinished;
-import io.rulemaker.engine.member.MemberMessage.NodeCopy;
+import io.rulemaker.engine.member.MemberMessage.NodeSnapshot;
 import io.rulemaker.engine.member.MemberMessage.Report;
 import io.rulemaker.engine.value.Task;
 import java.util.ArrayList;
@@ -24,15 +24,15 @@ public final class UndeliveredActions {
   /**
    * Returns a predicate that tests whether an executor received the action with a given key.
    *
-   * @param underWay the keys of its pending actions; null if unknown, in which case all count as
+   * @param pendingKeys the keys of its pending actions; null if unknown, in which case all count as
    *     delivered
    * @param reports its results that no leader has processed yet
    */
-  public static Predicate<String> known(Collection<String> underWay, List<Report> reports) {
-    if (underWay == null) {
+  public static Predicate<String> known(Collection<String> pendingKeys, List<Report> reports) {
+    if (pendingKeys == null) {
       return key -> true;
     }
-    Set<String> known = new HashSet<>(underWay);
+    Set<String> known = new HashSet<>(pendingKeys);
     for (Report report : reports) {
       if (report.event() instanceof OperationFinished end) {
         known.add(end.key().toString());
@@ -45,7 +45,7 @@ public final class UndeliveredActions {
    * Returns a node's state, with the history cleared for resources that have an undelivered
    * operation.
    */
-  public static Element without(NodeCopy copy, Predicate<String> known) {
+  public static Element without(NodeSnapshot copy, Predicate<String> known) {
     Element state = StatusReplica.stateOf(copy);
     List<Element> uncertain = new ArrayList<>();
     state.walk(

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Reply;
 import io.rulemaker.engine.member.core.Disk;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Executes the operator's decision to continue from this member's configuration, even though it may
- * lack acknowledged changes. The CIB is persisted again in a much higher epoch, so that it
+ * lack acknowledged changes. The CIB is persisted again in a much higher term, so that it
  * supersedes the lost history, which a witness or an absent member may still hold.
  */
 record DisasterRecovery(
@@ -28,8 +28,8 @@ record DisasterRecovery(
     WitnessVote witness,
     QuorumState state,
     Role role) {
-  /** The number of epochs to skip: enough for a million elections since the backup. */
-  private static final long SKIPPED_EPOCHS = 1L << 26;
+  /** The number of terms to skip: enough for a million elections since the backup. */
+  private static final long SKIPPED_TERMS = 1L << 26;
 
   /**
    * Recovers the cluster unless that is unnecessary or cannot succeed, and replies to the client.
@@ -41,14 +41,14 @@ record DisasterRecovery(
       return;
     }
     role.resign("an operator requested disaster recovery");
-    view.observeTerm(view.highestTerm() + SKIPPED_EPOCHS);
-    long epoch = quorum.nextTerm();
-    disk.promise(epoch, problem -> {});
-    disk.keep(epoch, disk.durable().cib(), problem -> {});
-    disk.endRecovery(problem -> client.accept(stored(epoch, problem)));
+    view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
+    long term = quorum.nextTerm();
+    disk.promise(term, problem -> {});
+    disk.store(term, disk.durable().cib(), problem -> {});
+    disk.endRecovery(problem -> client.accept(stored(term, problem)));
   }
 
-  private Reply stored(long epoch, String problem) {
+  private Reply stored(long term, String problem) {
     if (problem != null) {
       return new Reply.Refused(
           Reply.Kind.INVALID,
@@ -59,7 +59,7 @@ record DisasterRecovery(
       if (announcement != null) {
         out.send(
             member,
-            new MemberMessage.Readmit(epoch, announcement.instance(), DocumentOrder.OLDEST));
+            new MemberMessage.Readmit(term, announcement.instance(), ConfigurationVersion.OLDEST));
       }
     }
     // The operator has confirmed that the absent members are down.
@@ -108,18 +108,18 @@ record DisasterRecovery(
       if (announcement == null) {
         return temporary("the configuration of " + member + " is not known yet.");
       }
-      if (announcement.document().compareTo(disk.version()) > 0) {
+      if (announcement.version().compareTo(disk.version()) > 0) {
         return invalid("run the command on " + member + ", which has a newer configuration.");
       }
     }
     return null;
   }
 
-  private static Reply invalid(String why) {
-    return new Reply.Refused(Reply.Kind.INVALID, "Cannot recover: " + why);
+  private static Reply invalid(String reason) {
+    return new Reply.Refused(Reply.Kind.INVALID, "Cannot recover: " + reason);
   }
 
-  private static Reply temporary(String why) {
-    return new Reply.Refused(Reply.Kind.NO_LEADER, "Cannot recover now: " + why + " Try again.");
+  private static Reply temporary(String reason) {
+    return new Reply.Refused(Reply.Kind.NO_LEADER, "Cannot recover now: " + reason + " Try again.");
   }
 }

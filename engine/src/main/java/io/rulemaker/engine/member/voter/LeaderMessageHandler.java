@@ -36,11 +36,11 @@ final class LeaderMessageHandler {
   private final Reports localReports;
   private final LocalActions localActions;
   private final LocalPolicies localPolicies;
-  private final ReplicaLagMonitor missed;
+  private final ReplicaLagMonitor lagMonitor;
   private boolean departing;
 
   /** The newest configuration received from a leader; null before the first. */
-  private MemberMessage.Replicate newestCopy;
+  private MemberMessage.Replicate newestReplicate;
 
   LeaderMessageHandler(
       LocalNode self,
@@ -63,7 +63,7 @@ final class LeaderMessageHandler {
     this.localReports = localReports;
     this.localActions = localActions;
     this.localPolicies = localPolicies;
-    this.missed = new ReplicaLagMonitor(self, out, disk, replica);
+    this.lagMonitor = new ReplicaLagMonitor(self, out, disk, replica);
   }
 
   /** Cancels any departure, because the member that received this one's vote is unaware of it. */
@@ -82,35 +82,35 @@ final class LeaderMessageHandler {
   }
 
   /** Responds to a heartbeat that lists this member as a follower; returns the new lease. */
-  Follower handleHeartbeat(String leader, MemberMessage.Heartbeat beat) {
-    self.lease().use(new FailureTimeout(beat.leaseMs()), self.nowMs());
-    boolean fenced = beat.fenced().contains(self.name());
-    watchdog.released(beat.watchdogsReleased() && !fenced);
+  Follower handleHeartbeat(String leader, MemberMessage.Heartbeat heartbeat) {
+    self.lease().use(new FailureTimeout(heartbeat.leaseMs()), self.nowMs());
+    boolean fenced = heartbeat.fencingTargets().contains(self.name());
+    watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     out.timer(Timers.LEASE, self.leaseMs() + 1);
-    if (beat.sawAll() && disk.version().compareTo(beat.document()) >= 0) {
+    if (heartbeat.allMembersSeen() && disk.version().compareTo(heartbeat.version()) >= 0) {
       // Requires the newest configuration: with quorum on its own, this member would otherwise
       // continue from a stale one.
       quorum.counter().recordAllMembersSeen();
     }
     out.send(
         leader,
-        new MemberMessage.Alive(
-            beat.epoch(),
-            beat.sentMs(),
+        new MemberMessage.HeartbeatResponse(
+            heartbeat.term(),
+            heartbeat.sentMs(),
             self.instance(),
             watchdog.promisedMs(),
             localPolicies.loaded().problem(),
             disk.isRecovering()));
     witness.poll();
-    missed.compare(leader, beat);
+    lagMonitor.compare(leader, heartbeat);
     if (departing) {
-      sendLeaveRequest(leader, beat.epoch()); // repeated until the leader dismisses this node
+      sendLeaveRequest(leader, heartbeat.term()); // repeated until the leader dismisses this node
     }
     localReports
         .dueForResend(self.nowMs(), self.leaseMs() / 2)
         .forEach(report -> out.send(leader, report));
     return new Follower(
-        leader, beat.epoch(), self.nowMs() + self.leaseMs(), beat.quorate(), fenced);
+        leader, heartbeat.term(), self.nowMs() + self.leaseMs(), heartbeat.quorate(), fenced);
   }
 
   /**
@@ -121,35 +121,37 @@ final class LeaderMessageHandler {
    */
   boolean handle(Follower following, String sender, Message message) {
     if (following == null || !sender.equals(following.leader())) {
-      refuse(message);
+      rejectAction(message);
       return false;
     }
-    long epoch = following.epoch();
-    if (message instanceof MemberMessage.StatusFull full && full.status().epoch() == epoch) {
-      replaced(full.status());
-    } else if (message instanceof MemberMessage.StatusUpdate update && update.epoch() == epoch) {
-      updated(sender, update);
-    } else if (message instanceof MemberMessage.Replicate copy && copy.epoch() == epoch) {
+    long term = following.term();
+    if (message instanceof MemberMessage.FullStatus full && full.status().term() == term) {
+      replaceStatus(full.status());
+    } else if (message instanceof MemberMessage.StatusUpdate update && update.term() == term) {
+      updateStatus(sender, update);
+    } else if (message instanceof MemberMessage.Replicate copy && copy.term() == term) {
       store(sender, copy);
-    } else if (message instanceof MemberMessage.CheckPolicies wish && wish.epoch() == epoch) {
+    } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
       localPolicies.check(
-          wish.policies(),
+          request.policies(),
           problem ->
-              out.send(sender, new MemberMessage.PoliciesChecked(epoch, wish.number(), problem)));
-    } else if (message instanceof Effect.PerformOperation order && order.epoch() == epoch) {
+              out.send(
+                  sender,
+                  new MemberMessage.CheckPoliciesResponse(term, request.number(), problem)));
+    } else if (message instanceof Effect.PerformOperation action && action.term() == term) {
       if (!departing) {
-        localActions.perform(order);
+        localActions.perform(action);
       }
-    } else if (message instanceof Effect.FenceNode order && order.epoch() == epoch) {
-      localActions.fence(order, null);
-    } else if (message instanceof Effect.LetLeave order && order.epoch() == epoch) {
+    } else if (message instanceof Effect.FenceNode action && action.term() == term) {
+      localActions.fence(action, null);
+    } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
       if (!departing) {
         departing = true;
         out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs());
       }
-      sendLeaveRequest(sender, epoch);
-    } else if (message instanceof MemberMessage.Dismissed word && word.epoch() == epoch) {
-      return departing && word.instance().equals(self.instance());
+      sendLeaveRequest(sender, term);
+    } else if (message instanceof MemberMessage.LeaveResponse response && response.term() == term) {
+      return departing && response.instance().equals(self.instance());
     }
     return false;
   }
@@ -159,50 +161,54 @@ final class LeaderMessageHandler {
    * That leader would otherwise wait until the action times out. It receives the rejection as soon
    * as this member follows it again.
    */
-  private void refuse(Message message) {
-    if (message instanceof Effect.PerformOperation order && order.epoch() == disk.promised()) {
-      OperationResult why =
+  private void rejectAction(Message message) {
+    if (message instanceof Effect.PerformOperation action && action.term() == disk.promised()) {
+      OperationResult result =
           OperationResult.failed(
-              ExitCode.ERROR, ExecutionStatus.INVALID, "this node had lost sight of the leader");
-      Event refusal = new Event.OperationFinished(order.key(), order.node(), order.request(), why);
+              ExitCode.ERROR,
+              ExecutionStatus.INVALID,
+              "this node had lost contact with the leader");
+      Event refusal =
+          new Event.OperationFinished(action.key(), action.node(), action.request(), result);
       localReports.add(refusal, null, self.nowMs());
     }
   }
 
-  private void sendLeaveRequest(String leader, long epoch) {
-    out.send(leader, new MemberMessage.Farewell(epoch, self.instance()));
+  private void sendLeaveRequest(String leader, long term) {
+    out.send(leader, new MemberMessage.LeaveRequest(term, self.instance()));
   }
 
   /** Stores a configuration, unless the message is a delayed duplicate that would roll one back. */
   private void store(String leader, MemberMessage.Replicate copy) {
-    if (newestCopy != null
-        && copy.epoch() == newestCopy.epoch()
-        && copy.number() < newestCopy.number()) {
+    if (newestReplicate != null
+        && copy.term() == newestReplicate.term()
+        && copy.number() < newestReplicate.number()) {
       return;
     }
-    newestCopy = copy;
-    disk.keep(
-        copy.writtenIn(),
+    newestReplicate = copy;
+    disk.store(
+        copy.cibTerm(),
         copy.cib(),
         problem -> {
           quorum.adopt(disk.durable());
-          out.send(leader, new MemberMessage.StoredBy(copy.epoch(), copy.number(), problem));
+          out.send(
+              leader, new MemberMessage.ReplicateResponse(copy.term(), copy.number(), problem));
         });
   }
 
-  private void replaced(MemberMessage.StatusCopy status) {
-    if (status.epoch() != replica.epoch() || status.number() >= replica.number()) {
+  private void replaceStatus(MemberMessage.StatusSnapshot status) {
+    if (status.term() != replica.term() || status.number() >= replica.number()) {
       replica.replace(status);
-      localReports.taken(replica.taken());
+      localReports.acknowledged(replica.acknowledgements());
     }
   }
 
-  private void updated(String leader, MemberMessage.StatusUpdate update) {
+  private void updateStatus(String leader, MemberMessage.StatusUpdate update) {
     if (replica.isNext(update)) {
       replica.apply(update);
-      localReports.taken(update.taken());
-    } else if (update.epoch() != replica.epoch() || update.number() > replica.number() + 1) {
-      out.send(leader, new MemberMessage.Resync(update.epoch()));
+      localReports.acknowledged(update.acknowledgements());
+    } else if (update.term() != replica.term() || update.number() > replica.number() + 1) {
+      out.send(leader, new MemberMessage.Resync(update.term()));
     }
   }
 }

@@ -17,7 +17,6 @@ import io.rulemaker.engine.member.Voting;
 import io.rulemaker.engine.member.core.AlertSource;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.DuplicateFilter;
-import io.rulemaker.engine.member.core.EpochFilter;
 import io.rulemaker.engine.member.core.LocalActions;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.LocalPolicies;
@@ -25,6 +24,7 @@ import io.rulemaker.engine.member.core.MemberView;
 import io.rulemaker.engine.member.core.Outbox;
 import io.rulemaker.engine.member.core.Quorum;
 import io.rulemaker.engine.member.core.Reports;
+import io.rulemaker.engine.member.core.TermFilter;
 import io.rulemaker.engine.member.core.Watchdogs;
 import io.rulemaker.engine.member.core.WitnessVote;
 import io.rulemaker.engine.member.leader.Leadership;
@@ -52,7 +52,7 @@ public final class Member implements Participant {
   private final Outbox out = new Outbox();
   private final StatusReplica replica = new StatusReplica();
   private final QuorumState state = new QuorumState();
-  private final EpochFilter epochs = new EpochFilter(out);
+  private final TermFilter terms = new TermFilter(out);
   private final Disk disk;
   private final LocalNode self;
   private final MemberView view;
@@ -225,70 +225,70 @@ public final class Member implements Participant {
     try {
       advance(input);
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-      failed(input, e);
+      handleFailedStep(input, e);
     }
     return out.take();
   }
 
   private void advance(MemberInput input) {
     role.beginStep();
-    take(input);
+    handleInput(input);
     role.finishStep();
-    alerts.look();
+    alerts.detectChanges();
   }
 
   /** Handles an internal error during a step, and notifies the client whose command failed. */
-  private void failed(MemberInput input, Throwable defect) {
+  private void handleFailedStep(MemberInput input, Throwable defect) {
     Reply answer = out.failed(self.instance(), input, defect);
-    if (input instanceof MemberInput.Asked asked) {
-      commands.failed(asked.request(), answer);
-    } else if (input instanceof MemberInput.Heard heard
-        && heard.message() instanceof MemberMessage.Forward forward) {
-      out.send(heard.sender(), new MemberMessage.Answered(forward.id(), answer));
+    if (input instanceof MemberInput.ClientRequest handleClientRequest) {
+      commands.failed(handleClientRequest.request(), answer);
+    } else if (input instanceof MemberInput.MessageReceived heard
+        && heard.message() instanceof MemberMessage.ForwardRequest forward) {
+      out.send(heard.sender(), new MemberMessage.ForwardResponse(forward.id(), answer));
     }
     role.handleFailedStep(input);
   }
 
-  private void take(MemberInput input) {
-    if (input instanceof MemberInput.Viewed news) {
-      role.handleView(news.view());
-    } else if (input instanceof MemberInput.Outranked news) {
-      role.resign(news.why());
-    } else if (input instanceof MemberInput.Heard heard) {
+  private void handleInput(MemberInput input) {
+    if (input instanceof MemberInput.ViewChanged event) {
+      role.handleView(event.view());
+    } else if (input instanceof MemberInput.Outranked event) {
+      role.resign(event.reason());
+    } else if (input instanceof MemberInput.MessageReceived heard) {
       if (!heard.sender().equals(self.name()) && isPlausible(heard.sender(), heard.message())) {
         messages.handle(heard.sender(), heard.message());
       }
-    } else if (input instanceof MemberInput.WitnessAnswered news) {
+    } else if (input instanceof MemberInput.WitnessResponded event) {
       if (state.follower() != null) {
-        witness.releaseAbandonedVote(news.answer());
+        witness.releaseAbandonedVote(event.response());
       }
-      if (epochs.accepts("the witness", news.answer(), EpochFilter.voterLimit(view.highestTerm()))
-          && witness.answered(news.answer())) {
+      if (terms.accepts("the witness", event.response(), TermFilter.voterLimit(view.highestTerm()))
+          && witness.handleResponse(event.response())) {
         role.handleWitnessResponse();
       }
     } else if (input instanceof MemberInput.WatchdogArmed armed) {
       watchdog.armed(armed.timeoutMs());
     } else if (input instanceof MemberInput.Stored stored) {
-      completeWrite(stored.ticket(), null);
-    } else if (input instanceof MemberInput.NotStored refused) {
-      completeWrite(refused.ticket(), refused.why());
+      completeWrite(stored.writeId(), null);
+    } else if (input instanceof MemberInput.StoreFailed refused) {
+      completeWrite(refused.writeId(), refused.reason());
     } else if (input instanceof MemberInput.Decided answer) {
       role.ifLeading(leader -> leader.loop().handleDecision(answer));
-    } else if (input instanceof MemberInput.Undecided answer) {
+    } else if (input instanceof MemberInput.DecisionFailed answer) {
       role.ifLeading(leader -> leader.loop().handleFailedDecision(answer));
-    } else if (input instanceof MemberInput.PoliciesLoaded news) {
-      localPolicies.handleLoaded(news);
+    } else if (input instanceof MemberInput.PoliciesLoaded event) {
+      localPolicies.handleLoaded(event);
       role.ifLeading(leader -> leader.loop().handlePoliciesLoaded());
     } else if (input instanceof MemberInput.PoliciesChecked answer) {
       localPolicies.handleChecked(answer);
-    } else if (input instanceof MemberInput.ShadowDecided news) {
-      role.ifLeading(leader -> leader.handleShadowDecision(news));
-    } else if (input instanceof MemberInput.SurvivalFound news) {
-      role.ifLeading(leader -> leader.handleSurvivalResult(news));
-    } else if (input instanceof MemberInput.Happened happened) {
-      happened(happened);
-    } else if (input instanceof MemberInput.Asked asked) {
-      asked(asked.request(), asked.command());
+    } else if (input instanceof MemberInput.ShadowDecided event) {
+      role.ifLeading(leader -> leader.handleShadowDecision(event));
+    } else if (input instanceof MemberInput.SurvivalFound event) {
+      role.ifLeading(leader -> leader.handleSurvivalResult(event));
+    } else if (input instanceof MemberInput.LocalEvent handleLocalEvent) {
+      handleLocalEvent(handleLocalEvent);
+    } else if (input instanceof MemberInput.ClientRequest handleClientRequest) {
+      handleClientRequest(handleClientRequest.request(), handleClientRequest.command());
     } else if (input instanceof MemberInput.ClockStepped stepped) {
       self.setWallOffsetMs(stepped.offsetMs());
       role.ifLeading(leader -> leader.loop().handleClockStep());
@@ -297,8 +297,8 @@ public final class Member implements Participant {
     }
   }
 
-  private void completeWrite(long ticket, String problem) {
-    for (Disk.Waiting callback : disk.complete(ticket, problem)) {
+  private void completeWrite(long writeId, String problem) {
+    for (Disk.Callback callback : disk.complete(writeId, problem)) {
       callback.done(problem);
       role.ifLeading(Leadership::handleLocalWrite);
     }
@@ -307,14 +307,15 @@ public final class Member implements Participant {
   private boolean isPlausible(String sender, Message message) {
     long known = view.highestTerm();
     long limit =
-        view.isMember(sender) ? EpochFilter.voterLimit(known) : EpochFilter.executorLimit(known);
-    return epochs.accepts(sender, message, limit);
+        view.isMember(sender) ? TermFilter.voterLimit(known) : TermFilter.executorLimit(known);
+    return terms.accepts(sender, message, limit);
   }
 
-  private void happened(MemberInput.Happened happened) {
-    String about = localActions.finish(happened.event());
-    alerts.operation(happened.event());
-    MemberMessage.Report report = localReports.add(happened.event(), about, self.nowMs());
+  private void handleLocalEvent(MemberInput.LocalEvent handleLocalEvent) {
+    String targetInstance = localActions.finish(handleLocalEvent.event());
+    alerts.operation(handleLocalEvent.event());
+    MemberMessage.Report report =
+        localReports.add(handleLocalEvent.event(), targetInstance, self.nowMs());
     Leadership leading = state.leadership();
     Follower following = state.follower();
     if (leading != null) {
@@ -324,23 +325,23 @@ public final class Member implements Participant {
     }
   }
 
-  private void asked(long request, Command command) {
+  private void handleClientRequest(long request, Command command) {
     Leadership leading = state.leadership();
     Follower following = state.follower();
     if (command instanceof Command.Query) {
       Voting voting = new Voting(role.recovery().members(), witness.verdict());
-      out.add(new MemberOutput.Answer(request, commands.state(state).with(voting)));
+      out.add(new MemberOutput.ClientResponse(request, commands.state(state).with(voting)));
       return;
     }
     if (command instanceof Command.Recover) {
-      disasterRecovery.run(reply -> out.add(new MemberOutput.Answer(request, reply)));
+      disasterRecovery.run(reply -> out.add(new MemberOutput.ClientResponse(request, reply)));
       return;
     }
     if (command.requestsShutdownOf(self.name())
         && disk.isRecovering()
         && state.current().votedFor() == null) {
       // It cannot elect itself to stop its resources, and a leader may never appear.
-      out.add(new MemberOutput.Answer(request, new Reply.Done(self.name() + " exits")));
+      out.add(new MemberOutput.ClientResponse(request, new Reply.Done(self.name() + " exits")));
       boolean neverConfigured = disk.durable().writtenIn() == 0;
       role.stop(
           neverConfigured && localActions.runsNothing(), "it is recovering and has no leader");
@@ -358,7 +359,7 @@ public final class Member implements Participant {
     } else if (following != null) {
       commands.forward(request, command, following.leader());
     } else {
-      commands.refuse(request);
+      commands.reject(request);
     }
   }
 }

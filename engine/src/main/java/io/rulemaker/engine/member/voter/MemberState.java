@@ -26,7 +26,7 @@ sealed interface MemberState {
    * @param quorate whether the leader has quorum, according to its last heartbeat
    * @param fenced whether this member is being fenced, according to that heartbeat
    */
-  record Follower(String leader, long epoch, long untilMs, boolean quorate, boolean fenced)
+  record Follower(String leader, long term, long untilMs, boolean quorate, boolean fenced)
       implements MemberState {}
 
   /** Leads the members that voted for it, whether or not they are a quorum. */

@@ -41,23 +41,23 @@ record MessageHandler(
       return;
     } else if (message instanceof MemberMessage.Hello hello) {
       handleHello(sender, hello);
-    } else if (message instanceof MemberMessage.Claim claim) {
-      view.observeTerm(claim.epoch());
+    } else if (message instanceof MemberMessage.VoteRequest request) {
+      view.observeTerm(request.term());
       if (view.members().contains(sender)) { // otherwise it retries once they are connected
-        role.handleVoteRequest(sender, claim);
+        role.handleVoteRequest(sender, request);
       }
-    } else if (message instanceof MemberMessage.Grant grant) {
-      granted(sender, grant);
+    } else if (message instanceof MemberMessage.VoteResponse vote) {
+      handleVote(sender, vote);
     } else if (message instanceof MemberMessage.VotePending pending) {
       if (state.election() != null) {
-        state.election().take(sender, pending);
+        state.election().handle(sender, pending);
       }
-    } else if (message instanceof MemberMessage.Deny denial) {
-      view.observeTerm(denial.promised());
-      role.handleVoteRejection(sender, denial);
-    } else if (message instanceof MemberMessage.Heartbeat beat) {
-      view.observeTerm(beat.epoch());
-      role.handleHeartbeat(sender, beat);
+    } else if (message instanceof MemberMessage.VoteRejection rejection) {
+      view.observeTerm(rejection.votedTerm());
+      role.handleVoteRejection(sender, rejection);
+    } else if (message instanceof MemberMessage.Heartbeat heartbeat) {
+      view.observeTerm(heartbeat.term());
+      role.handleHeartbeat(sender, heartbeat);
     } else if (message instanceof MemberMessage.Recovering announcement) {
       role.recovery().handleAnnouncement(sender, announcement);
     } else if (message instanceof MemberMessage.Readmit readmission) {
@@ -68,14 +68,14 @@ record MessageHandler(
       if (fenced.instance().equals(self.instance())) {
         role.stop(false, MemberOutput.Leave.FENCED);
       }
-    } else if (message instanceof MemberMessage.Answered answer) {
-      commands.answered(answer);
+    } else if (message instanceof MemberMessage.ForwardResponse answer) {
+      commands.handleResponse(answer);
     } else if (state.leadership() != null) {
       handleAsLeader(sender, message);
-    } else if (message instanceof MemberMessage.Attend) {
+    } else if (message instanceof MemberMessage.RegisterExecutor) {
       view.sendHello(List.of(sender)); // the sender's member list is out of date
     } else if (leaderMessages.handle(state.follower(), sender, message)) {
-      role.stop(true, "its resources are gone");
+      role.stop(true, "its resources have stopped");
     }
   }
 
@@ -88,25 +88,25 @@ record MessageHandler(
     String named =
         message instanceof MemberMessage.Hello hello
             ? hello.instance()
-            : message instanceof MemberMessage.Grant grant ? grant.instance() : null;
+            : message instanceof MemberMessage.VoteResponse vote ? vote.instance() : null;
     boolean leads =
-        message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.Claim;
+        message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.VoteRequest;
     String instance = leads ? view.instanceOf(sender) : named;
     if (instance == null
         || replica.fencings().stream()
             .noneMatch(past -> past.target().equals(sender) && instance.equals(past.instance()))) {
       return false;
     }
-    out.send(sender, new MemberMessage.FencedInstance(disk.wanted().promised(), sender, instance));
+    out.send(sender, new MemberMessage.FencedInstance(disk.latest().promised(), sender, instance));
     return named != null; // otherwise the sender may be a newer instance
   }
 
   private void handleAsLeader(String sender, Message message) {
-    if (message instanceof MemberMessage.Forward request
+    if (message instanceof MemberMessage.ForwardRequest request
         && request.command() instanceof Command.Query
         && state.leadership().hasExecutor(sender)) {
       // Executors have no copy of the status.
-      out.send(sender, new MemberMessage.Answered(request.id(), commands.state(state)));
+      out.send(sender, new MemberMessage.ForwardResponse(request.id(), commands.state(state)));
     } else {
       state.leadership().messages().handle(sender, message);
     }
@@ -118,17 +118,17 @@ record MessageHandler(
       return;
     }
     if (state.election() != null) {
-      state.election().sees(sender);
+      state.election().handleHello(sender);
     } else {
       role.ifLeading(leader -> leader.term().heartbeats().invite(sender, hello.instance()));
     }
   }
 
-  private void granted(String sender, MemberMessage.Grant grant) {
-    view.recordInstance(sender, grant.instance());
-    if (grant.epoch() == disk.promised()) {
-      quorum.counter().setRecovering(sender, grant.recovering());
+  private void handleVote(String sender, MemberMessage.VoteResponse vote) {
+    view.recordInstance(sender, vote.instance());
+    if (vote.term() == disk.promised()) {
+      quorum.counter().setRecovering(sender, vote.recovering());
     }
-    role.handleVote(sender, grant);
+    role.handleVote(sender, vote);
   }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 /** The pending commands of this member's clients. */
 final class PendingCommands {
   private static final String ISOLATED_MESSAGE =
-      "this node is cut off: it cannot reach the brokers that carry the members' messages";
+      "this node is isolated: it cannot reach the message brokers";
 
   private final LocalNode self;
   private final Outbox out;
@@ -43,14 +43,13 @@ final class PendingCommands {
     this.ids = new ForwardIds(self.instance());
   }
 
-  /** Forwards a command to the leader. */
   void forward(long request, Command command, String leader) {
     open.add(request);
-    out.send(leader, new MemberMessage.Forward(ids.idOf(request), command));
+    out.send(leader, new MemberMessage.ForwardRequest(ids.idOf(request), command));
   }
 
   /** Passes the leader's response to a forwarded command on to its client. */
-  void answered(MemberMessage.Answered response) {
+  void handleResponse(MemberMessage.ForwardResponse response) {
     answer(ids.requestOf(response.id()), response.reply());
   }
 
@@ -63,7 +62,7 @@ final class PendingCommands {
   /** Replies to a client, unless a reply has already been sent. */
   void answer(long request, Reply reply) {
     if (open.remove(request)) {
-      out.add(new MemberOutput.Answer(request, reply));
+      out.add(new MemberOutput.ClientResponse(request, reply));
     }
   }
 
@@ -74,15 +73,15 @@ final class PendingCommands {
   }
 
   /** Rejects a command because there is no leader. */
-  void refuse(long request) {
+  void reject(long request) {
     out.add(
-        new MemberOutput.Answer(
+        new MemberOutput.ClientResponse(
             request,
             new Reply.Refused(
                 Kind.NO_LEADER,
                 view.isIsolated()
-                    ? ISOLATED_MESSAGE + "; try again when it can"
-                    : "the members in touch "
+                    ? ISOLATED_MESSAGE + "; try again when it has reconnected"
+                    : "the connected members "
                         + view.members()
                         + " have no leader yet; try again")));
   }
@@ -115,8 +114,8 @@ final class PendingCommands {
             self.name(),
             leadership != null ? self.name() : following != null ? following.leader() : null,
             leadership != null
-                ? leadership.term().epoch()
-                : following != null ? following.epoch() : 0,
+                ? leadership.term().number()
+                : following != null ? following.term() : 0,
             leadership != null
                 ? leadership.term().quorate()
                 : following != null && following.quorate(),

@@ -75,7 +75,7 @@ final class QuorumState {
           "Illegal transition from %s to %s"
               .formatted(current.getClass().getSimpleName(), next.getClass().getSimpleName()));
     }
-    Invariant.holds(
+    Invariant.check(
         !(next instanceof Follower) || next.votedFor().equals(current.votedFor()),
         "a member follows only the leader that it voted for");
     current = next;

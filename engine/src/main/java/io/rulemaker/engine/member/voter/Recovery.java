@@ -1,6 +1,6 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Disk;
@@ -95,17 +95,17 @@ final class Recovery {
    * Processes a vote request. Ends recovery if no leader has ever written the CIB of either member,
    * which means that the cluster is new.
    */
-  void handleVoteRequest(MemberMessage.Claim request) {
-    if (isNew(request.document()) && isNew(DocumentOrder.of(disk.wanted()))) {
+  void handleVoteRequest(MemberMessage.VoteRequest request) {
+    if (isNew(request.version()) && isNew(ConfigurationVersion.of(disk.latest()))) {
       end();
     }
   }
 
   /** Processes the permission to vote again. */
   void handleReadmission(MemberMessage.Readmit message) {
-    view.observeTerm(message.epoch());
+    view.observeTerm(message.term());
     if (message.instance().equals(self.instance())
-        && disk.version().compareTo(message.document()) >= 0) {
+        && disk.version().compareTo(message.version()) >= 0) {
       end();
     }
   }
@@ -124,15 +124,15 @@ final class Recovery {
 
   private boolean hasEmptyDisk(String member) {
     MemberMessage.Recovering announcement = announcementOf(member);
-    return member.equals(self.name()) || (announcement != null && isNew(announcement.document()));
+    return member.equals(self.name()) || (announcement != null && isNew(announcement.version()));
   }
 
-  private static boolean isNew(DocumentOrder document) {
-    return document.writtenIn() == 0;
+  private static boolean isNew(ConfigurationVersion version) {
+    return version.writtenIn() == 0;
   }
 
   private void end() {
-    boolean writing = disk.isBusy() && !disk.wanted().recovering();
+    boolean writing = disk.isBusy() && !disk.latest().recovering();
     if (!disk.isRecovering() || writing) {
       return;
     }

@@ -1,6 +1,6 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
@@ -29,13 +29,17 @@ final class ReplicaLagMonitor {
   }
 
   /** Compares this member's versions with those advertised in a leader's heartbeat. */
-  void compare(String leader, MemberMessage.Heartbeat beat) {
-    if (configuration.isDue(DocumentOrder.of(disk.wanted()).compareTo(beat.document()) < 0)) {
-      out.send(leader, new MemberMessage.StoredBy(beat.epoch(), 0, "it missed the newest one"));
+  void compare(String leader, MemberMessage.Heartbeat heartbeat) {
+    if (configuration.isDue(
+        ConfigurationVersion.of(disk.latest()).compareTo(heartbeat.version()) < 0)) {
+      out.send(
+          leader,
+          new MemberMessage.ReplicateResponse(heartbeat.term(), 0, "it missed the latest version"));
     }
-    boolean has = replica.epoch() == beat.epoch() && replica.number() >= beat.status();
-    if (status.isDue(beat.status() != 0 && !has)) {
-      out.send(leader, new MemberMessage.Resync(beat.epoch()));
+    boolean has =
+        replica.term() == heartbeat.term() && replica.number() >= heartbeat.statusNumber();
+    if (status.isDue(heartbeat.statusNumber() != 0 && !has)) {
+      out.send(leader, new MemberMessage.Resync(heartbeat.term()));
     }
   }
 

@@ -4,10 +4,10 @@ import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.member.Command;
 import io.rulemaker.engine.member.MemberInput;
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberMessage.Claim;
-import io.rulemaker.engine.member.MemberMessage.Deny;
-import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.Heartbeat;
+import io.rulemaker.engine.member.MemberMessage.VoteRejection;
+import io.rulemaker.engine.member.MemberMessage.VoteRequest;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Disk;
@@ -119,16 +119,16 @@ final class Role {
   /** Checks the invariants, and lets a departing leader exit once its resources have stopped. */
   void finishStep() {
     Leadership leader = state.leadership();
-    Invariant.holds(
-        state.follower() == null || state.follower().epoch() == disk.promised(),
+    Invariant.check(
+        state.follower() == null || state.follower().term() == disk.promised(),
         "a follower is in the term of its last vote");
-    Invariant.holds(
+    Invariant.check(
         leader == null
-            || leader.term().epoch() == disk.promised()
+            || leader.term().number() == disk.promised()
             || leader.term().guard().isLeaseInDoubt(),
         "a leader that has voted in a later term does nothing");
     if (leader != null && leader.isHandingOver()) {
-      stop(true, "its resources are gone");
+      stop(true, "its resources have stopped");
     }
   }
 
@@ -166,7 +166,7 @@ final class Role {
     if (isolationChanged) {
       view.setIsolated(next.cutOff());
       abandonElection();
-      resign(view.isIsolated() ? "it is cut off from the others" : "it is in touch again");
+      resign(view.isIsolated() ? "this node is isolated" : "this node is no longer isolated");
     }
     view.broadcastHello();
     if (state.follower() != null && !next.members().contains(state.follower().leader())) {
@@ -174,7 +174,7 @@ final class Role {
     }
     ifLeading(Leadership::handleViewChange);
     candidacy.handleViewChange();
-    updateElection(Election::viewed);
+    updateElection(Election::handleViewChange);
     recovery.announce();
     seekLeader();
   }
@@ -188,15 +188,16 @@ final class Role {
       case Timers.RECOVERY -> recovery.announce();
       case Timers.CONFIRM_LEASE -> {
         if (leader != null && leader.handleLeaseTimeout()) {
-          resign("no quorum answered in time");
+          resign("no quorum responded within the lease");
         }
       }
       case Timers.LEAVE_REQUEST -> {
         if (leaderMessages.isDeparting() || (leader != null && leader.isReadyToLeave())) {
-          stop(true, "its resources are gone, and no leader confirmed that it may go");
+          stop(true, "its resources have stopped, but no leader confirmed the shutdown");
         }
       }
-      case Timers.ESCALATION -> stop(false, "its resources were not gone in time");
+      case Timers.ESCALATION ->
+          stop(false, "its resources did not stop within shutdown-escalation");
       default -> ifLeading(leadership -> leadership.handleTimer(name));
     }
   }
@@ -240,7 +241,7 @@ final class Role {
     Election election = candidacy.begin(incumbents);
     state.beginElection(election);
     disk.vote(
-        election.epoch(),
+        election.term(),
         problem -> {
           candidacy.recordPersistTime(election);
           if (state.election() == election) {
@@ -283,7 +284,7 @@ final class Role {
     quorum.adopt(won.newestDocument());
     // The newest member list may add members that were not asked, or remove voters.
     boolean valid =
-        asked.containsAll(view.members()) && view.members().containsAll(won.grants().keySet());
+        asked.containsAll(view.members()) && view.members().containsAll(won.votes().keySet());
     if (!valid || quorum.wasSelfRemoved()) {
       state.endElection();
       if (!stopIfRemoved()) {
@@ -291,7 +292,7 @@ final class Role {
       }
       return;
     }
-    ifLeading(leader -> endLeadership("it had to be elected anew"));
+    ifLeading(leader -> endLeadership("the leader was re-elected in a new term"));
     electionTimer.recordLeaderFound();
     Leadership leader = leaderships.create(won, this::campaign);
     state.transitionTo(new Leader(leader));
@@ -312,11 +313,11 @@ final class Role {
     out.cancel(Timers.ELECTION);
   }
 
-  void handleVoteRequest(String candidate, Claim request) {
+  void handleVoteRequest(String candidate, VoteRequest request) {
     if (votes.rejectIfForbidden(candidate, request)) {
       return;
     }
-    resign(candidate + " leads");
+    resign("voted for " + candidate);
     abandonElection();
     electionTimer.restart();
     state.transitionTo(votes.stateAfterVoting(candidate));
@@ -327,26 +328,26 @@ final class Role {
     votes.grant(candidate, request);
   }
 
-  void handleVote(String voter, Grant grant) {
+  void handleVote(String voter, VoteResponse vote) {
     Leadership leader = state.leadership();
     if (state.election() != null) {
-      updateElection(election -> election.take(voter, grant));
+      updateElection(election -> election.handle(voter, vote));
     } else if (leader != null && view.members().contains(voter)) {
-      if (campaignRules.tryRegroup(leader.term(), voter, grant)) {
+      if (campaignRules.tryRegroup(leader.term(), voter, vote)) {
         campaign();
       } else {
-        leader.admit(voter, grant);
+        leader.admit(voter, vote);
       }
     }
   }
 
-  void handleVoteRejection(String voter, Deny rejection) {
+  void handleVoteRejection(String voter, VoteRejection rejection) {
     Leadership leader = state.leadership();
     if (state.election() != null) {
-      updateElection(election -> election.take(voter, rejection));
+      updateElection(election -> election.handle(voter, rejection));
     } else if (leader != null
-        && rejection.epoch() == leader.term().epoch()
-        && rejection.promised() > rejection.epoch()
+        && rejection.term() == leader.term().number()
+        && rejection.votedTerm() > rejection.term()
         && rejection.leader() == null // it has voted in a higher term that has no leader
         && campaignRules.tryInterruptWaits(leader.term(), leader.fencings().watchdogTargets())) {
       campaign();
@@ -367,9 +368,9 @@ final class Role {
       if (state.leadership().term().isOutrankedBy(heartbeat)) {
         // Otherwise both would keep winning in turn, each with an earlier vote request.
         abandonElection();
-        resign(sender + " leads more members");
+        resign(sender + " is a leader with higher precedence");
       }
-    } else if (hasVotedFor(sender, heartbeat.epoch())) {
+    } else if (hasVotedFor(sender, heartbeat.term())) {
       if (heartbeat.followers().contains(self.name())) {
         follow(sender, heartbeat);
       } else if (state.follower() != null) {
@@ -382,7 +383,7 @@ final class Role {
   }
 
   void handleResignation(String sender, MemberMessage.Resign resignation) {
-    if (state.follower() != null && hasVotedFor(sender, resignation.epoch())) {
+    if (state.follower() != null && hasVotedFor(sender, resignation.term())) {
       handleLeaderLoss();
     }
   }
@@ -398,7 +399,7 @@ final class Role {
       cancelElectionTimers();
       if (self.isLeaving()) {
         Command shutdown = new Command.Happen(new Event.ShutdownRequested(self.name()));
-        out.send(leader, new MemberMessage.Forward(-1, shutdown));
+        out.send(leader, new MemberMessage.ForwardRequest(-1, shutdown));
       }
     }
     state.transitionTo(leaderMessages.handleHeartbeat(leader, heartbeat));
@@ -419,7 +420,7 @@ final class Role {
     out.cancel(Timers.LEASE);
     commands.leaderLost();
     if (leaderMessages.isDeparting()) {
-      stop(true, "its resources are gone, and its leader may know");
+      stop(true, "its resources have stopped, and its leader was lost");
     } else {
       seekLeader();
     }
@@ -429,7 +430,7 @@ final class Role {
   void resign(String reason) {
     if (state.leadership() != null) {
       state.leadership().announceResignation(reason);
-      out.note("leads no more: " + reason);
+      out.note("Stepped down as leader: " + reason);
       endLeadership(reason);
       out.timer(Timers.ELECTION, 2 * self.leaseMs());
     }

@@ -1,9 +1,9 @@
 package io.rulemaker.engine.member.voter;
 
 import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.MemberMessage.Claim;
-import io.rulemaker.engine.member.MemberMessage.Grant;
 import io.rulemaker.engine.member.MemberMessage.Heartbeat;
+import io.rulemaker.engine.member.MemberMessage.VoteRequest;
+import io.rulemaker.engine.member.MemberMessage.VoteResponse;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalActions;
@@ -70,10 +70,10 @@ final class VoteRequestHandler {
   }
 
   /** Rejects a vote request if a rule forbids the vote; returns whether it did. */
-  boolean rejectIfForbidden(String candidate, Claim request) {
+  boolean rejectIfForbidden(String candidate, VoteRequest request) {
     Follower supported = supportedLeader();
     String reason;
-    if (request.epoch() < disk.promised()) {
+    if (request.term() < disk.promised()) {
       reason = "this member has voted in a higher term";
     } else if (leadsQuorum()) {
       reason = "this member leads a quorum";
@@ -114,10 +114,10 @@ final class VoteRequestHandler {
    * Returns whether a request comes from the leader of a minority, which would stop this member's
    * resources, while the connected quorum has had no time to replace its leader.
    */
-  private boolean isPrematureMinority(String candidate, Claim request) {
+  private boolean isPrematureMinority(String candidate, VoteRequest request) {
     Heartbeat heartbeat = heartbeats.get(candidate);
     if (heartbeat == null
-        || heartbeat.epoch() != request.epoch()
+        || heartbeat.term() != request.term()
         || heartbeat.quorate()
         || leaderLostMs < self.nowMs() - self.leaseMs()) {
       return false;
@@ -136,47 +136,49 @@ final class VoteRequestHandler {
   }
 
   /** Persists the vote and then grants it, unless this member has voted in a higher term since. */
-  void grant(String candidate, Claim request) {
-    if (request.epoch() == disk.durable().promised()) {
+  void grant(String candidate, VoteRequest request) {
+    if (request.term() == disk.durable().promised()) {
       out.send(candidate, response(request));
       return;
     }
-    out.send(candidate, new MemberMessage.VotePending(request.epoch()));
+    out.send(candidate, new MemberMessage.VotePending(request.term()));
     disk.vote(
-        request.epoch(),
+        request.term(),
         problem -> {
           if (problem != null) {
             reject(candidate, request, null, problem);
-          } else if (disk.promised() == request.epoch()) {
+          } else if (disk.promised() == request.term()) {
             out.send(candidate, response(request));
             out.timer(Timers.ELECTION, 2 * self.leaseMs());
           }
         });
   }
 
-  private void reject(String candidate, Claim request, String leader, String reason) {
-    out.send(candidate, new MemberMessage.Deny(request.epoch(), disk.promised(), leader, reason));
+  private void reject(String candidate, VoteRequest request, String leader, String reason) {
+    out.send(
+        candidate,
+        new MemberMessage.VoteRejection(request.term(), disk.promised(), leader, reason));
   }
 
   /** Builds the response, which includes any state that the candidate may lack. */
-  private Grant response(Claim request) {
-    boolean newer = disk.version().compareTo(request.document()) > 0;
+  private VoteResponse response(VoteRequest request) {
+    boolean newer = disk.version().compareTo(request.version()) > 0;
     boolean statusKnown =
-        replica.epoch() == 0
-            || (replica.epoch() == request.statusEpoch()
+        replica.term() == 0
+            || (replica.term() == request.statusTerm()
                 && replica.number() <= request.statusNumber());
-    return new Grant(
-        request.epoch(),
+    return new VoteResponse(
+        request.term(),
         self.instance(),
         quorum.counter().sawAll(),
         self.isLeaving(),
         disk.version(),
         newer ? disk.durable().cib() : null,
         disk.durable().writtenIn(),
-        replica.epoch(),
+        replica.term(),
         statusKnown ? null : replica.copy(),
-        localReports.taken(),
-        localReports.open(),
+        localReports.acknowledged(),
+        localReports.unacknowledged(),
         localActions.pendingKeys(),
         disk.isRecovering());
   }

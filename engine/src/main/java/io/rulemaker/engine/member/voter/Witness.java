@@ -1,16 +1,16 @@
 package io.rulemaker.engine.member.voter;
 
-import io.rulemaker.engine.member.DocumentOrder;
-import io.rulemaker.engine.member.WitnessMessage.AskVote;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.WitnessMessage.Refusal;
-import io.rulemaker.engine.member.WitnessMessage.VoteAnswer;
-import io.rulemaker.engine.member.core.EpochFilter;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.engine.member.core.TermFilter;
 import io.rulemaker.engine.port.Require;
 import java.util.function.Consumer;
 
 /**
  * The witness's vote in one cluster, which only one member can hold at a time. Like a voting
- * member, the witness rejects epochs lower than the highest one in which it has voted. It also
+ * member, the witness rejects terms lower than the highest one in which it has voted. It also
  * rejects members whose configuration is older than the last one committed with its vote; it stores
  * only the version of that configuration. Performs no I/O: the caller supplies the time and
  * persists the ballot.
@@ -23,13 +23,13 @@ public final class Witness {
    * The persistent state of a witness.
    *
    * @param witness the identity of the witness; a witness that lost its disk generates a new one
-   * @param epoch the highest epoch in which the vote was granted
+   * @param epoch the highest term in which the vote was granted
    * @param holder the member that last held the vote; null if none has
    * @param leaseMs the maximum time for which the holder may still rely on the vote, in ms
    * @param kept the version of the last configuration committed with this vote
    */
   public record WitnessState(
-      String witness, long epoch, String holder, long leaseMs, DocumentOrder kept) {
+      String witness, long epoch, String holder, long leaseMs, ConfigurationVersion kept) {
     public WitnessState {
       Require.name(witness, "witness");
       Require.epoch(epoch, "epoch");
@@ -39,7 +39,7 @@ public final class Witness {
 
     /** Returns the ballot of a witness that has never voted. */
     public static WitnessState blank(String witness) {
-      return new WitnessState(witness, 0, null, 0, new DocumentOrder(0, 0, 0, 0));
+      return new WitnessState(witness, 0, null, 0, new ConfigurationVersion(0, 0, 0, 0));
     }
   }
 
@@ -47,7 +47,7 @@ public final class Witness {
    * Creates a witness from its persisted ballot. The holder may still rely on the vote, so no other
    * member gets it until a full lease has passed.
    *
-   * @param nowMs monotonic time in ms, from the same clock as in {@link #answer}
+   * @param nowMs monotonic time in ms, from the same clock as in {@link #response}
    */
   public Witness(WitnessState ballot, long nowMs) {
     this.ballot = ballot;
@@ -60,23 +60,24 @@ public final class Witness {
    * @param disk persists a ballot; if it throws, the exception propagates and the vote is not
    *     granted
    */
-  public VoteAnswer answer(AskVote ask, long nowMs, Consumer<WitnessState> disk) {
-    Refusal refusal = refusal(ask, nowMs);
+  public WitnessVoteResponse response(
+      WitnessVoteRequest request, long nowMs, Consumer<WitnessState> disk) {
+    Refusal refusal = refusal(request, nowMs);
     if (refusal == null) {
       // The holder may miss this response and rely on an earlier, longer lease.
-      boolean shortens = ask.leaseMs() > 0 && nowMs + ask.leaseMs() < heldUntilMs;
-      boolean keepsLease = shortens || ask.leaseMs() == 0;
-      WitnessState next = given(ask, keepsLease ? ballot.leaseMs() : ask.leaseMs());
+      boolean shortens = request.leaseMs() > 0 && nowMs + request.leaseMs() < heldUntilMs;
+      boolean keepsLease = shortens || request.leaseMs() == 0;
+      WitnessState next = given(request, keepsLease ? ballot.leaseMs() : request.leaseMs());
       if (!next.equals(ballot)) {
         disk.accept(next);
         ballot = next;
       }
-      heldUntilMs = shortens ? heldUntilMs : nowMs + ask.leaseMs();
+      heldUntilMs = shortens ? heldUntilMs : nowMs + request.leaseMs();
     }
-    return new VoteAnswer(
+    return new WitnessVoteResponse(
         ballot.witness(),
-        ask.epoch(),
-        ask.sentMs(),
+        request.term(),
+        request.sentMs(),
         refusal,
         ballot.epoch(),
         ballot.holder(),
@@ -84,10 +85,15 @@ public final class Witness {
         ballot.kept());
   }
 
-  private WitnessState given(AskVote ask, long leaseMs) {
-    boolean newer = ask.keep() != null && ask.keep().compareTo(ballot.kept()) > 0;
+  private WitnessState given(WitnessVoteRequest request, long leaseMs) {
+    boolean newer =
+        request.minVersion() != null && request.minVersion().compareTo(ballot.kept()) > 0;
     return new WitnessState(
-        ballot.witness(), ask.epoch(), ask.node(), leaseMs, newer ? ask.keep() : ballot.kept());
+        ballot.witness(),
+        request.term(),
+        request.node(),
+        leaseMs,
+        newer ? request.minVersion() : ballot.kept());
   }
 
   /** Returns the persisted ballot. */
@@ -95,16 +101,18 @@ public final class Witness {
     return ballot;
   }
 
-  private Refusal refusal(AskVote ask, long nowMs) {
-    if (EpochFilter.highestEpochIn(ask) > EpochFilter.voterLimit(ballot.epoch())) {
+  private Refusal refusal(WitnessVoteRequest request, long nowMs) {
+    if (TermFilter.highestTermIn(request) > TermFilter.voterLimit(ballot.epoch())) {
       return Refusal.IMPLAUSIBLE;
     }
-    if (!ask.node().equals(ballot.holder()) && nowMs < heldUntilMs) {
+    if (!request.node().equals(ballot.holder()) && nowMs < heldUntilMs) {
       return Refusal.HELD;
     }
-    if (ask.document().compareTo(ballot.kept()) < 0) {
+    if (request.version().compareTo(ballot.kept()) < 0) {
       return Refusal.OUTDATED;
     }
-    return ask.epoch() == AskVote.POLL || ask.epoch() < ballot.epoch() ? Refusal.OUTBID : null;
+    return request.term() == WitnessVoteRequest.POLL || request.term() < ballot.epoch()
+        ? Refusal.STALE_TERM
+        : null;
   }
 }

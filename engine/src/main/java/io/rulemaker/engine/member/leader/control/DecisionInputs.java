@@ -29,8 +29,8 @@ public final class DecisionInputs {
   private static final Map<String, Integer> LIMITS = Map.of(INPUT, 4000, WARNING, 5000, ERROR, -1);
 
   private final Outbox out;
-  private final Deque<MemberOutput.KeepInput> open = new ArrayDeque<>();
-  private List<Problem> told = List.of();
+  private final Deque<MemberOutput.SaveInput> open = new ArrayDeque<>();
+  private List<Problem> reportedProblems = List.of();
   private List<String> hints = List.of();
   private Element input;
 
@@ -53,12 +53,12 @@ public final class DecisionInputs {
     String series = series(problems, decision);
     String limit = decision.cluster().options().texts.get(series + "-series-max");
     open.add(
-        new MemberOutput.KeepInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
+        new MemberOutput.SaveInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
     List<String> notes = new ArrayList<>();
     problems.stream()
-        .filter(problem -> !told.contains(problem))
+        .filter(problem -> !reportedProblems.contains(problem))
         .forEach(problem -> notes.add(problem.toString()));
-    told = problems;
+    reportedProblems = problems;
     List<String> now = OperatorHints.of(decision.cluster());
     now.stream().filter(hint -> !hints.contains(hint)).forEach(notes::add);
     hints = now;
@@ -66,9 +66,9 @@ public final class DecisionInputs {
   }
 
   /** Stores the oldest queued input under the number now assigned to its decision. */
-  public void keep(long decision) {
-    MemberOutput.KeepInput next = open.remove();
-    out.add(new MemberOutput.KeepInput(decision, next.series(), next.limit(), next.cib()));
+  public void save(long decision) {
+    MemberOutput.SaveInput next = open.remove();
+    out.add(new MemberOutput.SaveInput(decision, next.series(), next.limit(), next.cib()));
   }
 
   private static String series(List<Problem> problems, Decision decision) {

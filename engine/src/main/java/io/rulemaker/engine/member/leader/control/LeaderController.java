@@ -7,7 +7,7 @@ import io.rulemaker.engine.control.Controller;
 import io.rulemaker.engine.control.ControllerTimer;
 import io.rulemaker.engine.control.Effects;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.MemberMessage.StatusCopy;
+import io.rulemaker.engine.member.MemberMessage.StatusSnapshot;
 import io.rulemaker.engine.member.MemberMessage.StatusUpdate;
 import io.rulemaker.engine.member.MemberOutput;
 import io.rulemaker.engine.member.core.LocalNode;
@@ -79,11 +79,11 @@ public final class LeaderController {
     this.fencings = fencings;
     this.publisher = publisher;
     this.policies = policies;
-    byte[] instance = (self.instance() + " " + term.epoch()).getBytes(StandardCharsets.UTF_8);
+    byte[] instance = (self.instance() + " " + term.number()).getBytes(StandardCharsets.UTF_8);
     String id = UUID.nameUUIDFromBytes(instance).toString();
-    Controller.Identity identity = new Controller.Identity(id, self.name(), term.epoch());
+    Controller.Identity identity = new Controller.Identity(id, self.name(), term.number());
     this.controller = new Controller(this::beginDecision, rules, identity, cib);
-    this.recorder = new StreamRecorder(self, localPolicies, controller, policies, term.epoch());
+    this.recorder = new StreamRecorder(self, localPolicies, controller, policies, term.number());
     this.inputs = new DecisionInputs(out);
   }
 
@@ -171,7 +171,7 @@ public final class LeaderController {
 
   /** Returns whether a response matches the latest request, and not one of an earlier term. */
   public boolean isAwaitingDecision(long requestId) {
-    return request != null && requestId == request.question();
+    return request != null && requestId == request.requestId();
   }
 
   /** Records a decision that has been running for a full lease; it may crash the service. */
@@ -196,8 +196,8 @@ public final class LeaderController {
     if (policies.failed(request.policies(), reason)) {
       note(
           (userPolicies
-                  ? "policies are set aside, because no decision could be made with them: "
-                  : "no decision can be made, and all stays as it is until one can: ")
+                  ? "Disabled the custom policies because a decision failed: "
+                  : "Cannot compute a decision; no actions run until one succeeds: ")
               + reason);
     }
     if (userPolicies) {
@@ -262,7 +262,7 @@ public final class LeaderController {
    * @param before the status that this member had as a follower
    * @return the full status, as the followers' initial copy
    */
-  public StatusCopy startPublishing(StatusCopy before, boolean replicationSettled) {
+  public StatusSnapshot startPublishing(StatusSnapshot before, boolean replicationSettled) {
     started = true;
     controller.drainModifiedStates();
     return publisher.begin(cib(), before, isIdle() && replicationSettled);
@@ -273,7 +273,7 @@ public final class LeaderController {
     if (!started) {
       return;
     }
-    publisher.fencings(fencings.news());
+    publisher.fencings(fencings.drainChanges());
     StatusUpdate update =
         publisher.changes(
             cib(),
@@ -282,7 +282,7 @@ public final class LeaderController {
             isIdle() && replicationSettled);
     if (update != null) {
       out.sendAll(view.others(), update);
-      localReports.taken(update.taken());
+      localReports.acknowledged(update.acknowledgements());
     }
   }
 }

@@ -46,7 +46,8 @@ public final class PolicySetSelector {
     this.localPolicies = localPolicies;
     this.known = PolicyRecord.of(cib);
     if (known.tried() != null && !alive.contains(known.triedBy())) {
-      setAside(known.tried(), CRASH_BACKOFF_MS, "the leader was lost while it decided with them");
+      setAside(
+          known.tried(), CRASH_BACKOFF_MS, "the leader was lost while it evaluated these policies");
     }
   }
 
@@ -130,20 +131,20 @@ public final class PolicySetSelector {
    *
    * @return whether the operator must be notified
    */
-  boolean failed(String policies, String why) {
+  boolean failed(String policies, String reason) {
     if (policies != null) {
-      setAside(policies, PAUSE_MS, why);
+      setAside(policies, PAUSE_MS, reason);
       return true;
     }
     String before = known.undecided();
-    known = known.undecided(why);
+    known = known.undecided(reason);
     return !known.undecided().equals(before);
   }
 
-  private void setAside(String policies, long pauseMs, String why) {
+  private void setAside(String policies, long pauseMs, String reason) {
     SetAside before = known.setAside(policies);
     int times = before == null ? 0 : before.times();
     long untilMs = self.wallMs() + (pauseMs << Math.min(times, MAX_BACKOFF_DOUBLINGS));
-    known = known.failed(new SetAside(policies, times + 1, untilMs, why));
+    known = known.failed(new SetAside(policies, times + 1, untilMs, reason));
   }
 }

@@ -37,11 +37,11 @@ public final class StreamRecorder {
   private final LocalPolicies localPolicies;
   private final Controller controller;
   private final PolicySetSelector policies;
-  private final long epoch;
+  private final long term;
   private final Deque<Line> lines = new ArrayDeque<>();
   private final List<Recording.Decided> decisions = new ArrayList<>();
   private List<Event> events = List.of();
-  private long beganMs;
+  private long startedMs;
   private long last;
   private long begun;
   private long askedMs;
@@ -55,12 +55,12 @@ public final class StreamRecorder {
       LocalPolicies localPolicies,
       Controller controller,
       PolicySetSelector policies,
-      long epoch) {
+      long term) {
     this.policies = policies;
     this.self = self;
     this.localPolicies = localPolicies;
     this.controller = controller;
-    this.epoch = epoch;
+    this.term = term;
   }
 
   /** Starts recording at the beginning of the leadership, before the first decision. */
@@ -69,7 +69,7 @@ public final class StreamRecorder {
     addSegmentStart(checkpoint());
   }
 
-  private boolean on() {
+  private boolean isRecording() {
     return self.nowMs() - askedMs <= RETENTION_MS;
   }
 
@@ -80,18 +80,18 @@ public final class StreamRecorder {
 
   /** Records that a decision is about to be made. */
   void deciding() {
-    if (on() && wanted && deciding == null) {
+    if (isRecording() && wanted && deciding == null) {
       deciding = checkpoint();
     }
   }
 
   /** Records the start of a step. Any decision in progress is discarded. */
-  void recordStepStart(List<Event> news) {
+  void recordStepStart(List<Event> events) {
     if (controller.decides()) {
       undecided();
     }
-    events = news;
-    beganMs = self.wallMs();
+    this.events = events;
+    startedMs = self.wallMs();
     decisions.clear();
   }
 
@@ -107,13 +107,13 @@ public final class StreamRecorder {
 
   /** Records a completed decision and finishes its step. */
   void decided(Decision decision, Effects effects) {
-    Effect.Decided message = effects.decisions().get(0);
-    if (on()) {
+    Effect.Decided effect = effects.decisions().get(0);
+    if (isRecording()) {
       decisions.add(
           new Recording.Decided(
-              message.transition(),
-              message.causes(),
-              message.summary(),
+              effect.transition(),
+              effect.causes(),
+              effect.summary(),
               GraphXml.write(decision.graph())));
     }
     stepped();
@@ -126,7 +126,7 @@ public final class StreamRecorder {
     }
     SegmentBegun beginning = deciding;
     deciding = null;
-    if (!on()) {
+    if (!isRecording()) {
       lines.clear();
       wanted = false;
       last++; // skip a number so that a returning client detects the gap
@@ -135,9 +135,9 @@ public final class StreamRecorder {
     if (beginning != null) {
       // The checkpoint already includes the changes that this step made before the decision.
       addSegmentStart(beginning.withDecisionCauses(decisions.get(0).causes()));
-      add(new StepTaken(beganMs, List.of(), decisions));
+      add(new StepTaken(startedMs, List.of(), decisions));
     } else if (begun > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
-      add(new StepTaken(beganMs, events, decisions));
+      add(new StepTaken(startedMs, events, decisions));
     }
   }
 
@@ -157,18 +157,18 @@ public final class StreamRecorder {
   /**
    * Returns the lines recorded since a client's previous request.
    *
-   * @param ofEpoch the epoch from the previous response; 0 if there was none
+   * @param ofTerm the term from the previous response; 0 if there was none
    * @param after the number of the last line in that response
    */
-  public Reply.Recorded page(long ofEpoch, long after, boolean settled) {
-    if (!on()) {
+  public Reply.Recorded page(long ofTerm, long after, boolean settled) {
+    if (!isRecording()) {
       lines.clear();
     }
     askedMs = self.nowMs();
     long from = after;
-    if (ofEpoch != epoch || after > last || after < last - lines.size()) {
+    if (ofTerm != term || after > last || after < last - lines.size()) {
       if (!isKept(begun)) {
-        beginAnew();
+        requestNewSegment();
       }
       if (!isKept(begun)) {
         return new Reply.Recorded(self.name(), 0, 0, List.of(), false);
@@ -185,7 +185,7 @@ public final class StreamRecorder {
   /**
    * Starts a new segment: immediately if the controller is idle, otherwise at the next decision.
    */
-  private void beginAnew() {
+  private void requestNewSegment() {
     if (controller.idle()) {
       addSegmentStart(checkpoint());
     } else {
@@ -205,6 +205,6 @@ public final class StreamRecorder {
             line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
       }
     }
-    return new Reply.Recorded(self.name(), epoch, to, page, settled && to == last);
+    return new Reply.Recorded(self.name(), term, to, page, settled && to == last);
   }
 }

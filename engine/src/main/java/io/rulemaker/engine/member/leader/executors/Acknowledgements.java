@@ -12,11 +12,11 @@ import java.util.Set;
 
 /** Confirms executors' registrations and acknowledges their reports. */
 public final class Acknowledgements {
-  private static final String TIMER = "reports of executors";
+  private static final String TIMER = "acknowledgements";
 
   private final LocalNode self;
   private final Outbox out;
-  private final long epoch;
+  private final long term;
   private final LeaderController control;
   private final StatusPublisher publisher;
   private final RegisteredExecutors registered;
@@ -31,13 +31,13 @@ public final class Acknowledgements {
   public Acknowledgements(
       LocalNode self,
       Outbox out,
-      long epoch,
+      long term,
       LeaderController control,
       StatusPublisher publisher,
       RegisteredExecutors registered) {
     this.self = self;
     this.out = out;
-    this.epoch = epoch;
+    this.term = term;
     this.control = control;
     this.publisher = publisher;
     this.registered = registered;
@@ -70,8 +70,8 @@ public final class Acknowledgements {
     long taken = publisher.lastProcessedReport(node, instance);
     out.send(
         node,
-        new MemberMessage.Attended(
-            epoch,
+        new MemberMessage.RegisterExecutorResponse(
+            term,
             instance,
             taken,
             control.noQuorumPolicy(),
@@ -85,7 +85,7 @@ public final class Acknowledgements {
   }
 
   /** Handles a timer; ignores one that belongs to another class. */
-  public void timer(String name) {
+  public void handleTimer(String name) {
     if (name.equals(TIMER)) {
       List.copyOf(due).forEach(node -> send(node, false));
     }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  */
 public final class AwaitedExecutors {
   /** The timer that ends the grace period. */
-  public static final String TIMER = "executors that were up";
+  public static final String TIMER = "awaited executors";
 
   private final Set<String> names;
   private final Set<String> seen = new HashSet<>();
@@ -25,12 +25,10 @@ public final class AwaitedExecutors {
     this.names = new TreeSet<>(names);
   }
 
-  /** Returns the names of the awaited executors. */
   public Set<String> names() {
     return new TreeSet<>(names);
   }
 
-  /** Returns whether any executor is awaited. */
   public boolean any() {
     return !names.isEmpty();
   }
@@ -62,10 +60,10 @@ public final class AwaitedExecutors {
   }
 
   /** Removes and returns the executors that are considered lost. */
-  public List<String> drainLost(Collection<String> inTouch) {
+  public List<String> drainLost(Collection<String> connected) {
     List<String> lost = new ArrayList<>();
     for (String name : names) {
-      if (inTouch.contains(name)) {
+      if (connected.contains(name)) {
         seen.add(name);
       } else if (overdue || seen.contains(name)) {
         lost.add(name);

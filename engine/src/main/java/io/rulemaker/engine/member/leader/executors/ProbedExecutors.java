@@ -25,26 +25,26 @@ public final class ProbedExecutors {
 
   private final LocalNode self;
   private final Outbox out;
-  private final long epoch;
+  private final long term;
   private final Controller controller;
   private final RegisteredExecutors registered;
   private final StatusPublisher publisher;
 
   /** The instances that have been notified, by node. */
-  private final Map<String, String> told = new HashMap<>();
+  private final Map<String, String> notified = new HashMap<>();
 
   private boolean complete;
 
   public ProbedExecutors(
       LocalNode self,
       Outbox out,
-      long epoch,
+      long term,
       Controller controller,
       RegisteredExecutors registered,
       StatusPublisher publisher) {
     this.self = self;
     this.out = out;
-    this.epoch = epoch;
+    this.term = term;
     this.controller = controller;
     this.registered = registered;
     this.publisher = publisher;
@@ -61,22 +61,22 @@ public final class ProbedExecutors {
    */
   public void ended(Outcome outcome) {
     complete = outcome == Outcome.COMPLETE;
-    told.keySet().retainAll(registered.names());
-    if (complete && !untold().isEmpty()) {
+    notified.keySet().retainAll(registered.names());
+    if (complete && !unnotified().isEmpty()) {
       out.timer(TIMER, self.leaseMs() / 8);
     }
   }
 
-  private List<String> untold() {
+  private List<String> unnotified() {
     return registered.names().stream()
-        .filter(node -> !registered.instance(node).equals(told.get(node)))
+        .filter(node -> !registered.instance(node).equals(notified.get(node)))
         .toList();
   }
 
   /** Handles a timer; ignores one that belongs to another class. */
-  public void timer(String name) {
+  public void handleTimer(String name) {
     if (name.equals(TIMER) && complete && controller.idle()) {
-      untold().stream().filter(this::isProbed).forEach(this::tell);
+      unnotified().stream().filter(this::isProbed).forEach(this::notifyProbed);
     }
   }
 
@@ -86,9 +86,9 @@ public final class ProbedExecutors {
     return forgotten && node != null && node.online() && !node.unclean();
   }
 
-  private void tell(String node) {
+  private void notifyProbed(String node) {
     String instance = registered.instance(node);
-    told.put(node, instance);
-    out.send(node, new MemberMessage.Probed(epoch, instance));
+    notified.put(node, instance);
+    out.send(node, new MemberMessage.ExecutorProbed(term, instance));
   }
 }

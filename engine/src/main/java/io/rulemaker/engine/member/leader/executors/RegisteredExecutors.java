@@ -60,7 +60,6 @@ public final class RegisteredExecutors {
     return lost.stream().filter(node -> view.executors().contains(node) && !has(node)).toList();
   }
 
-  /** Returns the names of the registered executors. */
   public Collection<String> names() {
     return Collections.unmodifiableSet(instances.keySet());
   }
@@ -75,7 +74,7 @@ public final class RegisteredExecutors {
   }
 
   /** Returns whether an executor is neither connected nor awaited. */
-  public boolean isAway(String node) {
+  public boolean isAbsent(String node) {
     return !isExecutorConnected(node) && !awaited.has(node);
   }
 

@@ -46,12 +46,12 @@ public final class StartBarrier {
   }
 
   /** Records that an executor has registered and has reports up to the given number. */
-  public void attends(String executor, long reported) {
+  public void recordRegistration(String executor, long reported) {
     toReport.put(executor, reported);
   }
 
   /** Records that an executor's report has been processed. */
-  public void took(String executor, long number) {
+  public void recordReport(String executor, long number) {
     toReport.computeIfPresent(executor, (name, last) -> number >= last ? null : last);
   }
 
@@ -61,10 +61,10 @@ public final class StartBarrier {
   }
 
   /** Defers an action if it is too early to dispatch it; returns whether it was deferred. */
-  public boolean holds(PerformOperation order) {
-    boolean early = isActivating(order) && (!isOver() || isUnseen(order));
+  public boolean deferIfEarly(PerformOperation action) {
+    boolean early = isActivating(action) && (!isOver() || isUnseen(action));
     if (early) {
-      held.add(order);
+      held.add(action);
     }
     return early;
   }
@@ -72,14 +72,15 @@ public final class StartBarrier {
   /**
    * Returns whether an action could make a resource active twice. Connection resources cannot be.
    */
-  private static boolean isActivating(PerformOperation order) {
-    return order.request().type().isActivating() && !ConnectionAgent.isFor(order.request().agent());
+  private static boolean isActivating(PerformOperation action) {
+    return action.request().type().isActivating()
+        && !ConnectionAgent.isFor(action.request().agent());
   }
 
-  private boolean isUnseen(PerformOperation order) {
+  private boolean isUnseen(PerformOperation action) {
     // A fence device may run on several nodes, and is needed to fence the unreachable ones.
-    boolean device = order.request().agent().isFenceDevice();
-    return !device && unprobed.mayRun(order.request().resource());
+    boolean device = action.request().agent().isFenceDevice();
+    return !device && unprobed.mayRun(action.request().resource());
   }
 
   private boolean isOver() {
@@ -91,15 +92,15 @@ public final class StartBarrier {
     if (!isOver()) {
       return List.of();
     }
-    List<PerformOperation> due = held.stream().filter(order -> !isUnseen(order)).toList();
+    List<PerformOperation> due = held.stream().filter(action -> !isUnseen(action)).toList();
     held.removeAll(due);
     return due;
   }
 
   /** Removes and returns all deferred actions. */
-  public List<PerformOperation> takeBack() {
-    List<PerformOperation> orders = List.copyOf(held);
+  public List<PerformOperation> drainAll() {
+    List<PerformOperation> actions = List.copyOf(held);
     held.clear();
-    return orders;
+    return actions;
   }
 }

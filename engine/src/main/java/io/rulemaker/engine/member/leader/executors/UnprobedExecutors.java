@@ -37,7 +37,7 @@ public final class UnprobedExecutors {
   }
 
   /** Records that an executor has registered, which starts its probing deadline. */
-  public void attends(String node) {
+  public void recordRegistration(String node) {
     untilMs.replace(node, self.nowMs() + PROBE_TIMEOUT_LEASES * self.leaseMs());
   }
 

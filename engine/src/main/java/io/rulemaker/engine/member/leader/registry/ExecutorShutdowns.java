@@ -62,7 +62,7 @@ public final class ExecutorShutdowns {
   /**
    * Handles an executor's registration, resuming any shutdown it requested from an earlier leader.
    */
-  public void attends(String node) {
+  public void recordRegistration(String node) {
     if (control.nodesShuttingDown().contains(node)) {
       term.whenLeaseValid(() -> recordLeaving(node));
     }
@@ -164,7 +164,7 @@ public final class ExecutorShutdowns {
     }
     leaving.remove(node);
     releasedExecutors.add(node);
-    out.send(node, new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), term.epoch(), node));
+    out.send(node, new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), term.number(), node));
     return true;
   }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The followers, including the leader's own node, that have sent a {@code Farewell}: they run no
- * resources and accept no further actions. Each may exit once the CIB no longer lists it as up, so
- * that no leader fences it.
+ * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
+ * no resources and accept no further actions. Each may exit once the CIB no longer lists it as up,
+ * so that no leader fences it.
  */
 public final class LeaveRequestTracker {
   private final LocalNode self;
@@ -30,7 +30,6 @@ public final class LeaveRequestTracker {
     this.committed = committed;
   }
 
-  /** Adds a node. */
   public void add(String node) {
     if (nodes.add(node) && node.equals(self.name())) {
       out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs()); // in case the change cannot be persisted
@@ -38,8 +37,8 @@ public final class LeaveRequestTracker {
   }
 
   /**
-   * Returns whether a node has sent a {@code Farewell}, so it neither counts as lost nor has to be
-   * listed in the CIB.
+   * Returns whether a node has sent a {@code LeaveRequest}, so it neither counts as lost nor has to
+   * be listed in the CIB.
    */
   public boolean has(String node) {
     return nodes.contains(node);
@@ -58,7 +57,7 @@ public final class LeaveRequestTracker {
   /**
    * Dismisses the nodes that the CIB no longer lists, or all of them if the CIB cannot be changed.
    */
-  public void dismiss(boolean soleWriter, boolean replicationIdle) {
+  public void releaseUnlisted(boolean soleWriter, boolean replicationIdle) {
     boolean possible = term.quorate() && soleWriter;
     for (String node : List.copyOf(nodes)) {
       if (possible && !(replicationIdle && !committed.activeNodes().contains(node))) {
@@ -68,7 +67,7 @@ public final class LeaveRequestTracker {
         canExit = true;
       } else {
         String instance = term.followers().instance(node);
-        out.send(node, new MemberMessage.Dismissed(term.epoch(), instance));
+        out.send(node, new MemberMessage.LeaveResponse(term.number(), instance));
       }
     }
   }

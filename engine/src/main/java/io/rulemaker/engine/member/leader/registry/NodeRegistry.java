@@ -65,12 +65,12 @@ public final class NodeRegistry {
   }
 
   /** Records that the controller has been informed of all lost nodes. */
-  public void begun() {
+  public void recordStarted() {
     previouslyLostNodes = List.of();
   }
 
   /** Returns the nodes that the CIB must currently list. */
-  public Set<String> wanted() {
+  public Set<String> nodesToRegister() {
     Set<String> names = new TreeSet<>(term.followers().names());
     for (Element state : control.cib().child("status").children("node_state")) {
       String name = state.get("uname");
@@ -117,7 +117,7 @@ public final class NodeRegistry {
   }
 
   /**
-   * Discards the deferred actions and the {@code Farewell} of an instance that is no longer
+   * Discards the deferred actions and the {@code LeaveRequest} of an instance that is no longer
    * running.
    */
   public void forget(String node) {
@@ -131,7 +131,6 @@ public final class NodeRegistry {
     barrier.forget(node);
   }
 
-  /** Records that an executor has registered. */
   public void recordExecutorRegistered(String node) {
     executorsDown.remove(node);
   }

@@ -49,7 +49,7 @@ public final class RegistrationBarrier {
           ? Verdict.REJECT
           : Verdict.DISPATCH;
     }
-    if (!view.isMember(node) && registered.isAway(node)) {
+    if (!view.isMember(node) && registered.isAbsent(node)) {
       return Verdict.DISPATCH; // it is listed, and gets the action, when it registers
     }
     deferred.computeIfAbsent(node, name -> new ArrayList<>()).add(action);
@@ -68,7 +68,7 @@ public final class RegistrationBarrier {
   }
 
   /** Removes and returns all deferred actions. */
-  public List<PerformOperation> takeBack() {
+  public List<PerformOperation> drainAll() {
     List<PerformOperation> actions = deferred.values().stream().flatMap(List::stream).toList();
     deferred.clear();
     return actions;

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.leader.registry;
 
 import io.rulemaker.engine.control.Event;
 import io.rulemaker.engine.control.WatchdogPromise;
-import io.rulemaker.engine.member.MemberMessage.Alive;
+import io.rulemaker.engine.member.MemberMessage.HeartbeatResponse;
 import io.rulemaker.engine.member.Timers;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.MemberView;
@@ -93,7 +93,7 @@ public final class WatchdogPromises {
     return Map.copyOf(latest);
   }
 
-  public Optional<Event> recordResponse(String node, Alive response) {
+  public Optional<Event> recordResponse(String node, HeartbeatResponse response) {
     // A response to an older heartbeat does not show that the follower uses the current lease.
     boolean current = response.sentMs() > self.lease().changedMs() || response.watchdogMs() == 0;
     return current ? promised(node, response.watchdogMs()) : Optional.empty();
@@ -124,7 +124,7 @@ public final class WatchdogPromises {
   /** Releases the members from self-fencing once no leader can rely on it any more. */
   public void releaseIfUnused() {
     boolean released =
-        committed.version().writtenIn() == term.epoch()
+        committed.version().writtenIn() == term.number()
             && control.hasStarted()
             && control.controller().ignoresWatchdogs();
     watchdog.released(released);
@@ -152,11 +152,11 @@ public final class WatchdogPromises {
     } else if (watchdog.isReliedUpon() && without.add(node)) {
       control.note(
           watchdog.canBothBeQuorate()
-              ? "stonith-watchdog-timeout fences no node with two_node, because both nodes would"
+              ? "stonith-watchdog-timeout has no effect with two_node, because both nodes would"
                   + " have quorum: add a witness, a third member, or a fence device"
               : "["
                   + node
-                  + "] has no armed watchdog, so that stonith-watchdog-timeout does not fence it:"
+                  + "] has no armed watchdog, so stonith-watchdog-timeout cannot fence it:"
                   + " set 'watchdog' in its node.yaml, or configure a fence device");
     }
     WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, self.leaseMs()) : null;

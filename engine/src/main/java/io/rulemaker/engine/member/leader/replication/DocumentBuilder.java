@@ -40,22 +40,22 @@ public record DocumentBuilder(
   /**
    * Sets {@link ConfigurationChange#cib}.
    *
-   * @param inForce the committed CIB; not modified
+   * @param active the committed CIB; not modified
    * @return the rejection if the change cannot be made; otherwise empty
    */
-  Optional<Reply> build(ConfigurationChange change, Element inForce) {
-    CibVersion version = CibVersion.of(inForce);
-    String written = inForce.get(CibVersion.WRITTEN);
+  Optional<Reply> build(ConfigurationChange change, Element active) {
+    CibVersion version = CibVersion.of(active);
+    String written = active.get(CibVersion.WRITTEN);
     if (change.expected != null
         && (!change.expected.equals(version.configuration())
             || (change.written != null && !change.written.equals(written)))) {
       return refused(
           Kind.CONFLICT,
-          "the configuration was changed meanwhile: version ["
+          "the configuration was changed concurrently: the current version is ["
               + version.configuration()
               + "] of ["
               + written
-              + "], but the change was made from ["
+              + "], but the change is based on ["
               + change.expected
               + "]"
               + (change.written == null ? "" : " of [" + change.written + "]")
@@ -64,28 +64,28 @@ public record DocumentBuilder(
     if (change.asker != null) {
       try {
         change.configuration =
-            Access.of(change.asker, inForce, self.wallMs()).completed(change.configuration);
+            Access.of(change.asker, active, self.wallMs()).completed(change.configuration);
       } catch (Access.CommandDeniedException e) {
         return Optional.of(e.reply());
       }
     }
-    Optional<UnconfirmedChange> unconfirmed = UnconfirmedChange.of(inForce);
+    Optional<UnconfirmedChange> unconfirmed = UnconfirmedChange.of(active);
     if (change.undoAfterMs != 0 && change.undoAfterMs > 0 == unconfirmed.isPresent()) {
       return refused(
           Kind.INVALID,
           unconfirmed.isEmpty()
-              ? "no change waits to be confirmed"
+              ? "no change is awaiting confirmation"
               : "the change to version ["
                   + unconfirmed.get().after()
                   + "] is not confirmed yet; confirm it or undo it first");
     }
-    change.cib = inForce.copy();
+    change.cib = active.copy();
     try {
-      writeMembers(change, inForce);
+      writeMembers(change, active);
     } catch (Require.InvalidFieldException e) {
       return refused(Kind.INVALID, NOTHING + e.getMessage());
     }
-    PossiblyActiveNodes.write(change.cib, registry.wanted());
+    PossiblyActiveNodes.write(change.cib, registry.nodesToRegister());
     WatchdogPromise.writeAll(change.cib, promises.promisesToPersist());
     policies.known().writeTo(change.cib);
     if (change.undoAfterMs != 0) {
@@ -101,8 +101,8 @@ public record DocumentBuilder(
     return change.client == null
         ? Optional.empty()
         : CibValidator.problem(change.cib)
-            .or(() -> newTimeoutError(change.cib, inForce))
-            .flatMap(why -> refused(Kind.INVALID, NOTHING + why));
+            .or(() -> newTimeoutError(change.cib, active))
+            .flatMap(reason -> refused(Kind.INVALID, NOTHING + reason));
   }
 
   /** An error that the active configuration already has must not block other repairs. */
@@ -113,8 +113,8 @@ public record DocumentBuilder(
         .findFirst();
   }
 
-  private static Optional<Reply> refused(Kind kind, String why) {
-    return Optional.of(new Reply.Refused(kind, why));
+  private static Optional<Reply> refused(Kind kind, String reason) {
+    return Optional.of(new Reply.Refused(kind, reason));
   }
 
   private void writeConfiguration(ConfigurationChange change, CibVersion version) {
@@ -144,13 +144,13 @@ public record DocumentBuilder(
    * Writes the member list and the voters. The list is stored only once membership has been changed
    * for the first time.
    */
-  private void writeMembers(ConfigurationChange change, Element inForce) {
-    Voters voters = change.voters == null ? quorum.votersOf(inForce) : change.voters;
-    Members members = quorum.membersOf(inForce);
+  private void writeMembers(ConfigurationChange change, Element active) {
+    Voters voters = change.voters == null ? quorum.votersOf(active) : change.voters;
+    Members members = quorum.membersOf(active);
     if (change.members != null) {
       members = change.members.apply(members);
     }
-    if (change.members != null || Members.of(inForce).isPresent()) {
+    if (change.members != null || Members.of(active).isPresent()) {
       members.withVotersPromoted(voters).writeTo(change.cib);
       voters.writeTo(change.cib);
     } else if (change.voters != null) {

@@ -69,7 +69,7 @@ public final class MemberChanges {
         client.accept(
             new Reply.Refused(
                 Kind.INVALID,
-                "[" + name + "] is an executor; let it leave, or give the member another name"));
+                "[" + name + "] is an executor; shut it down, or give the member another name"));
         return;
       }
     }
@@ -112,7 +112,7 @@ public final class MemberChanges {
   private String obstacle(String name) {
     Members members = quorum.members();
     if (!members.all().containsKey(name)) {
-      return "[" + name + "] is none of the members " + members.names();
+      return "[" + name + "] is not one of the members " + members.names();
     }
     for (String other : members.names(State.REMOVED)) {
       if (!other.equals(name)) {
@@ -120,24 +120,24 @@ public final class MemberChanges {
       }
     }
     if (isStateUncertain(name)) {
-      return "it is not known whether ["
+      return "cannot verify that ["
           + name
-          + "] is down, and its resources may run there; switch it off, and say so by 'rulemaker"
-          + " fence confirm "
+          + "] is down, so it may be running resources; power it off, then run 'rulemaker fence"
+          + " confirm "
           + name
           + "'";
     }
     Set<String> rest = new TreeSet<>(quorum.voters().members());
     rest.remove(name);
-    Set<String> here = new TreeSet<>(term.votesOf(term.followers().names()));
-    here.remove(name);
-    return quorum.counter().enough(here, new Voters(rest, null))
+    Set<String> connected = new TreeSet<>(term.votesOf(term.followers().names()));
+    connected.remove(name);
+    return quorum.counter().enough(connected, new Voters(rest, null))
         ? null
         : "without ["
             + name
-            + "] the members in touch "
-            + here
-            + " would have no quorum; bring others back first, or remove those that are lost";
+            + "] the connected members "
+            + connected
+            + " would have no quorum; reconnect or remove the lost members first";
   }
 
   private boolean isStateUncertain(String name) {
@@ -153,7 +153,7 @@ public final class MemberChanges {
    * Returns whether a removed member only remains to be taken off the list and must not rejoin.
    * While its vote is still expected, the other members may need it.
    */
-  public boolean isOver(String name) {
+  public boolean isRemovalFinal(String name) {
     return isDown(name) && !quorum.voters().memberNames().contains(name);
   }
 

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.leader.replication;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.member.MemberMessage.CheckPolicies;
-import io.rulemaker.engine.member.MemberMessage.PoliciesChecked;
+import io.rulemaker.engine.member.MemberMessage.CheckPoliciesResponse;
 import io.rulemaker.engine.member.core.LocalNode;
 import io.rulemaker.engine.member.core.LocalPolicies;
 import io.rulemaker.engine.member.core.Outbox;
@@ -22,25 +22,25 @@ import java.util.function.Consumer;
  */
 public final class PolicyAgreement {
   /** The timeout for a member's response, in ms. */
-  static final long PATIENCE_MS = 10_000;
+  static final long TIMEOUT_MS = 10_000;
 
   private final LocalNode self;
   private final Outbox out;
   private final LocalPolicies localPolicies;
-  private final long epoch;
+  private final long term;
   private final Followers followers;
-  private final Map<Long, Question> open = new TreeMap<>();
+  private final Map<Long, PendingCheck> open = new TreeMap<>();
   private long numbers;
 
-  private record Question(
-      CheckPolicies message, Set<String> awaited, long sinceMs, Consumer<String> whenKnown) {}
+  private record PendingCheck(
+      CheckPolicies message, Set<String> awaited, long sinceMs, Consumer<String> callback) {}
 
   public PolicyAgreement(
-      LocalNode self, Outbox out, LocalPolicies localPolicies, long epoch, Followers followers) {
+      LocalNode self, Outbox out, LocalPolicies localPolicies, long term, Followers followers) {
     this.self = self;
     this.out = out;
     this.localPolicies = localPolicies;
-    this.epoch = epoch;
+    this.term = term;
     this.followers = followers;
   }
 
@@ -48,60 +48,60 @@ public final class PolicyAgreement {
    * Checks the policies on all members.
    *
    * @param policies the policies element from a configuration
-   * @param whenKnown receives a one-line message naming the member that cannot use them and why;
+   * @param callback receives a one-line message naming the member that cannot use them and why;
    *     null if all can
    */
-  void ask(Element policies, Consumer<String> whenKnown) {
+  void check(Element policies, Consumer<String> callback) {
     localPolicies.check(
         policies,
         problem -> {
           if (problem != null) {
-            whenKnown.accept(problem);
+            callback.accept(problem);
             return;
           }
-          CheckPolicies message = new CheckPolicies(epoch, ++numbers, policies);
+          CheckPolicies message = new CheckPolicies(term, ++numbers, policies);
           Set<String> others = new TreeSet<>(followers.others());
-          open.put(message.number(), new Question(message, others, self.nowMs(), whenKnown));
+          open.put(message.number(), new PendingCheck(message, others, self.nowMs(), callback));
           out.sendAll(others, message);
-          look();
+          checkPending();
         });
   }
 
   /** Handles a member's response. */
-  public void answered(String node, PoliciesChecked answer) {
-    Question question = open.get(answer.number());
-    if (question != null && question.awaited().remove(node)) {
+  public void handleResponse(String node, CheckPoliciesResponse answer) {
+    PendingCheck check = open.get(answer.number());
+    if (check != null && check.awaited().remove(node)) {
       if (answer.problem() != null) {
-        end(question, node + " cannot use these policies: " + answer.problem());
+        end(check, node + " cannot use these policies: " + answer.problem());
       }
-      look();
+      checkPending();
     }
   }
 
   /** Completes the checks that are fully answered or have timed out, and resends the others. */
-  public void look() {
-    Collection<String> there = followers.names();
-    for (Question question : List.copyOf(open.values())) {
-      question.awaited().retainAll(there);
-      long waitsMs = self.nowMs() - question.sinceMs();
-      if (question.awaited().isEmpty()) {
-        end(question, null);
-      } else if (waitsMs >= PATIENCE_MS) {
+  public void checkPending() {
+    Collection<String> members = followers.names();
+    for (PendingCheck check : List.copyOf(open.values())) {
+      check.awaited().retainAll(members);
+      long waitsMs = self.nowMs() - check.sinceMs();
+      if (check.awaited().isEmpty()) {
+        end(check, null);
+      } else if (waitsMs >= TIMEOUT_MS) {
         end(
-            question,
-            String.join(", ", question.awaited())
-                + " did not say within "
-                + PATIENCE_MS / 1000
-                + " s whether it can use these policies; if an older version runs there, upgrade it"
+            check,
+            String.join(", ", check.awaited())
+                + " did not confirm within "
+                + TIMEOUT_MS / 1000
+                + " s that it supports these policies; if it runs an older version, upgrade it"
                 + " first");
       } else if (waitsMs >= self.leaseMs()) {
-        out.sendAll(question.awaited(), question.message());
+        out.sendAll(check.awaited(), check.message());
       }
     }
   }
 
-  private void end(Question question, String problem) {
-    open.remove(question.message().number());
-    question.whenKnown().accept(problem);
+  private void end(PendingCheck check, String problem) {
+    open.remove(check.message().number());
+    check.callback().accept(problem);
   }
 }

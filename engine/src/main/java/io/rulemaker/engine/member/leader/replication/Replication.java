@@ -57,9 +57,9 @@ public final class Replication {
   /** The changes waiting for members to confirm that they can use the new policies. */
   private final Set<ConfigurationChange> awaitingPolicyAgreement = new LinkedHashSet<>();
 
-  private ConfigurationChange underWay;
+  private ConfigurationChange inProgress;
 
-  /** The tickets of the committed CIB, without the grants that expired before this epoch. */
+  /** The tickets of the committed CIB, without the grants that expired before this term. */
   private TicketRecord tickets;
 
   /** Whether the leader's own entries may be missing and have not been written yet. */
@@ -96,13 +96,13 @@ public final class Replication {
   }
 
   private void use(MemberDocument document) {
-    underWay = null;
+    inProgress = null;
     committed.set(document);
-    progress.inForce(document);
+    progress.recordCommitted(document);
   }
 
   /** Returns the component that replicates the newest CIB to the followers' disks. */
-  public ReplicationProgress copies() {
+  public ReplicationProgress progress() {
     return progress;
   }
 
@@ -113,7 +113,7 @@ public final class Replication {
 
   /** Returns whether no change is in progress or queued. */
   public boolean idle() {
-    return underWay == null && waiting.isEmpty();
+    return inProgress == null && waiting.isEmpty();
   }
 
   /** Returns whether no change is pending, or none can be committed for lack of votes or disks. */
@@ -122,7 +122,7 @@ public final class Replication {
   }
 
   private boolean isBlockedByDisks() {
-    return underWay != null
+    return inProgress != null
         && !progress.failing().isEmpty()
         && !writeQuorum.isPossibleWithout(progress.failing());
   }
@@ -173,7 +173,7 @@ public final class Replication {
 
   private TicketRecord ticketsAfter(Event.TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
-    return after.withHolders(term.followers().instances(), registry.wanted());
+    return after.withHolders(term.followers().instances(), registry.nodesToRegister());
   }
 
   private void request(ConfigurationChange change) {
@@ -181,7 +181,7 @@ public final class Replication {
       change.client.accept(
           new Reply.Refused(
               Kind.NO_QUORUM,
-              "the configuration cannot be changed: the members in touch "
+              "the configuration cannot be changed: the connected members "
                   + term.followers().names()
                   + " are not quorate"));
       return;
@@ -195,11 +195,11 @@ public final class Replication {
   }
 
   /**
-   * Adds the leader's own entries to the configuration and rewrites the CIB in this epoch. This
+   * Adds the leader's own entries to the configuration and rewrites the CIB in this term. This
    * resolves changes that an earlier leader may have replicated only partially. Deferred if it is
    * not possible now.
    */
-  public void settle() {
+  public void requestHousekeeping() {
     housekeepingPending = true;
     maybeRunHousekeeping();
   }
@@ -213,17 +213,16 @@ public final class Replication {
       boolean complete = completed.contentEquals(committed.cib().child("configuration"));
       if (!complete || !isWrittenInThisTerm()) {
         Element same = complete ? null : committed.cib().child("configuration");
-        add(new ConfigurationChange(same, "the cluster completed its properties"));
+        add(new ConfigurationChange(same, "updated the cluster-maintained properties"));
       }
     }
   }
 
   private boolean isWrittenInThisTerm() {
-    return committed.document().writtenIn() == term.epoch();
+    return committed.document().writtenIn() == term.number();
   }
 
-  /** Changes the voters. */
-  public void expect(Voters voters) {
+  public void changeVoters(Voters voters) {
     Element same = committed.cib().child("configuration");
     ConfigurationChange change = new ConfigurationChange(same, "the voters changed");
     change.voters = voters;
@@ -250,11 +249,11 @@ public final class Replication {
   public void writeNodes() {
     if (idle()
         && isSoleWriter()
-        && !(registry.wanted().equals(committed.activeNodes())
+        && !(registry.nodesToRegister().equals(committed.activeNodes())
             && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
             && ticketsAfter(null).equals(TicketRecord.of(committed.cib()))
             && policies.known().equals(PolicyRecord.of(committed.cib())))) {
-      add(new ConfigurationChange(null, "nodes came up or went down"));
+      add(new ConfigurationChange(null, "the active nodes changed"));
     }
   }
 
@@ -265,12 +264,12 @@ public final class Replication {
    * With {@code two_node} it is sufficient, since a member receives every committed CIB before it
    * can have quorum alone.
    */
-  public boolean isNamed(String node) {
+  public boolean isRegistered(String node) {
     boolean own = isWrittenInThisTerm() || quorum.counter().usesTwoNodeQuorum();
     return own
         && keepsStoredPromise(node)
         && committed.activeNodes().contains(node)
-        && (underWay == null || PossiblyActiveNodes.of(underWay.cib).contains(node));
+        && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib).contains(node));
   }
 
   /**
@@ -301,10 +300,10 @@ public final class Replication {
           return Optional.of(
               new BlockedChange(
                   change.cib,
-                  why ->
+                  reason ->
                       withdraw(
                           change,
-                          new Reply.Refused(Kind.NO_QUORUM, "nothing was changed: " + why))));
+                          new Reply.Refused(Kind.NO_QUORUM, "nothing was changed: " + reason))));
         }
         withdraw(change, refusal.get());
       }
@@ -331,15 +330,14 @@ public final class Replication {
    * is safe because a leader that has the change also needs a quorum of the previous voters.
    */
   private void revertBlockedVoterChange() {
-    if (underWay != null
-        && underWay.voters != null
+    if (inProgress != null
+        && inProgress.voters != null
         && term.quorate()
-        && !writeQuorum.isPossible(underWay.cib)) {
+        && !writeQuorum.isPossible(inProgress.cib)) {
       Element same = committed.cib().child("configuration");
-      ConfigurationChange instead =
-          new ConfigurationChange(same, "a change of the voters was undone");
+      ConfigurationChange instead = new ConfigurationChange(same, "reverted a voter change");
       instead.voters = quorum.voters();
-      instead.insteadOf = CibVersion.of(underWay.cib);
+      instead.insteadOf = CibVersion.of(inProgress.cib);
       use(committed.document());
       waiting.addFirst(instead);
       next();
@@ -347,10 +345,10 @@ public final class Replication {
   }
 
   private void next() {
-    while (underWay == null && !waiting.isEmpty() && writeQuorum.mayWrite()) {
+    while (inProgress == null && !waiting.isEmpty() && writeQuorum.mayWrite()) {
       ConfigurationChange change = waiting.remove();
       if (prepare(change)) {
-        underWay = change;
+        inProgress = change;
         control.publish(isSettled()); // reports that a change is in progress
         progress.send(change.cib);
       }
@@ -369,8 +367,8 @@ public final class Replication {
     return change.client == null || change.configuration == null || isAgreed(change);
   }
 
-  private static void refuse(ConfigurationChange change, String why) {
-    change.client.accept(new Reply.Refused(Kind.INVALID, "nothing was changed: " + why));
+  private static void refuse(ConfigurationChange change, String reason) {
+    change.client.accept(new Reply.Refused(Kind.INVALID, "nothing was changed: " + reason));
   }
 
   /**
@@ -385,7 +383,7 @@ public final class Replication {
       return true;
     }
     awaitingPolicyAgreement.add(change);
-    agreement.ask(
+    agreement.check(
         policies.copy(),
         problem -> {
           if (!awaitingPolicyAgreement.remove(change)) {
@@ -415,14 +413,14 @@ public final class Replication {
    * @return the commit, after which the caller must call {@link #startNext}; otherwise null
    */
   public Commit commitIfStored() {
-    if (underWay == null
+    if (inProgress == null
         || !term.isActive()
         || !term.quorate()
-        || !writeQuorum.isStored(underWay.cib, progress.storedBy())) {
+        || !writeQuorum.isStored(inProgress.cib, progress.storedBy())) {
       return null;
     }
-    ConfigurationChange change = underWay;
-    use(new MemberDocument(0, term.epoch(), change.cib));
+    ConfigurationChange change = inProgress;
+    use(new MemberDocument(0, term.number(), change.cib));
     quorum.adopt(committed.document());
     tickets = TicketRecord.of(change.cib);
     List<Event> events = new ArrayList<>();
@@ -448,12 +446,13 @@ public final class Replication {
    * Rejects all queued changes. The client of the change in progress is informed that its outcome
    * is unknown.
    */
-  public void rejectAllQueued(Kind kind, String why) {
-    if (underWay != null && underWay.client != null) {
-      underWay.client.accept(
+  public void rejectAllQueued(Kind kind, String reason) {
+    if (inProgress != null && inProgress.client != null) {
+      inProgress.client.accept(
           new Reply.Refused(
-              Kind.NO_LEADER, why + "; the change may have been made: read the configuration"));
-      underWay.client = null; // the change may still be committed later
+              Kind.NO_LEADER,
+              reason + "; the change may have been committed, so check the configuration"));
+      inProgress.client = null; // the change may still be committed later
     }
     Queue<ConfigurationChange> refused = new ArrayDeque<>(waiting);
     refused.addAll(awaitingPolicyAgreement);
@@ -461,7 +460,7 @@ public final class Replication {
     awaitingPolicyAgreement.clear();
     for (ConfigurationChange change : refused) {
       if (change.client != null) {
-        change.client.accept(new Reply.Refused(kind, why));
+        change.client.accept(new Reply.Refused(kind, reason));
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.rulemaker.engine.member.leader.replication;
 
 import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.MemberMessage.Replicate;
 import io.rulemaker.engine.member.core.Disk;
 import io.rulemaker.engine.member.core.LocalNode;
@@ -21,7 +21,7 @@ public final class ReplicationProgress {
   private final LocalNode self;
   private final Outbox out;
   private final Disk disk;
-  private final long epoch;
+  private final long term;
   private final Followers followers;
   private final LeaderController control;
 
@@ -38,26 +38,26 @@ public final class ReplicationProgress {
   private final Set<String> storedBy = new HashSet<>();
 
   /** The nodes that failed to persist a CIB. */
-  private final Set<String> behind = new HashSet<>();
+  private final Set<String> failing = new HashSet<>();
 
   public ReplicationProgress(
       LocalNode self,
       Outbox out,
       Disk disk,
-      long epoch,
+      long term,
       Followers followers,
       LeaderController control) {
     this.self = self;
     this.out = out;
     this.disk = disk;
-    this.epoch = epoch;
+    this.term = term;
     this.followers = followers;
     this.control = control;
   }
 
   /** Persists a new CIB locally and sends it to all followers. */
   public void send(Element cib) {
-    newest = new Replicate(epoch, ++numbers, epoch, cib);
+    newest = new Replicate(term, ++numbers, term, cib);
     committed = false;
     sentMs = self.nowMs();
     storedBy.clear();
@@ -66,8 +66,8 @@ public final class ReplicationProgress {
   }
 
   /** Records the committed CIB as the newest one; no other is being replicated. */
-  void inForce(MemberDocument document) {
-    newest = new Replicate(epoch, ++numbers, document.writtenIn(), document.cib());
+  void recordCommitted(MemberDocument document) {
+    newest = new Replicate(term, ++numbers, document.writtenIn(), document.cib());
     committed = true;
     storedBy.clear();
   }
@@ -79,13 +79,13 @@ public final class ReplicationProgress {
 
   /** Returns the nodes whose last attempt to persist a CIB failed. */
   Set<String> failing() {
-    return behind;
+    return failing;
   }
 
   private void store() {
     Replicate copy = newest;
-    disk.keep(
-        copy.writtenIn(),
+    disk.store(
+        copy.cibTerm(),
         copy.cib(),
         problem -> localAcknowledgement |= storedBy(self.name(), copy.number(), problem));
   }
@@ -100,12 +100,12 @@ public final class ReplicationProgress {
   /** Records the result of a node's write; returns whether it has stored the uncommitted CIB. */
   public boolean storedBy(String node, long number, String problem) {
     if (problem != null) {
-      if (behind.add(node)) {
+      if (failing.add(node)) {
         control.note(node + " could not store the configuration: " + problem);
       }
       return false;
     }
-    behind.remove(node);
+    failing.remove(node);
     if (!committed && newest.number() == number) {
       storedBy.add(node);
       return true;
@@ -114,18 +114,18 @@ public final class ReplicationProgress {
   }
 
   /** Resends the CIB to followers that failed to persist it or did not respond. */
-  public void repeat() {
-    behind.retainAll(followers.names());
+  public void resend() {
+    failing.retainAll(followers.names());
     if (!committed && self.nowMs() - sentMs >= self.leaseMs()) {
       // A node that was not yet a follower when the message arrived has dropped it.
       sentMs = self.nowMs();
       for (String node : followers.others()) {
-        if (!storedBy.contains(node) && !behind.contains(node)) {
+        if (!storedBy.contains(node) && !failing.contains(node)) {
           out.send(node, newest);
         }
       }
     }
-    for (String node : List.copyOf(behind)) {
+    for (String node : List.copyOf(failing)) {
       if (node.equals(self.name())) {
         store();
       } else {
@@ -137,9 +137,9 @@ public final class ReplicationProgress {
   /**
    * Sends the newest CIB to a new follower, unless it is committed and the follower already has it.
    */
-  public void sendCibIfStale(String node, DocumentOrder has) {
-    MemberDocument document = new MemberDocument(0, newest.writtenIn(), newest.cib());
-    if (!committed || has.compareTo(DocumentOrder.of(document)) != 0) {
+  public void sendCibIfStale(String node, ConfigurationVersion stored) {
+    MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.cib());
+    if (!committed || stored.compareTo(ConfigurationVersion.of(document)) != 0) {
       out.send(node, newest);
     }
   }

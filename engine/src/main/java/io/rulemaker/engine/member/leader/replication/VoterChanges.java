@@ -64,7 +64,7 @@ public final class VoterChanges {
     }
     Voters wanted = wanted();
     if (wanted != null) {
-      replication.expect(wanted);
+      replication.changeVoters(wanted);
     }
     return wanted != null;
   }

@@ -2,7 +2,7 @@ package io.rulemaker.engine.member.leader.replication;
 
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.member.DocumentOrder;
+import io.rulemaker.engine.member.ConfigurationVersion;
 import io.rulemaker.engine.member.core.Quorum;
 import io.rulemaker.engine.member.core.WitnessVote;
 import io.rulemaker.engine.member.leader.control.LeaderController;
@@ -57,7 +57,8 @@ public record WriteQuorum(
     // all followers must have the CIB first.
     return byAll
         && isQuorum(term.votesOf(storedBy), quorum.votersOf(cib))
-        && witness.keeps(DocumentOrder.of(new MemberDocument(0, term.epoch(), cib)), term.epoch());
+        && witness.hasStoredVersion(
+            ConfigurationVersion.of(new MemberDocument(0, term.number(), cib)), term.number());
   }
 
   private boolean isQuorum(Collection<String> votes, Voters after) {

@@ -10,30 +10,30 @@ import java.util.Comparator;
  * that a quorum had stored.
  *
  * @param adminEpoch changed only by administrators; compared first
- * @param writtenIn the epoch of the leader that wrote it
+ * @param writtenIn the term of the leader that wrote it
  * @param epoch the number of configuration changes
  * @param numUpdates the number of status changes before it was written
  */
-public record DocumentOrder(long adminEpoch, long writtenIn, long epoch, long numUpdates)
-    implements Comparable<DocumentOrder> {
-  private static final Comparator<DocumentOrder> ORDER =
-      Comparator.comparingLong(DocumentOrder::adminEpoch)
-          .thenComparingLong(DocumentOrder::writtenIn)
-          .thenComparingLong(DocumentOrder::epoch)
-          .thenComparingLong(DocumentOrder::numUpdates);
+public record ConfigurationVersion(long adminEpoch, long writtenIn, long epoch, long numUpdates)
+    implements Comparable<ConfigurationVersion> {
+  private static final Comparator<ConfigurationVersion> ORDER =
+      Comparator.comparingLong(ConfigurationVersion::adminEpoch)
+          .thenComparingLong(ConfigurationVersion::writtenIn)
+          .thenComparingLong(ConfigurationVersion::epoch)
+          .thenComparingLong(ConfigurationVersion::numUpdates);
 
   /** The lowest possible version. */
-  public static final DocumentOrder OLDEST = new DocumentOrder(0, 0, 0, 0);
+  public static final ConfigurationVersion OLDEST = new ConfigurationVersion(0, 0, 0, 0);
 
   /** Returns the version of a stored CIB. */
-  public static DocumentOrder of(MemberDocument document) {
+  public static ConfigurationVersion of(MemberDocument document) {
     CibVersion version = CibVersion.of(document.cib());
-    return new DocumentOrder(
+    return new ConfigurationVersion(
         version.adminEpoch(), document.writtenIn(), version.epoch(), version.numUpdates());
   }
 
   @Override
-  public int compareTo(DocumentOrder other) {
+  public int compareTo(ConfigurationVersion other) {
     return ORDER.compare(this, other);
   }
 }
