@@ -40,9 +40,9 @@ class CutOffTest {
       Reply.Refused refused =
           assertInstanceOf(
               Reply.Refused.class, cluster.machine(name).answer(new Command.Happen(HAPPENED)));
-      assertTrue(refused.text().contains("cut off"), refused.text());
+      assertTrue(refused.text().contains("is isolated"), refused.text());
       assertTrue(
-          cluster.machine(name).state().notes().stream().anyMatch(n -> n.contains("cut off")));
+          cluster.machine(name).state().notes().stream().anyMatch(n -> n.contains("is isolated")));
     }
     assertEquals(places, cluster.placesOf("db"));
     cluster.cutOff(false, "a", "b");

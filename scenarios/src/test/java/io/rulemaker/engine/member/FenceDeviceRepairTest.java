@@ -84,7 +84,9 @@ class FenceDeviceRepairTest {
     loseB("a", "b");
     Reply reply = answerWithinTwoSeconds(change(a, "a typo", "a wrong"));
     assertTrue(
-        assertInstanceOf(Reply.Refused.class, reply).text().contains("no fence device reaches [b]"),
+        assertInstanceOf(Reply.Refused.class, reply)
+            .text()
+            .contains("no fence device can fence [b]"),
         reply.toString());
     cluster.machine("b").start();
     cluster.settle();
