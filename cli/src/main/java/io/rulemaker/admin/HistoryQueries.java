@@ -38,7 +38,7 @@ public final class HistoryQueries {
    * @param origin the program and user that made it
    */
   public record Revision(String version, String written, String what, String origin) {
-    static Revision of(Reply.Past past) {
+    static Revision of(Reply.StoredVersion past) {
       return new Revision(past.version(), past.written(), past.what(), past.origin());
     }
   }
@@ -75,9 +75,9 @@ public final class HistoryQueries {
   /**
    * Returns an incident with its timeline or, if the ID is null, all incidents and the last day.
    */
-  public Reply.Account incidents(String id) {
-    Reply reply = connection.ask(new Command.LookBack(id));
-    if (reply instanceof Reply.Account account) {
+  public Reply.Incidents incidents(String id) {
+    Reply reply = connection.ask(new Command.GetIncidents(id));
+    if (reply instanceof Reply.Incidents account) {
       return account;
     }
     AdminException failure = AdminException.of(reply);
@@ -101,8 +101,8 @@ public final class HistoryQueries {
       throws IOException {
     caller.requireOperator();
     for (long offset = 0; ; ) {
-      Reply reply = connection.ask(new Command.Collect(node, fromMs, toMs, offset));
-      if (!(reply instanceof Reply.Part chunk)) {
+      Reply reply = connection.ask(new Command.GetDiagnostics(node, fromMs, toMs, offset));
+      if (!(reply instanceof Reply.Chunk chunk)) {
         return Optional.of(AdminException.of(reply).getMessage());
       }
       byte[] content = Base64.getDecoder().decode(chunk.base64());
@@ -114,12 +114,12 @@ public final class HistoryQueries {
     }
   }
 
-  static List<Reply.Past> stored(LiveConnection connection) {
-    return connection.ask(new Command.History(null), Reply.Versions.class).versions();
+  static List<Reply.StoredVersion> stored(LiveConnection connection) {
+    return connection.ask(new Command.GetVersions(null), Reply.Versions.class).versions();
   }
 
   static String previous(LiveConnection connection) {
-    List<Reply.Past> versions = stored(connection);
+    List<Reply.StoredVersion> versions = stored(connection);
     if (versions.size() < 2) {
       throw new AdminException(NOT_FOUND, "This member has no earlier configuration version.");
     }
@@ -127,8 +127,8 @@ public final class HistoryQueries {
   }
 
   static Element configuration(LiveConnection connection, String version) {
-    List<Reply.Past> found =
-        connection.ask(new Command.History(version), Reply.Versions.class).versions();
+    List<Reply.StoredVersion> found =
+        connection.ask(new Command.GetVersions(version), Reply.Versions.class).versions();
     if (found.isEmpty()) {
       throw new AdminException(
           NOT_FOUND,

@@ -32,14 +32,14 @@ public final class MemberChanges {
   private MemberChanges() {}
 
   /** Adds members, or updates the addresses of existing members. */
-  public static Change add(List<Command.Place> members) {
+  public static Change add(List<Command.MemberAddress> members) {
     return context -> {
       Set<String> existing =
           Members.of(context.state().cib())
               .map(all -> all.names(Members.State.MEMBER))
               .orElse(Set.of());
       context.connection().ask(new Command.AddMembers(members), Reply.Done.class);
-      for (Command.Place member : members) {
+      for (Command.MemberAddress member : members) {
         context.completed(
             existing.contains(member.node())
                 ? "Set the addresses of %s to %s; they take effect when its service restarts"

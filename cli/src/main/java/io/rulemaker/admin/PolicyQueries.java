@@ -69,10 +69,10 @@ public final class PolicyQueries {
   /** Returns the policy changes, newest first. */
   public List<PolicyRevision> history() {
     caller.requireOperator();
-    List<Reply.Past> versions = HistoryQueries.stored(connection);
+    List<Reply.StoredVersion> versions = HistoryQueries.stored(connection);
     List<PolicyRevision> changes = new ArrayList<>();
     for (int i = 0; i < versions.size(); i++) {
-      Reply.Past version = versions.get(i);
+      Reply.StoredVersion version = versions.get(i);
       List<PolicySource> earlier =
           i + 1 < versions.size() ? versions.get(i + 1).policies() : List.of();
       if (!version.policies().equals(earlier)) {

@@ -48,7 +48,7 @@ class AdminTest {
         ConfigurationChanges.confirm(),
         PolicyChanges.load(List.of(new PolicySource("site.drl", POLICY)), true),
         DocumentChanges.erase(),
-        MemberChanges.add(List.of(new Command.Place("n4", List.of()))),
+        MemberChanges.add(List.of(new Command.MemberAddress("n4", List.of()))),
         MemberChanges.remove("n2", false));
   }
 

@@ -94,17 +94,18 @@ class WireFormatTest {
         new Command.Dampen(new Event.AttributeChanged("web1", "pingd", "0"), 5000),
         new Command.FenceNow("web1", "off"),
         new Command.ConfirmDown("web1"),
-        new Command.AddMembers(List.of(new Command.Place("web4", List.of("10.0.0.4:7800")))),
+        new Command.AddMembers(
+            List.of(new Command.MemberAddress("web4", List.of("10.0.0.4:7800")))),
         new Command.RemoveMember("web4"),
         new Command.ConfirmChange(),
         new Command.Recover(),
-        new Command.Collect("web1", 5, 7, 0),
-        new Reply.Part("YQ==", true),
-        new Command.AskedBy("alice", List.of("ops"), new Command.ConfirmDown("web1")),
+        new Command.GetDiagnostics("web1", 5, 7, 0),
+        new Reply.Chunk("YQ==", true),
+        new Command.OnBehalfOf("alice", List.of("ops"), new Command.ConfirmDown("web1")),
         new Command.Record(129, 7),
-        new Command.History("0.7"),
-        new Command.LookBack("2026-11-21T12:00:00Z"),
-        new Reply.Account(
+        new Command.GetVersions("0.7"),
+        new Command.GetIncidents("2026-11-21T12:00:00Z"),
+        new Reply.Incidents(
             new Timeline(
                 5,
                 9,
@@ -114,7 +115,7 @@ class WireFormatTest {
             List.of()),
         new Reply.Versions(
             List.of(
-                new Reply.Past(
+                new Reply.StoredVersion(
                     "0.7", "2026-11-21T12:00:00Z", "root", "a change", List.of(), null))),
         new Reply.Done("web was moved"),
         new Reply.Refused(Reply.Kind.NO_QUORUM, "no quorum"),

@@ -52,9 +52,9 @@ public final class Preview implements LiveConnection {
     if (command instanceof Command.ConfirmChange || command instanceof Command.AddMembers) {
       return new Reply.Done("");
     }
-    if (command instanceof Command.History
-        || command instanceof Command.Collect
-        || command instanceof Command.LookBack
+    if (command instanceof Command.GetVersions
+        || command instanceof Command.GetDiagnostics
+        || command instanceof Command.GetIncidents
         || command instanceof Command.Record) {
       return live.ask(command);
     }

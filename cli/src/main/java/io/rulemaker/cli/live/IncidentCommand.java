@@ -26,7 +26,7 @@ final class IncidentCommand extends ClusterQueryCommand {
       name = "list",
       description = "List incidents: ongoing ones first, then the newest first.")
   static void list(@Mixin LiveSession session) {
-    Reply.Account account = session.admin().history().incidents(null);
+    Reply.Incidents account = session.admin().history().incidents(null);
     List<Incident> incidents = account.incidents();
     session.output.show(
         incidents,
@@ -55,7 +55,7 @@ final class IncidentCommand extends ClusterQueryCommand {
               paramLabel = "INCIDENT",
               description = "Incident ID, as shown by 'list'.")
           String id) {
-    Reply.Account account = session.admin().history().incidents(id);
+    Reply.Incidents account = session.admin().history().incidents(id);
     List<Incident> incidents = account.incidents();
     if (incidents.isEmpty()) {
       throw new AdminException(NOT_FOUND, noIncidents(account));
@@ -71,7 +71,7 @@ final class IncidentCommand extends ClusterQueryCommand {
   }
 
   /** Warns that this member may have missed the newest incident because it was down itself. */
-  private static void warnIfIncomplete(LiveSession session, Reply.Account account) {
+  private static void warnIfIncomplete(LiveSession session, Reply.Incidents account) {
     boolean knows = account.incidents().stream().anyMatch(each -> each.toMs() >= account.sinceMs());
     if (!knows) {
       session.line(
@@ -81,7 +81,7 @@ final class IncidentCommand extends ClusterQueryCommand {
     }
   }
 
-  private static String noIncidents(Reply.Account account) {
+  private static String noIncidents(Reply.Incidents account) {
     return account.sinceMs() == 0
         ? "No incidents: this member has not joined the cluster yet."
         : "No incidents since this member joined at "

@@ -69,7 +69,7 @@ final class AccessGate {
    */
   LocalServer.ClientCommandHandler of(String user, String who) {
     return (command, answer) -> {
-      if (command instanceof Command.AskedBy) {
+      if (command instanceof Command.OnBehalfOf) {
         answer.accept(denied("a client cannot act as another user"));
       } else if (AccessControl.isExempt(user)) {
         member.ask(who, command, answer);
@@ -89,7 +89,8 @@ final class AccessGate {
             who,
             command,
             reply -> CompletableFuture.runAsync(() -> answer.accept(seen(user, known, reply))));
-      } else if (command instanceof Command.History || command instanceof Command.LookBack) {
+      } else if (command instanceof Command.GetVersions
+          || command instanceof Command.GetIncidents) {
         member.ask(
             who,
             new Command.Query(),
@@ -99,7 +100,7 @@ final class AccessGate {
             command instanceof Command.ChangeConfiguration change && who == null
                 ? change.withOriginUser(user)
                 : command;
-        member.ask(who, new Command.AskedBy(user, List.copyOf(known), signed), answer);
+        member.ask(who, new Command.OnBehalfOf(user, List.copyOf(known), signed), answer);
       }
     } catch (RuntimeException e) {
       LOG.error("Failed to check the permissions of user [{}]", user, e);

@@ -6,7 +6,7 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.ExitCodes;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.engine.control.Members;
-import io.rulemaker.engine.member.Command.Place;
+import io.rulemaker.engine.member.Command.MemberAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +58,13 @@ public final class AddMemberCommand extends InvitationCommand {
         Members.of(session.admin().state().cib())
             .map(known -> known.names(Members.State.MEMBER))
             .orElse(config.members().keySet());
-    List<Place> places = new ArrayList<>();
+    List<MemberAddress> places = new ArrayList<>();
     List<Invitation.Guest> guests = new ArrayList<>();
 
     for (Map.Entry<String, String> member : new TreeMap<>(members).entrySet()) {
       String name = member.getKey();
       List<String> addresses = AddressArgumentParser.read(name, member.getValue(), port(config));
-      places.add(new Place(name, addresses));
+      places.add(new MemberAddress(name, addresses));
       if (!before.contains(name)) {
         guests.add(new Invitation.Guest(name, NodeRole.MEMBER_NAME, addresses));
       }

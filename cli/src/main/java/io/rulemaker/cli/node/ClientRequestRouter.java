@@ -59,11 +59,11 @@ final class ClientRequestRouter {
    */
   void ask(String who, Command command, Consumer<Reply> answer) {
     eventLogger.asked(who, command);
-    if (command instanceof Command.History request) {
+    if (command instanceof Command.GetVersions request) {
       timers.after(0, () -> answer.accept(history(request)));
-    } else if (command instanceof Command.LookBack request) {
+    } else if (command instanceof Command.GetIncidents request) {
       timers.after(0, () -> answer.accept(timelineRecorder.answer(request)));
-    } else if (command instanceof Command.Collect request) {
+    } else if (command instanceof Command.GetDiagnostics request) {
       reports.ask(request, answer);
     } else if (command instanceof Command.ChangeConfiguration change) {
       warned.make(change, answer);
@@ -80,7 +80,7 @@ final class ClientRequestRouter {
     return reply instanceof Reply.State state ? state.with(links.get(), policies.get()) : reply;
   }
 
-  private Reply history(Command.History request) {
+  private Reply history(Command.GetVersions request) {
     try {
       return new Reply.Versions(store.history(request.version()));
     } catch (StoreException e) {

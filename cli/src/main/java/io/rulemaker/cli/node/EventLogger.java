@@ -138,13 +138,13 @@ final class EventLogger {
   private static boolean looks(Command command) {
     return command instanceof Command.Query
         || command instanceof Command.Record
-        || command instanceof Command.LookBack;
+        || command instanceof Command.GetIncidents;
   }
 
   /** Logs a client command. The user name may be null. */
   void asked(String who, Command command) {
     String by = who == null ? "" : " by " + who;
-    if (command instanceof Command.AskedBy asked) {
+    if (command instanceof Command.OnBehalfOf asked) {
       asked(who == null ? asked.user() : who, asked.command());
     } else if (command instanceof Command.ChangeConfiguration change) {
       LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.origin());

@@ -68,7 +68,7 @@ final class HostReport {
     String yaml = Files.readString(configuration);
     secrets.collectFromText(yaml);
     Reply.State state = state();
-    List<Reply.Past> versions = collectVersionHistory();
+    List<Reply.StoredVersion> versions = collectVersionHistory();
     if (state.cib() != null) {
       secrets.learn(state.cib());
     }
@@ -127,11 +127,11 @@ final class HostReport {
    * Returns the configuration history and collects the secrets of each version for redaction, since
    * they may differ from the current ones.
    */
-  private List<Reply.Past> collectVersionHistory() throws IOException {
+  private List<Reply.StoredVersion> collectVersionHistory() throws IOException {
     try {
-      List<Reply.Past> versions = store.history(null);
-      for (Reply.Past version : versions) {
-        for (Reply.Past whole : store.history(version.version())) {
+      List<Reply.StoredVersion> versions = store.history(null);
+      for (Reply.StoredVersion version : versions) {
+        for (Reply.StoredVersion whole : store.history(version.version())) {
           secrets.learn(whole.configuration());
         }
       }
@@ -141,9 +141,9 @@ final class HostReport {
     }
   }
 
-  private static String history(List<Reply.Past> versions) {
+  private static String history(List<Reply.StoredVersion> versions) {
     StringBuilder text = new StringBuilder();
-    for (Reply.Past each : versions) {
+    for (Reply.StoredVersion each : versions) {
       text.append(
           "%s  %s  %s (%s)%n"
               .formatted(each.version(), each.written(), each.what(), each.origin()));

@@ -1,6 +1,6 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.engine.member.Command.Collect;
+import io.rulemaker.engine.member.Command.GetDiagnostics;
 import io.rulemaker.engine.member.MemberMessage.ForwardRequest;
 import io.rulemaker.engine.member.MemberMessage.ForwardResponse;
 import io.rulemaker.engine.member.Reply;
@@ -71,7 +71,7 @@ final class HostReports {
   }
 
   /** Handles a client's request for a report chunk, forwarding it if it is for another host. */
-  void ask(Collect request, Consumer<Reply> answer) {
+  void ask(GetDiagnostics request, Consumer<Reply> answer) {
     if (request.node().equals(node)) {
       CompletableFuture.runAsync(() -> answer.accept(part(request)));
       return;
@@ -91,7 +91,7 @@ final class HostReports {
    */
   boolean took(String sender, Message message) {
     if (message instanceof ForwardRequest question
-        && question.command() instanceof Collect request) {
+        && question.command() instanceof GetDiagnostics request) {
       if (members.test(sender)) {
         CompletableFuture.runAsync(
             () -> link.accept(sender, new ForwardResponse(question.id(), part(request))));
@@ -111,7 +111,7 @@ final class HostReports {
     return true;
   }
 
-  private synchronized Reply part(Collect request) {
+  private synchronized Reply part(GetDiagnostics request) {
     Path archive =
         directory.resolve("report-" + request.fromMs() + "-" + request.toMs() + ".tar.gz");
     try {
@@ -131,7 +131,7 @@ final class HostReports {
         if (last) {
           PrivateFiles.delete(directory);
         }
-        return new Reply.Part(Base64.getEncoder().encodeToString(bytes), last);
+        return new Reply.Chunk(Base64.getEncoder().encodeToString(bytes), last);
       }
     } catch (IOException e) {
       return new Reply.Refused(Kind.INVALID, "cannot collect the report from [" + node + "]: " + e);

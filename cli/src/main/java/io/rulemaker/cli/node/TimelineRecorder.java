@@ -135,10 +135,10 @@ final class TimelineRecorder implements AutoCloseable {
   private void resume() {
     List<Path> files = files();
     newest = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
-    Reply.Account oldest = null;
+    Reply.Incidents oldest = null;
     for (Path file : files) {
       try {
-        Reply.Account kept = read(file);
+        Reply.Incidents kept = read(file);
         Incident incident = kept.incidents().get(0);
         if (incident.lasts() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           open.put(incident.id(), incident);
@@ -216,7 +216,7 @@ final class TimelineRecorder implements AutoCloseable {
       }
       boolean known = open.containsKey(incident.id());
       Incident whole = known ? incident : incident.withRemedy(remedy(incident));
-      keep(new Reply.Account(part(now, whole), List.of(whole)));
+      keep(new Reply.Incidents(part(now, whole), List.of(whole)));
       if (whole.lasts()) {
         open.put(whole.id(), whole);
       } else {
@@ -273,7 +273,7 @@ final class TimelineRecorder implements AutoCloseable {
         .orElse(null);
   }
 
-  private void keep(Reply.Account account) throws IOException {
+  private void keep(Reply.Incidents account) throws IOException {
     DurableFile.createDirectories(directory);
     Path file = directory.resolve(account.incidents().get(0).id() + ".json");
     try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
@@ -305,12 +305,12 @@ final class TimelineRecorder implements AutoCloseable {
     return file.getFileName().toString().replace(".json", "");
   }
 
-  private Reply.Account read(Path file) throws IOException {
-    return json.readValue(file.toFile(), Reply.Account.class);
+  private Reply.Incidents read(Path file) throws IOException {
+    return json.readValue(file.toFile(), Reply.Incidents.class);
   }
 
   /** Handles a request for the timeline or for incidents. */
-  Reply answer(Command.LookBack request) {
+  Reply answer(Command.GetIncidents request) {
     Timeline now;
     synchronized (timeline) {
       now = timeline.build().until(clock.nowMs());
@@ -332,13 +332,13 @@ final class TimelineRecorder implements AutoCloseable {
     current.forEach(each -> incidents.put(each.id(), each));
     List<Incident> lastingFirst =
         incidents.values().stream().sorted(Comparator.comparing(each -> !each.lasts())).toList();
-    return new Reply.Account(now, lastingFirst, sinceMs);
+    return new Reply.Incidents(now, lastingFirst, sinceMs);
   }
 
   private Reply one(String id, Timeline now, List<Incident> current) throws IOException {
     for (Incident incident : current) {
       if (incident.id().equals(id)) {
-        return new Reply.Account(part(now, incident), List.of(incident));
+        return new Reply.Incidents(part(now, incident), List.of(incident));
       }
     }
     Path file = directory.resolve(id + ".json");

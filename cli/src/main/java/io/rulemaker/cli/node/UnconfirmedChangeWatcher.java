@@ -40,7 +40,7 @@ final class UnconfirmedChangeWatcher {
   /** Reads earlier versions of the configuration. */
   interface Versions {
     /** Returns a version with its configuration; empty if it does not exist. */
-    List<Reply.Past> of(String version) throws StoreException;
+    List<Reply.StoredVersion> of(String version) throws StoreException;
   }
 
   /**
@@ -88,7 +88,7 @@ final class UnconfirmedChangeWatcher {
 
   private Element version(String version) {
     try {
-      List<Reply.Past> found = versions.of(version);
+      List<Reply.StoredVersion> found = versions.of(version);
       return found.isEmpty() ? null : found.get(0).configuration();
     } catch (StoreException e) {
       LOG.warn("Cannot read configuration version {}: {}", version, e.getMessage());

@@ -61,7 +61,7 @@ class ConsolePictures extends HttpsTest {
   }
 
   /** Returns the timeline and incidents of a host failure, produced by replaying a scenario. */
-  private static Reply.Account outage() throws Exception {
+  private static Reply.Incidents outage() throws Exception {
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long beginMs = 1_795_000_000_000L;
     Replay.run(
@@ -73,6 +73,6 @@ class ConsolePictures extends HttpsTest {
           }
         });
     Timeline timeline = builder.build();
-    return new Reply.Account(timeline, Incident.in(timeline));
+    return new Reply.Incidents(timeline, Incident.in(timeline));
   }
 }

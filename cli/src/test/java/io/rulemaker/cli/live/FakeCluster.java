@@ -54,7 +54,7 @@ public final class FakeCluster implements LiveConnection {
   Voting voting = Voting.NONE;
 
   /** The configuration versions, newest first. */
-  private final List<Reply.Past> past = new ArrayList<>(List.of(version("made", cib)));
+  private final List<Reply.StoredVersion> past = new ArrayList<>(List.of(version("made", cib)));
 
   /** The active policies. */
   List<PolicySource> policies = List.of();
@@ -163,9 +163,9 @@ public final class FakeCluster implements LiveConnection {
 """;
 
   /** The timeline and incidents that the member reports: a power failure of n3. */
-  public Reply.Account account = lossOfN3();
+  public Reply.Incidents account = lossOfN3();
 
-  private static Reply.Account lossOfN3() {
+  private static Reply.Incidents lossOfN3() {
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long atMs = 1_795_000_000_000L;
     builder.runs(atMs, Map.of("vip", Set.of("n3"), "apache", Set.of("n3"), "st", Set.of("n2")));
@@ -203,7 +203,7 @@ public final class FakeCluster implements LiveConnection {
               new OperationResult(0, ExecutionStatus.DONE, "", "", 1_100)));
     }
     Timeline timeline = builder.build();
-    return new Reply.Account(
+    return new Reply.Incidents(
         timeline,
         Incident.in(timeline).stream().map(each -> each.withRemedy("node online n2")).toList());
   }
@@ -254,13 +254,13 @@ public final class FakeCluster implements LiveConnection {
           findings,
           voting);
     }
-    if (command instanceof Command.LookBack wish) {
+    if (command instanceof Command.GetIncidents wish) {
       heard.remove(command);
       return wish.incident() == null || wish.incident().equals(account.incidents().get(0).id())
           ? account
           : new Reply.Refused(Reply.Kind.INVALID, "there is no such incident");
     }
-    if (command instanceof Command.History wish) {
+    if (command instanceof Command.GetVersions wish) {
       heard.remove(command);
       return new Reply.Versions(
           past.stream()
@@ -299,9 +299,9 @@ public final class FakeCluster implements LiveConnection {
     }
   }
 
-  private static Reply.Past version(String what, Element cib) {
+  private static Reply.StoredVersion version(String what, Element cib) {
     CibVersion version = CibVersion.of(cib);
-    return new Reply.Past(
+    return new Reply.StoredVersion(
         version.adminEpoch() + "." + version.epoch(),
         "2026-11-21T12:00:00Z",
         "test",

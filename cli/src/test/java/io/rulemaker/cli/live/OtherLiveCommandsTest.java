@@ -297,7 +297,7 @@ Fencing History:
         atMs + 5_000,
         new Event.MembershipChanged("n1", List.of(), List.of("n3"), List.of(), false));
     Timeline timeline = builder.build().until(atMs + 9_000);
-    cluster.account = new Reply.Account(timeline, Incident.in(timeline), atMs + 60_000);
+    cluster.account = new Reply.Incidents(timeline, Incident.in(timeline), atMs + 60_000);
     assertEquals(
         """
         This member was down until 2026-11-18T11:07:40Z. Run 'rulemaker incident show' on \

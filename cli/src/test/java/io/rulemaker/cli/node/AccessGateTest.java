@@ -110,7 +110,7 @@ class AccessGateTest {
     assertEquals(
         List.of("bob (crm by root)", "crm by bob"),
         done.stream()
-            .map(command -> (Command.AskedBy) command)
+            .map(command -> (Command.OnBehalfOf) command)
             .map(asked -> ((Command.ChangeConfiguration) asked.command()).origin())
             .toList());
   }
@@ -155,8 +155,8 @@ class AccessGateTest {
     ask("root", wish);
     assertEquals(
         List.of(
-            new Command.AskedBy("bob", List.of(), wish),
-            new Command.AskedBy("zoe", List.of("ops"), wish),
+            new Command.OnBehalfOf("bob", List.of(), wish),
+            new Command.OnBehalfOf("zoe", List.of("ops"), wish),
             wish),
         done);
   }
@@ -164,7 +164,7 @@ class AccessGateTest {
   @Test
   void rejectsCommandThatImpersonatesAnotherUser() throws Exception {
     Command wish = new Command.FenceNow("n2", "off");
-    Command claim = new Command.AskedBy("hacluster", List.of("ops"), wish);
+    Command claim = new Command.OnBehalfOf("hacluster", List.of("ops"), wish);
     assertDenied("another user", ask("bob", claim));
     assertDenied("another user", ask("root", claim));
   }

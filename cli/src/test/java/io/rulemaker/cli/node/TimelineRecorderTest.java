@@ -88,7 +88,7 @@ class TimelineRecorderTest {
     assertEquals(incidents, account(later, null).incidents());
     assertEquals(2, account(later, incidents.get(0).id()).timeline().events().size());
     assertInstanceOf(
-        Reply.Refused.class, later.answer(new Command.LookBack("../incidents/unfinished")));
+        Reply.Refused.class, later.answer(new Command.GetIncidents("../incidents/unfinished")));
 
     // The service restarts; in the meantime, all resources have recovered.
     assertTrue(incidents.get(0).lasts(), incidents.toString());
@@ -124,7 +124,8 @@ class TimelineRecorderTest {
     }
   }
 
-  private static Reply.Account account(TimelineRecorder timelineRecorder, String id) {
-    return assertInstanceOf(Reply.Account.class, timelineRecorder.answer(new Command.LookBack(id)));
+  private static Reply.Incidents account(TimelineRecorder timelineRecorder, String id) {
+    return assertInstanceOf(
+        Reply.Incidents.class, timelineRecorder.answer(new Command.GetIncidents(id)));
   }
 }

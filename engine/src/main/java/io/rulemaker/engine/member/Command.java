@@ -25,12 +25,12 @@ public sealed interface Command extends Message {
    *
    * @param groups the user's groups on the receiving service's machine
    */
-  record AskedBy(String user, List<String> groups, Command command) implements Command {
-    public AskedBy {
+  record OnBehalfOf(String user, List<String> groups, Command command) implements Command {
+    public OnBehalfOf {
       Require.name(user, "user");
       groups = Require.all(groups, "groups");
-      if (Require.present(command, "command") instanceof AskedBy) {
-        throw new Require.InvalidFieldException("command is asked for by two users");
+      if (Require.present(command, "command") instanceof OnBehalfOf) {
+        throw new Require.InvalidFieldException("a command cannot be sent on behalf of two users");
       }
     }
   }
@@ -138,9 +138,7 @@ public sealed interface Command extends Message {
               || event instanceof Event.ShutdownRequested;
       if (!allowed) {
         throw new Require.InvalidFieldException(
-            "event ["
-                + event.getClass().getSimpleName()
-                + "] cannot be asked for: it happens or it does not");
+            "event [" + event.getClass().getSimpleName() + "] cannot be submitted by a client");
       }
     }
   }
@@ -176,7 +174,7 @@ public sealed interface Command extends Message {
       Require.name(node, "node");
       if (!ACTIONS.contains(Require.name(action, "action"))) {
         throw new Require.InvalidFieldException(
-            "action [" + action + "] is none of off, reboot, on");
+            "action [" + action + "] is invalid; expected off, reboot or on");
       }
     }
   }
@@ -184,7 +182,7 @@ public sealed interface Command extends Message {
   /**
    * Adds members or changes their addresses. A new member gets a vote once it follows the leader.
    */
-  record AddMembers(List<Place> members) implements Command {
+  record AddMembers(List<MemberAddress> members) implements Command {
     public AddMembers {
       members = Require.all(members, "members");
     }
@@ -195,17 +193,17 @@ public sealed interface Command extends Message {
    *
    * @param addresses {@code host:port} for each link; empty if the bus does not need addresses
    */
-  record Place(String node, List<String> addresses) {
-    public Place {
+  record MemberAddress(String node, List<String> addresses) {
+    public MemberAddress {
       if (!Require.name(node, "node").matches("[A-Za-z0-9._-]+")) {
         throw new Require.InvalidFieldException(
-            "node [" + node + "] is no name; use letters, digits, '.', '_', '-'");
+            "node [" + node + "] is not a valid name; use letters, digits, '.', '_', '-'");
       }
       addresses = Require.copyOrEmpty(addresses, "addresses");
       for (String address : addresses) {
         if (!address.matches("[^\\s,#]+:\\d{1,5}")) {
           throw new Require.InvalidFieldException(
-              "address [" + address + "] is none; write host:port");
+              "address [" + address + "] is invalid; expected host:port");
         }
       }
     }
@@ -242,35 +240,35 @@ public sealed interface Command extends Message {
    * @param version the version to return, {@code A.E} ({@code admin_epoch} and {@code epoch}); null
    *     to list all
    */
-  record History(String version) implements Command {
-    public History {
+  record GetVersions(String version) implements Command {
+    public GetVersions {
       Require.textOrNull(version, "version");
     }
   }
 
   /**
    * Requests the human-readable history of the cluster. The receiving service responds with {@link
-   * Reply.Account}.
+   * Reply.Incidents}.
    *
    * @param incident the incident to return, with its timeline; null for the last day
    */
-  record LookBack(String incident) implements Command {
-    public LookBack {
+  record GetIncidents(String incident) implements Command {
+    public GetIncidents {
       Require.textOrNull(incident, "incident");
     }
   }
 
   /**
    * Requests a chunk of a node's records for a time range, for use in a report. The receiving
-   * service forwards the command to that node; the response is {@link Reply.Part}.
+   * service forwards the command to that node; the response is {@link Reply.Chunk}.
    *
    * @param node the node that has the records
    * @param fromMs the start of the range, in ms since the Unix epoch
    * @param toMs the end of the range, in ms since the Unix epoch
    * @param offset the number of bytes that the client has already received
    */
-  record Collect(String node, long fromMs, long toMs, long offset) implements Command {
-    public Collect {
+  record GetDiagnostics(String node, long fromMs, long toMs, long offset) implements Command {
+    public GetDiagnostics {
       Require.name(node, "node");
       Require.nonNegative(fromMs, "fromMs");
       Require.nonNegative(toMs, "toMs");

@@ -239,14 +239,14 @@ public sealed interface Reply extends Message {
    * @param sinceMs when the member began following the cluster, in ms; events shortly before that
    *     may be missing. 0 if not relevant.
    */
-  record Account(Timeline timeline, List<Incident> incidents, long sinceMs) implements Reply {
-    public Account {
+  record Incidents(Timeline timeline, List<Incident> incidents, long sinceMs) implements Reply {
+    public Incidents {
       Require.present(timeline, "timeline");
       incidents = Require.all(incidents, "incidents");
     }
 
     /** Creates a history that is known to be complete. */
-    public Account(Timeline timeline, List<Incident> incidents) {
+    public Incidents(Timeline timeline, List<Incident> incidents) {
       this(timeline, incidents, 0);
     }
   }
@@ -257,14 +257,14 @@ public sealed interface Reply extends Message {
    * @param base64 the bytes of this chunk
    * @param last whether this is the last chunk
    */
-  record Part(String base64, boolean last) implements Reply {
-    public Part {
+  record Chunk(String base64, boolean last) implements Reply {
+    public Chunk {
       Require.present(base64, "base64");
     }
   }
 
   /** Versions of the configuration, the newest first. */
-  record Versions(List<Past> versions) implements Reply {
+  record Versions(List<StoredVersion> versions) implements Reply {
     public Versions {
       versions = Require.all(versions, "versions");
     }
@@ -280,14 +280,14 @@ public sealed interface Reply extends Message {
    * @param policies the operator's policies in this version
    * @param configuration the element {@code configuration}; null in a list
    */
-  record Past(
+  record StoredVersion(
       String version,
       String written,
       String origin,
       String what,
       List<PolicySource> policies,
       Element configuration) {
-    public Past {
+    public StoredVersion {
       Require.present(version, "version");
       policies = Require.copyOrEmpty(policies, "policies");
     }

@@ -114,8 +114,8 @@ public final class FileConfigurationStore implements ConfigurationStore {
    * @param wanted the version to return, including its configuration; null to list all versions
    * @throws StoreException if the directory cannot be read
    */
-  public List<Reply.Past> history(String wanted) throws StoreException {
-    Map<String, Reply.Past> found = new LinkedHashMap<>();
+  public List<Reply.StoredVersion> history(String wanted) throws StoreException {
+    Map<String, Reply.StoredVersion> found = new LinkedHashMap<>();
     for (Version version : versions()) {
       try {
         Element cib = DocumentFile.read(directory.read(version.file())).cib();
@@ -124,7 +124,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
         if (name != null && (wanted == null || wanted.equals(name))) {
           found.putIfAbsent(
               name,
-              new Reply.Past(
+              new Reply.StoredVersion(
                   name,
                   cib.get("cib-last-written", "unknown"),
                   cib.get("update-client", "unknown"),

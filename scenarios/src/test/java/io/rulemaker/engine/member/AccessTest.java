@@ -70,7 +70,7 @@ class AccessTest {
   }
 
   static Command by(String user, Command command) {
-    return new Command.AskedBy(user, groups(user), command);
+    return new Command.OnBehalfOf(user, groups(user), command);
   }
 
   static String text(ScriptedCluster cluster) {
@@ -144,14 +144,14 @@ class AccessTest {
     wishes.put("confirm: ", new Command.ConfirmDown("c"));
     wishes.put(
         "add a member: ",
-        new Command.AddMembers(List.of(new Command.Place("d", List.of("10.0.0.4:7800")))));
+        new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
     wishes.put("remove a member: ", new Command.RemoveMember("c"));
     wishes.put("recover: ", new Command.Recover());
     wishes.put("keep a change: ", new Command.ConfirmChange());
-    wishes.put("collect: ", new Command.Collect("c", 0, 1, 0));
+    wishes.put("collect: ", new Command.GetDiagnostics("c", 0, 1, 0));
     wishes.put("record: ", new Command.Record(0, 0));
-    wishes.put("history: ", new Command.History(null));
-    wishes.put("what happened lately: ", new Command.LookBack(null));
+    wishes.put("history: ", new Command.GetVersions(null));
+    wishes.put("what happened lately: ", new Command.GetIncidents(null));
     wishes.put("ask the leader how things are: ", new Command.Query());
     return wishes;
   }
@@ -160,7 +160,7 @@ class AccessTest {
   void coversEveryCommandType() {
     Set<Class<?>> tried = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
     wishes(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
-    tried.add(Command.AskedBy.class);
+    tried.add(Command.OnBehalfOf.class);
     Set<Class<?>> all = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
     all.addAll(List.of(Command.class.getPermittedSubclasses()));
     assertEquals(all, tried);

@@ -54,7 +54,7 @@ class TwoNodesTest {
     x.start();
     cluster.run(5_000);
     assertFalse(has(a.disk(), "x"), "b may be changing its own copy");
-    a.ask(new Command.AddMembers(List.of(new Command.Place("c", List.of()))));
+    a.ask(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
     b.start();
     cluster.settle();
     assertTrue(has(b.disk(), "x"), cluster.describe());

@@ -212,7 +212,7 @@ public final class InputFuzzer {
       case 6 -> new Command.ChangeConfiguration("0.1", new Element("configuration"), "x", "y");
       case 7 -> new Command.FenceNow("nosuch", "off");
       case 8 ->
-          new Command.AskedBy(
+          new Command.OnBehalfOf(
               "ann", List.of("ops"), new Command.Happen(change(shortened(node), name)));
       default -> new Command.Happen(change(shortened(node), name));
     };

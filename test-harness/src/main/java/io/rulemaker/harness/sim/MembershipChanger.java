@@ -164,7 +164,7 @@ final class MembershipChanger {
     }
     retryUntilSuccess(
         "add " + name,
-        new Command.AddMembers(List.of(new Command.Place(name, List.of()))),
+        new Command.AddMembers(List.of(new Command.MemberAddress(name, List.of()))),
         () -> {
           if (!machine.isOn()) {
             cluster.boot(machine);

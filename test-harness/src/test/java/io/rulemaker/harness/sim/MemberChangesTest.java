@@ -96,7 +96,7 @@ class MemberChangesTest {
     done(
         cluster,
         cluster.leader().name(),
-        new Command.AddMembers(List.of(new Command.Place(name, List.of()))));
+        new Command.AddMembers(List.of(new Command.MemberAddress(name, List.of()))));
     SimulatedMachine machine = cluster.addMachine(name);
     cluster.boot(machine);
     cluster.pass(15_000);

@@ -35,7 +35,7 @@ public final class Access {
    * @param cib the CIB with the active ACLs; not modified
    * @throws CommandDeniedException if the ACLs cannot be read
    */
-  public static Access of(Command.AskedBy asked, Element cib, long nowMs)
+  public static Access of(Command.OnBehalfOf asked, Element cib, long nowMs)
       throws CommandDeniedException {
     Element upgraded = cib.copy();
     // Operation histories make up most of a large CIB, and none of these commands depends on them.

@@ -47,7 +47,7 @@ public record CommandHandler(
   }
 
   private void executeCommand(Command command, Consumer<Reply> client) {
-    if (command instanceof Command.AskedBy asked) {
+    if (command instanceof Command.OnBehalfOf asked) {
       restricted(asked, client);
       return;
     }
@@ -90,7 +90,7 @@ public record CommandHandler(
     return registry.mayRunResources(name) || control.isLaunchedByResource(name);
   }
 
-  private void restricted(Command.AskedBy asked, Consumer<Reply> client) {
+  private void restricted(Command.OnBehalfOf asked, Consumer<Reply> client) {
     if (asked.command() instanceof Command.ChangeConfiguration change) {
       replication.request(change, asked, client); // performs its own access check
       return;

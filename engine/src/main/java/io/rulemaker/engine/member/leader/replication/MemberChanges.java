@@ -60,9 +60,9 @@ public final class MemberChanges {
   }
 
   /** Adds members or changes their addresses. */
-  public void add(List<Command.Place> places, Consumer<Reply> client) {
+  public void add(List<Command.MemberAddress> places, Consumer<Reply> client) {
     Map<String, List<String>> wanted = new TreeMap<>();
-    for (Command.Place place : places) {
+    for (Command.MemberAddress place : places) {
       String name = place.node();
       wanted.put(name, place.addresses());
       if (!view.isMember(name) && isExecutor(name)) {

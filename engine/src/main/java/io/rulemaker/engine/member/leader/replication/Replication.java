@@ -133,7 +133,7 @@ public final class Replication {
    * @param asker the user, if ACLs may apply; otherwise null
    */
   public void request(
-      Command.ChangeConfiguration command, Command.AskedBy asker, Consumer<Reply> client) {
+      Command.ChangeConfiguration command, Command.OnBehalfOf asker, Consumer<Reply> client) {
     ConfigurationChange change =
         new ConfigurationChange(
             command.expected(), command.configuration(), command.what(), command.origin(), client);
