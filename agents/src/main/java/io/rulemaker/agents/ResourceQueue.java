@@ -6,6 +6,7 @@ import io.rulemaker.engine.port.ExitCode;
 import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.engine.transition.GraphAction;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,7 +135,7 @@ final class ResourceQueue {
       if (last == null
           || last.exitCode() != result.exitCode()
           || last.status() != result.status()
-          || order.request().meta().containsKey(OperationRequest.REPORT_ALL_FAILURES)
+          || order.request().meta().containsKey(GraphAction.REPORT_ALL_FAILURES)
               && order.request().isUnexpectedExitCode(result.exitCode())) {
         owner.report(order, result);
       }

@@ -11,6 +11,7 @@ import io.rulemaker.engine.port.OperationRequest;
 import io.rulemaker.engine.port.OperationResult;
 import io.rulemaker.engine.port.TaskTimer;
 import io.rulemaker.engine.port.TransitionKey;
+import io.rulemaker.engine.transition.GraphAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -143,7 +144,7 @@ class LocalExecutorTest {
 
   @Test
   void reportsEveryFailureWhenRequested() {
-    order("web", "monitor", 10_000, Map.of(OperationRequest.REPORT_ALL_FAILURES, "true"));
+    order("web", "monitor", 10_000, Map.of(GraphAction.REPORT_ALL_FAILURES, "true"));
     answer(0);
     for (int exitCode : new int[] {0, 7, 7, 0, 0}) {
       advance(10_000);

@@ -37,7 +37,7 @@ public final class FailureSimulationProcess {
             EffectivePolicies.of(ShadowDecision.readActivePolicies(), List.of()),
             new ObjectMapper().readValue(args[1], RuntimeFacts.class));
     PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-    out.print(new ObjectMapper().writeValueAsString(ResilienceSummary.of(report, version)));
+    out.print(new ObjectMapper().writeValueAsString(report.summary(version)));
     out.flush();
   }
 }

@@ -44,7 +44,8 @@ public final class CommandErrorHandling {
 
   /** Applies the help settings common to all commands, recursively. */
   private static void describe(CommandLine commandLine) {
-    CommandSpec spec = commandLine.getCommandSpec().versionProvider(new Version());
+    CommandSpec spec =
+        commandLine.getCommandSpec().versionProvider(() -> new String[] {Version.text()});
     UsageMessageSpec help = spec.usageMessage();
     if (!help.exitCodeList().isEmpty() && help.exitCodeListHeading().isEmpty()) {
       help.exitCodeListHeading("%nExit codes:%n");

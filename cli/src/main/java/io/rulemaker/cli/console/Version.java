@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
-import picocli.CommandLine.IVersionProvider;
 
 /** Provides the version recorded by the build. */
-public final class Version implements IVersionProvider {
-  @Override
-  public String[] getVersion() {
-    return new String[] {"Rulemaker " + number()};
+public final class Version {
+  private Version() {}
+
+  /** Returns the name of the program and its version. */
+  public static String text() {
+    return "Rulemaker " + number();
   }
 
   /** Returns the version number without the product name. */

@@ -130,7 +130,7 @@ final class RecordCommand implements Callable<Integer> {
         RecordingHeader.SCHEMA,
         Cibs.properties(state.cib()).getOrDefault("cluster-name", ""),
         Instant.now().toString(),
-        String.join(" ", new Version().getVersion()));
+        Version.text());
   }
 
   /**

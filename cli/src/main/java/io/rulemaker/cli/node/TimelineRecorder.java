@@ -7,6 +7,7 @@ import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.cib.SchemaUpgrade;
 import io.rulemaker.engine.control.Recording;
 import io.rulemaker.engine.history.Incident;
+import io.rulemaker.engine.history.IncidentFinder;
 import io.rulemaker.engine.history.Timeline;
 import io.rulemaker.engine.history.Timeline.TimelineEvent;
 import io.rulemaker.engine.history.TimelineBuilder;
@@ -245,7 +246,7 @@ final class TimelineRecorder implements AutoCloseable {
    */
   private List<Incident> unreportedIncidents(Timeline now) {
     List<Incident> found = new ArrayList<>();
-    for (Incident incident : Incident.in(now)) {
+    for (Incident incident : IncidentFinder.in(now)) {
       Incident before = open.get(incident.id());
       if (before != null) {
         found.add(incident.withRemedy(before.remedy()));

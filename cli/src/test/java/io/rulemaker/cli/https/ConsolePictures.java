@@ -1,6 +1,6 @@
 package io.rulemaker.cli.https;
 
-import io.rulemaker.engine.history.Incident;
+import io.rulemaker.engine.history.IncidentFinder;
 import io.rulemaker.engine.history.Timeline;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.member.Reply;
@@ -73,6 +73,6 @@ class ConsolePictures extends HttpsTest {
           }
         });
     Timeline timeline = builder.build();
-    return new Reply.Incidents(timeline, Incident.in(timeline));
+    return new Reply.Incidents(timeline, IncidentFinder.in(timeline));
   }
 }

@@ -11,7 +11,7 @@ import io.rulemaker.engine.cib.CibWriter;
 import io.rulemaker.engine.cib.Element;
 import io.rulemaker.engine.control.Effect;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.history.Incident;
+import io.rulemaker.engine.history.IncidentFinder;
 import io.rulemaker.engine.history.Timeline;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.member.Command;
@@ -31,7 +31,6 @@ import io.rulemaker.engine.simulate.SimulationListener;
 import io.rulemaker.engine.simulate.SimulationRequest;
 import io.rulemaker.engine.simulate.StatusDocument;
 import io.rulemaker.engine.survive.FailureReport;
-import io.rulemaker.engine.survive.ResilienceSummary;
 import io.rulemaker.engine.survive.RuntimeFacts;
 import io.rulemaker.engine.text.ClusterReader;
 import io.rulemaker.rules.PolicySet;
@@ -205,7 +204,9 @@ public final class FakeCluster implements LiveConnection {
     Timeline timeline = builder.build();
     return new Reply.Incidents(
         timeline,
-        Incident.in(timeline).stream().map(each -> each.withRemedy("node online n2")).toList());
+        IncidentFinder.in(timeline).stream()
+            .map(each -> each.withRemedy("node online n2"))
+            .toList());
   }
 
   /** Computes the failure analysis that the leader runs after each change. */
@@ -217,7 +218,7 @@ public final class FakeCluster implements LiveConnection {
     FailureReport report =
         new FailureReport(cib, 1_795_000_100L, PolicySet.builtIn(), surroundings);
     String version = CibVersion.of(cib).configuration();
-    findings = new Reply.Findings(findings.shadow(), ResilienceSummary.of(report, version));
+    findings = new Reply.Findings(findings.shadow(), report.summary(version));
   }
 
   @Override

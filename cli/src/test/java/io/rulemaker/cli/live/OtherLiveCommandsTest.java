@@ -11,7 +11,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.history.Incident;
+import io.rulemaker.engine.history.IncidentFinder;
 import io.rulemaker.engine.history.Timeline;
 import io.rulemaker.engine.history.TimelineBuilder;
 import io.rulemaker.engine.member.Command;
@@ -297,7 +297,7 @@ Fencing History:
         atMs + 5_000,
         new Event.MembershipChanged("n1", List.of(), List.of("n3"), List.of(), false));
     Timeline timeline = builder.build().until(atMs + 9_000);
-    cluster.account = new Reply.Incidents(timeline, Incident.in(timeline), atMs + 60_000);
+    cluster.account = new Reply.Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000);
     assertEquals(
         """
         This member was down until 2026-11-18T11:07:40Z. Run 'rulemaker incident show' on \

@@ -107,14 +107,6 @@ public record Incident(
         + (blocker.isEmpty() ? "" : " (" + blocker + ")");
   }
 
-  /**
-   * Returns the incidents in a timeline, in chronological order. The end of the timeline is treated
-   * as the present, so a service that is down at that point counts as still down.
-   */
-  public static List<Incident> in(Timeline timeline) {
-    return new IncidentFinder(timeline).find();
-  }
-
   /** Formats a duration for operators, such as {@code 2.3 s}. */
   public static String seconds(long ms) {
     return ms / 1000 + "." + ms % 1000 / 100 + " s";

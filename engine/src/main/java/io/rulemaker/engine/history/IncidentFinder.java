@@ -19,12 +19,20 @@ import java.util.TreeMap;
  * services that stopped in that period run again. Busy periods in between belong to the same
  * incident, unless they cause outages of their own.
  */
-final class IncidentFinder {
+public final class IncidentFinder {
   private final Timeline timeline;
   private final List<OutagePeriod> gaps;
   private final List<Draft> drafts = new ArrayList<>();
 
-  IncidentFinder(Timeline timeline) {
+  /**
+   * Returns the incidents in a timeline, in chronological order. The end of the timeline is treated
+   * as the present, so a service that is down at that point counts as still down.
+   */
+  public static List<Incident> in(Timeline timeline) {
+    return new IncidentFinder(timeline).find();
+  }
+
+  private IncidentFinder(Timeline timeline) {
     this.timeline = timeline;
     this.gaps = gaps(timeline);
   }

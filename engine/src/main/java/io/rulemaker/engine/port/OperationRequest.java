@@ -30,12 +30,6 @@ public record OperationRequest(
     long timeoutMs,
     long startDelayMs) {
 
-  /**
-   * The meta-attribute that makes a recurring operation report every failure instead of only the
-   * first.
-   */
-  public static final String REPORT_ALL_FAILURES = "report_failures";
-
   /** The default operation timeout in ms (L-24). */
   public static final long DEFAULT_TIMEOUT_MS = 20_000;
 

@@ -11,7 +11,7 @@ import io.rulemaker.engine.model.Node;
 import io.rulemaker.engine.model.OperationDefinition;
 import io.rulemaker.engine.model.Primitive;
 import io.rulemaker.engine.model.Resource;
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.engine.transition.GraphAction;
 import io.rulemaker.engine.value.Task;
 import java.util.Map;
 import java.util.TreeMap;
@@ -185,7 +185,7 @@ public final class ActionFactory {
         && primitive != null
         && OperationSettings.policyOnFail(cluster, primitive, operation).isPresent()) {
       // A policy that handles failures may count them, including those that it ignores.
-      meta.put(OperationRequest.REPORT_ALL_FAILURES, "true");
+      meta.put(GraphAction.REPORT_ALL_FAILURES, "true");
     }
     return new Settings(definition, meta);
   }

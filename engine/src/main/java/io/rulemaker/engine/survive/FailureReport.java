@@ -27,6 +27,9 @@ import java.util.stream.Stream;
  * scheduler.
  */
 public final class FailureReport {
+  /** The maximum number of forecasts in a summary, because it is sent to every member. */
+  private static final int MAX_FORECASTS = 200;
+
   private final Scheduler scheduler;
   private final long now;
   private final RuntimeFacts surroundings;
@@ -282,5 +285,17 @@ public final class FailureReport {
         return new SimulatedFailure(failure, forecast, affected, gone, simulation.needed());
       }
     }
+  }
+
+  /** Simulates all single failures of the given configuration version and summarizes them. */
+  public ResilienceSummary summary(String version) {
+    List<FailureForecast> forecasts = singles();
+    return new ResilienceSummary(
+        version,
+        surroundings(),
+        forecasts.size(),
+        (int) forecasts.stream().filter(each -> !each.survived()).count(),
+        idle(),
+        forecasts.subList(0, Math.min(MAX_FORECASTS, forecasts.size())));
   }
 }

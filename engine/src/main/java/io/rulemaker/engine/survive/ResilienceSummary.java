@@ -20,8 +20,6 @@ public record ResilienceSummary(
     int unsurvivedFailures,
     List<String> idle,
     List<FailureForecast> forecasts) {
-  /** The maximum number of forecasts to keep, because they are sent to every member. */
-  private static final int MAX_FORECASTS = 200;
 
   public ResilienceSummary {
     Require.present(version, "version");
@@ -36,17 +34,5 @@ public record ResilienceSummary(
     return unsurvivedFailures == 0
         ? "yes"
         : "no, " + unsurvivedFailures + (unsurvivedFailures == 1 ? " exception" : " exceptions");
-  }
-
-  /** Simulates all single failures and summarizes the results. */
-  public static ResilienceSummary of(FailureReport report, String version) {
-    List<FailureForecast> forecasts = report.singles();
-    return new ResilienceSummary(
-        version,
-        report.surroundings(),
-        forecasts.size(),
-        (int) forecasts.stream().filter(each -> !each.survived()).count(),
-        report.idle(),
-        forecasts.subList(0, Math.min(MAX_FORECASTS, forecasts.size())));
   }
 }

@@ -28,6 +28,12 @@ public record GraphAction(
     Map<String, Boolean> maintenance) {
 
   /**
+   * The meta-attribute that makes a recurring operation report every failure instead of only the
+   * first.
+   */
+  public static final String REPORT_ALL_FAILURES = "report_failures";
+
+  /**
    * A resource as seen by its executor. Agent fields may be missing if the resource exists only in
    * the status.
    *

@@ -65,7 +65,7 @@ class IncidentTest {
   }
 
   private List<Incident> incidents() {
-    return Incident.in(builder.build());
+    return IncidentFinder.in(builder.build());
   }
 
   @Test
@@ -142,7 +142,7 @@ class IncidentTest {
     Timeline later = builder.build().until(BEGIN_MS + 90_000);
     assertEquals(
         "s1 was lost: ONGOING: web down since 11:07:40Z (no quorum)",
-        Incident.in(later).get(0).account());
+        IncidentFinder.in(later).get(0).account());
 
     // s1 returns and becomes leader; s2 is fenced.
     builder.take(
@@ -167,7 +167,7 @@ class IncidentTest {
     restarted.runs(BEGIN_MS + 90_000, Map.of("web", Set.of("s2")));
     assertEquals(
         List.of(new Outage("web", "s1", "s2", 31_000)),
-        Incident.in(restarted.build()).get(0).outages());
+        IncidentFinder.in(restarted.build()).get(0).outages());
   }
 
   private void configured(long atMs, String meta) throws CibException {
